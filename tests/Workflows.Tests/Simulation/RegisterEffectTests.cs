@@ -356,6 +356,21 @@ public sealed class RegisterEffectTests
     }
 
     [Fact]
+    public void Nobody_returns_from_elsewhere_before_the_admission_that_the_register_has()
+    {
+        var drawing = Drawn(
+            """{ "on": "again", "kind": "moved-out", "from": "today" }""",
+            """{ "on": "done", "kind": "moved-in", "cell": "case.organisation", "from": { "value": "1950-01-02" } }"""
+        );
+        var @case = drawing.OpenedAbout().Does("decide", "again");
+        var tree = @case.Province.Organisations;
+        var oldCell = tree.Get(SceneTree.Cell) with { Founded = new(1945, 1, 1) };
+        @case.Province.Reorganise(tree.With(new TreeChange([oldCell], [], [])), "Sửa ngày thành lập");
+
+        Sentence(@case.Tries("decide")).ShouldContain("vào Đảng ngày");
+    }
+
+    [Fact]
     public void A_case_does_not_take_its_member_to_a_cell_before_it_was_founded()
     {
         const string Moves = """

@@ -502,11 +502,15 @@ public static class MemberActs
     {
         if (!after.IsMember || after.Cell == before.Cell && before.IsMember)
             return null;
+        return FaultOfArrivalDay(effect, after, directory) ?? FaultOfCell(after.Cell, effect.From, directory, today);
+    }
+
+    /// <summary>Nobody joins a cell before it was founded, or arrives from elsewhere before his admission.</summary>
+    internal static Text? FaultOfArrivalDay(MemberEffect effect, MemberRecord after, OrganisationDirectory directory)
+    {
         if (directory.Find(after.Cell) is { } cell && effect.From < cell.Founded)
             return TreeCheck.FoundedOn(cell);
-        if (effect is MovedIn arrival && arrival.From < arrival.JoinDate)
-            return MemberTimeline.AdmittedOn(after);
-        return FaultOfCell(after.Cell, effect.From, directory, today);
+        return effect is MovedIn && effect.From < after.JoinDate ? MemberTimeline.AdmittedOn(after) : null;
     }
 
     /// <param name="today">if given, the cell must still exist today; null: only the given day is checked</param>

@@ -62,23 +62,28 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
             _ => throw new InvalidOperationException($"Nobody applies {effect.GetType().Name}."),
         };
 
+    /// <summary>Whether an effect is a move that would be possible on a later day.</summary>
+    internal bool ArrivesTooEarly(RegisterEffect? effect) =>
+        effect is MemberEffect move and (MovedToCell or MovedIn)
+        && RecordBefore(move, move.Of ?? Concerned!.Value) is { } record
+        && move.MayApply(record) is null
+        && MemberActs.FaultOfArrivalDay(move, move.Apply(record), Facts.Organisations) is not null;
+
+    /// <summary>The subject of the case may be new to the register. Anybody else must be in it.</summary>
+    private MemberRecord? RecordBefore(MemberEffect effect, PersonId person)
+    {
+        if (Member(person) is { } known)
+            return known;
+        return effect.Of is null
+            ? new(person, State.Subject.Name, null, "", "", MemberStates.Sympathiser, State.Organisation)
+            : null;
+    }
+
     private Text? ApplyTo(MemberEffect effect, PersonId person, CheckedOn day)
     {
         DateOnly? foreseen = day == CheckedOn.ItsFirstDay && effect.From > Today ? effect.From : null;
-        if (Member(person) is not { } record)
-        {
-            if (effect.Of is not null)
-                return new("Không tìm thấy đảng viên này trong danh sách.", "There is no such member in the register.");
-            record = new MemberRecord(
-                person,
-                State.Subject.Name,
-                null,
-                "",
-                "",
-                MemberStates.Sympathiser,
-                State.Organisation
-            );
-        }
+        if (RecordBefore(effect, person) is not { } record)
+            return new("Không tìm thấy đảng viên này trong danh sách.", "There is no such member in the register.");
         if (effect.MayApply(record) is { } reason)
             return new(reason);
         // a change that is entered later must also have been possible on its own day

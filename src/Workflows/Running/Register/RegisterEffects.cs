@@ -25,7 +25,8 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                 };
             var node = Definition.Nodes.GetValueOrDefault(step);
             var mayWait = no.Effect is MemberEffect { Of: null } || node is not HumanStep;
-            var isMistypedDay = By.Person is not null && node is not RegisterChange && ArrivesTooEarly(no.Effect);
+            var isMistypedDay =
+                By.Person is not null && node is not RegisterChange && Run.PendingRegister.ArrivesTooEarly(no.Effect);
             RefuseUnless(
                 mayWait && !isMistypedDay,
                 no.At is { } at
@@ -42,14 +43,6 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             Emit(new SubjectLookedUp(own.Name, SubjectFacts.Of(own)));
         return true;
     }
-
-    private bool ArrivesTooEarly(RegisterEffect? effect) =>
-        effect switch
-        {
-            MovedToCell move => move.From < Facts.Organisations.Find(move.Cell)?.Founded,
-            MovedIn move => move.From < Facts.Organisations.Find(move.Cell)?.Founded || move.From < move.JoinDate,
-            _ => false,
-        };
 
     /// <summary>Applies the effects in order, either all or none.</summary>
     private (ImmutableArray<RegisterEffect> Done, Hindrance? Hindrance) ApplyAll(
