@@ -215,6 +215,17 @@ public sealed partial class OrganisationDirectory
     public ImmutableArray<Position> AllPostsOf(PersonId person) =>
         postsOfPerson.TryGetValue(person, out var held) ? held : [];
 
+    /// <summary>The posts that a person held before a day, and does not hold on it.</summary>
+    public ImmutableArray<(string Role, OrganisationId Organisation)> LostPostsOf(PersonId person, DateOnly on)
+    {
+        var all = AllPostsOf(person);
+        if (!all.Any(post => post.To < on))
+            return [];
+        var ended = all.Where(post => post.To < on).Select(post => (post.Role, post.Organisation));
+        var held = all.Where(post => post.Covers(on)).Select(post => (post.Role, post.Organisation));
+        return [.. ended.Except(held)];
+    }
+
     /// <summary>Every post of an organisation that was given to anybody.</summary>
     public IEnumerable<Position> AllPostsAt(OrganisationId organisation) =>
         Roles.All.SelectMany(role => posts.TryGetValue((organisation, role), out var held) ? held : []);

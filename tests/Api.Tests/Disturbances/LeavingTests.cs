@@ -66,6 +66,44 @@ public sealed class LeavingTests(SharedOffice shared) : IClassFixture<SharedOffi
         }
     }
 
+    [Theory]
+    [InlineData("delegate", "vanthu.xa01")]
+    [InlineData("reassign", "vanthu.trungtam")]
+    public async Task A_former_holder_opens_the_work_that_he_is_given_but_not_his_earlier_work(string verb, string user)
+    {
+        var person = await shared.UserAsync(user);
+        var given = await VoteAsync();
+        var holder = given.Item()!.Assignees[0];
+        var posts = $"/api/users/{person}/posts";
+        var post = new
+        {
+            role = holder.Role,
+            organisation = holder.Organisation.Value,
+            from = given.Today,
+        };
+        (await given.AdministerAsync(posts, post)).ShouldBeDone();
+        var earlier = await VoteAsync();
+        earlier.Staff.HoldersOf(earlier.Item()!).ShouldContain(person);
+        var postId = given.Tree.AllPostsOf(person)[^1].Id;
+        (await given.AdministerAsync($"{posts}/{postId}/end", new { to = given.Today.AddDays(-1) })).ShouldBeDone();
+
+        var item = given.Item()!;
+        var path = verb == "delegate" ? given.PathOf(item) : given.CasePath;
+        var handOver = new
+        {
+            workItem = item.Id,
+            to = person.Value,
+            reason = Turn.Reason,
+        };
+        (await given.PostAsync(holder.Person, $"{path}/{verb}", handOver)).ShouldBeDone();
+
+        (await given.GetAsync(person, given.PathOf(item))).ShouldBeDone();
+        var inbox = (await given.GetAsync(person, "/api/work-items")).Body;
+        inbox.ShouldContain(given.Case.Number);
+        inbox.ShouldNotContain(earlier.Case.Number);
+        (await earlier.GetAsync(person, earlier.CasePath)).IsDone.ShouldBeFalse();
+    }
+
     [Fact]
     public async Task A_sheet_goes_back_with_its_figures_when_its_second_person_dies()
     {

@@ -115,6 +115,59 @@ public sealed class ReroutingTests
     }
 
     [Fact]
+    public void A_former_holder_substitutes_as_a_stand_in_with_the_title_and_the_head_of_the_post()
+    {
+        var @case = Of(Procedure, Changed, absences: [new(Newcomer.Person!.Value, Start, End, Secretary.Person)]);
+
+        Reroutes(@case.On("03-03-2026")).ShouldBeTrue();
+
+        Who(@case).ShouldBe("101 substitute");
+        var role = @case.Item("a").Assignees[0].Role;
+        role.ShouldBe("for:cell-secretary");
+        Roles.Shipped.NameOfHolder(role).ShouldBe("Bí thư chi bộ");
+        Roles.Shipped.Heads(Roles.CellSecretary, role).ShouldBeTrue();
+        Roles.Shipped.Heads(Roles.InspectionHead, role).ShouldBeFalse();
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void What_was_given_to_a_fellow_holder_goes_back_when_his_post_ends(bool isLent)
+    {
+        var fellow = ATree.Post(20, 120, 6, Roles.CellSecretary, to: new(2026, 3, 2));
+        var @case = Of(Procedure, [.. ATree.Posts, fellow]);
+        var item = @case.Item("a").Id;
+        if (isLent)
+            @case.Does(new Delegate(item, fellow.Person, "Nghỉ phép") { By = Secretary });
+        else
+            @case.Does(new Reassign(item, fellow.Person, "Nghỉ phép") { By = Secretary });
+
+        Reroutes(@case.On("03-03-2026")).ShouldBeTrue();
+
+        (@case.Item("a").ClaimedBy, Who(@case)).ShouldBe((null, "101 holder"));
+    }
+
+    [Fact]
+    public void A_deputy_who_becomes_secretary_keeps_his_claimed_work_under_the_new_post()
+    {
+        Position[] promoted =
+        [
+            .. ATree.Posts.Where(post => post.Id > 2),
+            ATree.Post(1, 101, 6, Roles.CellSecretary, to: new(2026, 3, 2)),
+            ATree.Post(20, 120, 6, Roles.CellDeputy, to: Start),
+            ATree.Post(21, 120, 6, Roles.CellSecretary, Start.AddDays(1)),
+        ];
+        var @case = Of(Procedure, promoted);
+        Reroutes(@case.On("03-03-2026"));
+        @case.Does(new Claim(@case.Item("a").Id) { By = Newcomer });
+        Who(@case).ShouldBe("120 deputy");
+
+        Reroutes(@case.On("04-03-2026")).ShouldBeTrue();
+
+        (@case.Item("a").ClaimedBy, Who(@case)).ShouldBe((Newcomer.Person, "120 holder"));
+    }
+
+    [Fact]
     public void What_was_lent_goes_back_when_the_post_of_who_lent_it_has_ended()
     {
         var @case = Of(Procedure, Changed);

@@ -1,7 +1,6 @@
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Secrecy;
 
 namespace Procedures.Api.Application.Leading;
 
@@ -76,8 +75,8 @@ public sealed class UrgingQueries(
         return filter.GoesToHeads ? new UnitHeads(filter.Unit, context).Gather(holders) : [.. holders];
 
         bool HasLeft(LateHolder holder) =>
-            ReadScope
-                .LostBy(holder.Person, context.Organisations, context.Today)
+            context
+                .Organisations.LostPostsOf(holder.Person, context.Today)
                 .Contains((holder.Role, holder.Organisation));
     }
 

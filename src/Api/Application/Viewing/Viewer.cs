@@ -89,7 +89,7 @@ public sealed record Viewer(
             today
         )
         {
-            Lost = ReadScope.LostBy(person, directory, today),
+            Lost = directory.LostPostsOf(person, today),
         };
     }
 

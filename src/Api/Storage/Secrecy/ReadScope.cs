@@ -51,7 +51,7 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
             posts.Any(post => post.Role == Roles.Administrator)
         )
         {
-            Lost = LostBy(person, directory, today),
+            Lost = directory.LostPostsOf(person, today),
             Now = EndOf(today),
             Keeps = [.. posts.Where(post => Roles.IsOfBoard(post.Role)).Select(post => post.Organisation).Distinct()],
             Inspects =
@@ -76,26 +76,6 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
                 ? person == Person && !Lost.Contains((row.Role, row.Organisation))
                 : (row.As == Knower.Keeps ? Keeps : Inspects).Contains(row.Organisation)
         );
-
-    public static ImmutableArray<(string Role, OrganisationId Organisation)> LostBy(
-        PersonId person,
-        OrganisationDirectory directory,
-        DateOnly today
-    )
-    {
-        var all = directory.AllPostsOf(person);
-        return
-        [
-            .. all.Where(post =>
-                    post.To < today
-                    && !all.Any(held =>
-                        held.Covers(today) && (held.Role, held.Organisation) == (post.Role, post.Organisation)
-                    )
-                )
-                .Select(post => (post.Role, post.Organisation))
-                .Distinct(),
-        ];
-    }
 
     /// <summary>Checks whether the reader may know of a step of this class in a case at this path.</summary>
     /// <param name="own">the highest class of the reader's own work in the case; null if there is none</param>

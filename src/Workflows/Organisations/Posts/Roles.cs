@@ -34,6 +34,8 @@ public sealed class Roles
     /// <summary>The second person whom a form names to confirm it. This is no post: a teller or a secretary can be that person.</summary>
     internal const string Confirmer = "confirmer";
 
+    private const string StandInPrefix = "for:";
+
     private readonly FrozenDictionary<string, PostKind> known;
 
     internal Roles(ImmutableArray<PostKind> kinds)
@@ -93,11 +95,19 @@ public sealed class Roles
                 : kind.Vi
             : role;
 
+    /// <summary>The role of somebody who does the work of a post that he no longer holds: "for:clerk".</summary>
+    internal static string StandInFor(string post) => StandInPrefix + post;
+
+    /// <summary>Returns the post whose work a role does: "clerk" for both "clerk" and "for:clerk".</summary>
+    internal static string PostOf(string role) =>
+        role.StartsWith(StandInPrefix, StringComparison.Ordinal) ? role[StandInPrefix.Length..] : role;
+
     /// <summary>Returns the title of a work item's holder: the name of the post, or "Member" if a field of the case names the person.</summary>
     public string NameOfHolder(string role, bool english = false)
     {
-        if (IsKnown(role))
-            return NameOf(role, english);
+        var post = PostOf(role);
+        if (IsKnown(post))
+            return NameOf(post, english);
         var title = role == Confirmer ? new Text("Người xác nhận", "Confirmer") : new Text("Đảng viên", "Member");
         return english ? title.En : title.Vi;
     }
@@ -117,8 +127,9 @@ public sealed class Roles
     /// </summary>
     public bool Heads(string post, string works)
     {
-        var isNamedByCase = !IsKnown(works) && works != Confirmer;
-        return IsInspection(works) || isNamedByCase
+        var headed = PostOf(works);
+        var isNamedByCase = !IsKnown(headed) && headed != Confirmer;
+        return IsInspection(headed) || isNamedByCase
             ? post == InspectionHead
             : post is CellSecretary or CommitteeSecretary;
     }

@@ -161,7 +161,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
                 yield return KnowerOf(
                     lender,
                     Run.Names.NameOf(lender),
-                    borrower.Role,
+                    Roles.PostOf(borrower.Role),
                     borrower.Organisation,
                     Knower.Handles,
                     item.Step

@@ -125,10 +125,10 @@ internal sealed class Assignment(Run run) : RunPart(run)
             )
         );
         var first = item.Assignees.FirstOrDefault();
-        return new Assignee(
+        return Run.Routing.NewAssignee(
             to,
             Facts.Organisations.NameOf(to) ?? Facts.Member(to, Today)?.Name ?? "",
-            first?.Role ?? Roles.OrganisationOfficer,
+            Roles.PostOf(first?.Role ?? Roles.OrganisationOfficer),
             first?.Organisation ?? State.Organisation,
             Holder.Colleague
         );

@@ -79,8 +79,25 @@ internal sealed class Routing(Run run) : RunPart(run)
                 State.Circle is null
                     ? Routed(role, place, own ? [] : Run.Involvement.Excluded, restricted || State.Class.IsNeedToKnow())
                     : Facts.Organisations.HoldersWithin(role, place, Today, Run.Involvement.Excluded)
-            ).Select(holder => new Assignee(holder.Person, holder.Name, holder.Role, holder.Organisation, holder.How)),
+            ).Select(holder => NewAssignee(holder.Person, holder.Name, holder.Role, holder.Organisation, holder.How)),
         ];
+
+    /// <summary>
+    /// Work under a lost post gives no access. So a former holder who gets the work of that post again, as a substitute
+    /// or by name, gets it as a stand-in. His earlier cases stay closed to him.
+    /// </summary>
+    internal Assignee NewAssignee(PersonId person, string name, string post, OrganisationId organisation, string how)
+    {
+        var assignee = new Assignee(person, name, post, organisation, how);
+        return HasLostPost(assignee) ? assignee with { Role = Roles.StandInFor(post) } : assignee;
+    }
+
+    internal bool HasLostPost(Assignee assignee) =>
+        assignee.How != AsPerson
+        && Facts.Organisations.LostPostsOf(assignee.Person, Today).Contains((assignee.Role, assignee.Organisation));
+
+    /// <summary>Whether an assignee can still sign in and open the work.</summary>
+    internal bool HasAccess(Assignee assignee) => Facts.HasAccount(assignee.Person) && !HasLostPost(assignee);
 
     /// <summary>Who gets the work of a post. A substitute who cannot sign in any more counts as none.</summary>
     private ImmutableArray<Holder> Routed(
@@ -127,7 +144,7 @@ internal sealed class Routing(Run run) : RunPart(run)
             && Facts.HasAccount(substitute)
             ?
             [
-                new Assignee(
+                NewAssignee(
                     substitute,
                     Facts.Organisations.NameOf(substitute) ?? Facts.Member(substitute, Today)?.Name ?? "",
                     role,
@@ -277,11 +294,11 @@ internal sealed class Routing(Run run) : RunPart(run)
             ? visit.Handler ?? State.Organisation
             : null;
 
-    /// <summary>A colleague who got the work by name keeps it while able to sign in. The other assignees follow their posts.</summary>
+    /// <summary>A colleague who got the work by name keeps it while able to open it. The other assignees follow their posts.</summary>
     internal ImmutableArray<Assignee> HoldersAndColleagues(WorkItem item)
     {
         var named = item.Assignees.RemoveAll(holder => holder.How != Holder.Colleague);
-        var colleagues = named.RemoveAll(colleague => !Facts.HasAccount(colleague.Person));
+        var colleagues = named.RemoveAll(colleague => !HasAccess(colleague));
         var isTheirsAlone = !colleagues.IsEmpty && named.Length == item.Assignees.Length;
         if (isTheirsAlone)
             return colleagues;
@@ -303,7 +320,7 @@ internal sealed class Routing(Run run) : RunPart(run)
         }
         catch (RuleFaultException)
         {
-            var staying = item.Assignees.RemoveAll(holder => !Facts.HasAccount(holder.Person));
+            var staying = item.Assignees.RemoveAll(holder => !HasAccess(holder));
             return staying.IsEmpty ? LastResort(Definition.Step(item.Step)) : staying;
         }
     }

@@ -98,7 +98,7 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
         var isOwnStep = step.Id == item.Step;
         var isSame = isOwnStep && change.IsUnchanged;
         var isGivenByName = item.Assignees.Any(holder =>
-            holder.How == Holder.Colleague && Facts.HasAccount(holder.Person)
+            holder.How == Holder.Colleague && Run.Routing.HasAccess(holder)
         );
         var staysWithHolders = !IsPlain(item) || isOwnStep && isGivenByName;
         var assignees = staysWithHolders ? item.Assignees : Run.Routing.Assignees(step, token);

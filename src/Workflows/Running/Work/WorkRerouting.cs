@@ -32,7 +32,7 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
             ? Run.Routing.HoldersAndColleagues(item)
             : Run.Routing.HoldersToday(item);
         if (item.ClaimedBy is { } taker && StillMay(taker, item, assignees))
-            DropLeavers(item, assignees, reason);
+            KeepClaim(item, assignees, reason);
         else if (item.ClaimedBy is not null || !assignees.SequenceEqual(item.Assignees))
         {
             Emit(Assignment.Assigned(item.Id, "rerouted", assignees, null, null, reason));
@@ -40,12 +40,20 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>Keeps claimed work with its claimant, and drops the other assignees who have lost both their post and their account.</summary>
-    private void DropLeavers(WorkItem item, ImmutableArray<Assignee> holdersToday, string reason)
+    /// <summary>
+    /// Keeps claimed work with its claimant, and drops the other assignees who have lost both their post and their account.
+    /// An assignee who has changed posts keeps the work under the new one.
+    /// </summary>
+    private void KeepClaim(WorkItem item, ImmutableArray<Assignee> holdersToday, string reason)
     {
-        var staying = item.Assignees.RemoveAll(HasLeft);
-        if (staying.Length < item.Assignees.Length)
+        ImmutableArray<Assignee> staying = [.. item.Assignees.RemoveAll(HasLeft).Select(UnderCurrentPost)];
+        if (!staying.SequenceEqual(item.Assignees))
             Emit(Assignment.Assigned(item.Id, "rerouted", staying, item.ClaimedBy, item.DelegatedBy, reason));
+
+        Assignee UnderCurrentPost(Assignee assignee) =>
+            Run.Routing.HasLostPost(assignee)
+                ? holdersToday.FirstOrDefault(holder => holder.Person == assignee.Person, assignee)
+                : assignee;
 
         bool HasLeft(Assignee assignee) =>
             assignee.Person != item.ClaimedBy
@@ -60,9 +68,12 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
     {
         if (assignees.Any(assignee => assignee.Person == taker))
             return true;
+        var own = item.Assignees.FirstOrDefault(assignee => assignee.Person == taker);
+        if (own is not null && Run.Routing.HasLostPost(own))
+            return false;
         if (item.DelegatedBy is { } lender)
             return Facts.HasAccount(taker) && StillMay(lender, item with { DelegatedBy = null }, assignees);
-        return item.Assignees.FirstOrDefault(assignee => assignee.Person == taker) switch
+        return own switch
         {
             { How: Holder.Colleague } => Facts.HasAccount(taker),
             { How: Holder.AsSubstitute } => false,

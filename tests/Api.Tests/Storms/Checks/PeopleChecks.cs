@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Definitions;
@@ -48,6 +49,7 @@ internal sealed class PeopleChecks(Turn turn)
     {
         await CheckLeaversAsync();
         await CheckWorkHasSomebodyAsync();
+        CheckWorkFollowsPosts();
         CheckTree();
         CheckCasesFollowMergers();
     }
@@ -108,6 +110,21 @@ internal sealed class PeopleChecks(Turn turn)
             .Any(post =>
                 post.GetProperty("person").ToString() == $"{assignee.Person}" && post.Text("account") != "enabled"
             );
+
+    /// <summary>Such work is in no inbox.</summary>
+    private void CheckWorkFollowsPosts()
+    {
+        var hidden =
+            from @case in turn.Desk.Cases.Open
+            from item in @case.WorkItems.Values
+            from assignee in item.Assignees
+            where assignee.How != WorkItemAssigneeRow.ByName
+            where turn.Tree.LostPostsOf(assignee.Person, turn.Today).Contains((assignee.Role, assignee.Organisation))
+            where turn.Staff.HoldersOf(item).Contains(assignee.Person)
+            select $"{turn.Desk.Cases.LabelOf(@case.Id)} {item.Step}: {assignee}";
+        foreach (var work in hidden)
+            findings.Add("work waits under a post that its holder has lost", work);
+    }
 
     private void CheckCasesFollowMergers()
     {
