@@ -43,9 +43,11 @@ public static partial class OrganisationActs
         if (Remarks.TooLongIn(act) is { } tooLong)
             return OrganisationDecision.No(tooLong);
         var decision = DecideAlone(act, facts);
-        return decision.Refusal is null && TreeCheck.FaultOf(facts.Directory, decision.Organisations) is { } fault
+        if (decision.Refusal is not null)
+            return decision;
+        return TreeCheck.FaultOf(facts.Directory, decision.Organisations) is { } fault
             ? No(new() { [act is EndOrganisation ? "lastDay" : "from"] = fault })
-            : decision;
+            : CellLevels.Adjust(decision, facts);
     }
 
     private static OrganisationDecision DecideAlone(OrganisationAct act, OrganisationFacts facts)
