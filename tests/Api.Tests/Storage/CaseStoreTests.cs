@@ -559,6 +559,27 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         ]);
     }
 
+    [Theory]
+    [InlineData("\u0002not what the packer writes")]
+    [InlineData("[{\"cut off")]
+    [InlineData("[null]")]
+    public async Task A_damaged_entry_is_reported_and_the_other_cases_are_still_verified(string damaged)
+    {
+        var @case = await store.AcceptedAsync();
+        await store.AcceptedAsync();
+        var before = await store.Get<Verification>().RunAsync();
+        var read = new Statement("select payload from case_events where case_id = $1:case and number = 1");
+        var write = new Statement("update case_events set payload = $2:bytes where case_id = $1:case and number = 1");
+        var intact = await store.Store.SingleAsync(read.With(@case.Id), row => row.Bytes(0));
+
+        await store.Store.WriteAsync([write.With(@case.Id, System.Text.Encoding.UTF8.GetBytes(damaged))]);
+        var report = await store.Get<Verification>().RunAsync();
+        await store.Store.WriteAsync([write.With(@case.Id, intact)]);
+
+        report.Faults.ShouldBe([$"{@case.Id}: its content cannot be read"]);
+        report.Cases.ShouldBe(before.Cases - 1);
+    }
+
     [Fact]
     public async Task A_day_is_sealed_once_and_each_seal_is_bound_to_the_one_before()
     {

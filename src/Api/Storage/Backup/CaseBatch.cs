@@ -75,7 +75,7 @@ internal static class CaseBatch
     private static readonly Statement ReadFrozenPapers = InRange("frozen_papers", FrozenPaperStore.Columns);
     private static readonly Statement ReadItems = InRange(
         "work_items",
-        "item, step, class, state, version, claimed_by, returned, opened_at, done_at, done_by, outcome, due, statutory, unit_path, sheet_group, part"
+        "item, step, class, state, version, claimed_by, returned, opened_at, done_at, done_by, outcome, due, statutory, sheet_group, part"
     );
     private static readonly Statement ReadAssignees = InRange(
         "work_item_assignees",
@@ -87,7 +87,7 @@ internal static class CaseBatch
     );
     private static readonly Statement ReadDeadlines = InRange(
         "deadlines",
-        "deadline, \"of\", class, is_span, is_wait, work_item, statutory, start, due, passed, resting, next_at, unit_path, is_reminder, working_days, extended_by"
+        "deadline, \"of\", class, is_span, is_wait, work_item, statutory, start, due, passed, resting, next_at, is_reminder, working_days, extended_by"
     );
     private static readonly Statement ReadPapers = InRange(
         "papers",
@@ -101,7 +101,6 @@ internal static class CaseBatch
     private static readonly Statement ReadIndexed = InRange("search_texts", IndexRow.Columns);
     private static readonly Statement ReadOpenings = InRange("openings", "subject_key, period");
 
-    /// <exception cref="InvalidDataException">The content of one of the cases cannot be read.</exception>
     public static async Task<CaseAsStored[]> ReadAsync(
         IDatabase database,
         CaseId first,
@@ -115,10 +114,10 @@ internal static class CaseBatch
             new Query(ReadCases.With(first, last), row => cases[row.Case(row.LastColumn)] = new(row)),
             Of(ReadEntries, (@case, row) => @case.AddEntry(row)),
             Of(ReadFrozenPapers, (@case, row) => @case.AddPaper(row)),
-            Of(ReadItems, (@case, row) => @case.Tables.Put(WorkItemOf(@case.Id, row))),
+            Of(ReadItems, (@case, row) => @case.Tables.Put(WorkItemOf(@case, row))),
             Of(ReadAssignees, (@case, row) => @case.Tables.Put(AssigneeOf(@case.Id, row))),
             Of(ReadKnowers, (@case, row) => @case.Tables.Put(KnowerOf(@case.Id, row))),
-            Of(ReadDeadlines, (@case, row) => @case.Tables.Put(DeadlineOf(@case.Id, row))),
+            Of(ReadDeadlines, (@case, row) => @case.Tables.Put(DeadlineOf(@case, row))),
             Of(ReadPapers, (@case, row) => @case.Tables.Put(PaperOf(@case.Id, row))),
             Of(ReadMeetings, (@case, row) => @case.Tables.Put(MeetingOf(@case.Id, row))),
             Of(ReadMails, (@case, row) => @case.Tables.Mails[row.Text(0)] = EnvelopeOf(row)),
@@ -142,10 +141,11 @@ internal static class CaseBatch
     private static CaseTables.Envelope EnvelopeOf(Row row) =>
         new(row.Text(1), (Confidentiality)row.Int(2), row.Person(3), row.Text(4), row.IntOrNull(5));
 
-    private static WorkItemRow WorkItemOf(CaseId id, Row row) =>
+    /// <summary>The unit path is that of the case. A reorganisation may have rewritten it, and the entries do not record that.</summary>
+    private static WorkItemRow WorkItemOf(CaseAsStored @case, Row row) =>
         new()
         {
-            CaseId = id,
+            CaseId = @case.Id,
             Item = row.Int(0),
             Step = row.Text(1),
             Class = (Confidentiality)row.Int(2),
@@ -159,9 +159,9 @@ internal static class CaseBatch
             Outcome = row.TextOrNull(10),
             Due = row.DayOrNull(11),
             Statutory = row.Flag(12),
-            UnitPath = row.Text(13),
-            SheetGroup = row.TextOrNull(14),
-            Part = row.TextOrNull(15),
+            UnitPath = @case.UnitPath,
+            SheetGroup = row.TextOrNull(13),
+            Part = row.TextOrNull(14),
         };
 
     private static WorkItemAssigneeRow AssigneeOf(CaseId id, Row row) =>
@@ -194,10 +194,10 @@ internal static class CaseBatch
             By = row.Text(10),
         };
 
-    private static DeadlineRow DeadlineOf(CaseId id, Row row) =>
+    private static DeadlineRow DeadlineOf(CaseAsStored @case, Row row) =>
         new()
         {
-            CaseId = id,
+            CaseId = @case.Id,
             Deadline = row.Int(0),
             Of = row.Text(1),
             Class = (Confidentiality)row.Int(2),
@@ -210,10 +210,10 @@ internal static class CaseBatch
             Passed = row.Flag(9),
             Resting = row.Flag(10),
             NextAt = row.InstantOrNull(11),
-            UnitPath = row.Text(12),
-            IsReminder = row.Flag(13),
-            WorkingDays = row.IntOrNull(14),
-            ExtendedBy = row.Int(15),
+            UnitPath = @case.UnitPath,
+            IsReminder = row.Flag(12),
+            WorkingDays = row.IntOrNull(13),
+            ExtendedBy = row.Int(14),
         };
 
     private static PaperRow PaperOf(CaseId id, Row row) =>

@@ -66,30 +66,17 @@ internal sealed class CaseTables
             Put(row with { Lapsed = true });
     }
 
-    public void Compare(CaseTables replayed, string unitPath, CaseId id, VerifyTally count)
+    public void Compare(CaseTables replayed, CaseId id, VerifyTally count)
     {
         count.WorkItems += items.Count;
         count.Deadlines += deadlines.Count;
         count.Mails += Mails.Count;
         count.Papers += papers.Count;
         count.Meetings += meetings.Count;
-        // A reorganisation may have rewritten the unit path, and the entries do not record that.
-        Compare(
-            items.ToDictionary(pair => pair.Key, pair => pair.Value with { UnitPath = unitPath }),
-            replayed.items,
-            "work item",
-            id,
-            count
-        );
+        Compare(items, replayed.items, "work item", id, count);
         Compare(assignees, replayed.assignees, "assignee", id, count);
         Compare(knowers, replayed.knowers, "row of the circle", id, count);
-        Compare(
-            deadlines.ToDictionary(pair => pair.Key, pair => pair.Value with { UnitPath = unitPath }),
-            replayed.deadlines,
-            "deadline",
-            id,
-            count
-        );
+        Compare(deadlines, replayed.deadlines, "deadline", id, count);
         // Mails from earlier releases name no entry.
         Compare(
             Mails,

@@ -81,6 +81,19 @@ public sealed class Verification(
     {
         await referenceData.RefreshAsync(cancel);
         await index.BeginAsync(cancel);
+        // one thread checks the sums and seals, while the others check the cases
+        var tallies = await Task.WhenAll(CheckCasesAsync(cancel), Task.Run(() => CheckTotalsAsync(cancel), cancel));
+        var count = new VerifyTally();
+        foreach (var tally in tallies)
+            count.Add(tally, mark: null);
+        var report = count.Report();
+        if (log is not null)
+            await WriteAsync(report, log);
+        return report;
+    }
+
+    private async Task<VerifyTally> CheckCasesAsync(CancellationToken cancel)
+    {
         var count = new VerifyTally();
         var last = new CaseId(Guid.Empty);
         progress.Begin("Số hồ sơ đã kiểm tra", "Cases verified");
@@ -103,6 +116,13 @@ public sealed class Verification(
             last = ids[^1];
         }
         progress.Begin("Đang kiểm tra số tổng, nhật ký và dấu niêm phong", "Verifying sums, logs and anchors");
+        return count;
+    }
+
+    /// <summary>Checks what belongs to no single case.</summary>
+    private async Task<VerifyTally> CheckTotalsAsync(CancellationToken cancel)
+    {
+        var count = new VerifyTally();
         foreach (var fault in await SubCaseVerification.SumsAsync(database, cancel))
             count.Add(fault);
         foreach (var fault in await index.OtherFaultsAsync(cancel))
@@ -118,24 +138,19 @@ public sealed class Verification(
             count.Add(
                 $"the anchor of {broken.Day:yyyy-MM-dd} does not agree: an entry or paper written until then was changed, added or taken away"
             );
-        var report = count.Report();
-        if (log is not null)
-        {
-            await log.WriteLineAsync(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{report.Cases} cases, {report.Entries} entries, {report.WorkItems} work items, {report.Deadlines} deadlines, {report.Mails} mails, {report.Papers} papers, {report.Meetings} meetings, {report.MemberRows} register rows replayed, {report.Anchors} anchors"
-                )
-            );
-            foreach (var fault in report.Faults)
-                await log.WriteLineAsync(fault);
-            await log.WriteLineAsync(
-                report.IsWhole
-                    ? "everything agrees"
-                    : string.Create(CultureInfo.InvariantCulture, $"{report.Wrong} disagreements")
-            );
-        }
-        return report;
+        return count;
+    }
+
+    private static async Task WriteAsync(VerifyReport report, TextWriter log)
+    {
+        await log.WriteLineAsync(
+            $"{report.Cases} cases, {report.Entries} entries, {report.WorkItems} work items, {report.Deadlines} deadlines, "
+                + $"{report.Mails} mails, {report.Papers} papers, {report.Meetings} meetings, "
+                + $"{report.MemberRows} register rows replayed, {report.Anchors} anchors"
+        );
+        foreach (var fault in report.Faults)
+            await log.WriteLineAsync(fault);
+        await log.WriteLineAsync(report.IsWhole ? "everything agrees" : $"{report.Wrong} disagreements");
     }
 
     /// <summary>A concurrent change can make a case look wrong, so such a case is checked again: a real fault shows every time.</summary>
@@ -148,19 +163,20 @@ public sealed class Verification(
         return found;
     }
 
+    /// <summary>A damaged case stops the reading of its batch, so the batch is halved until that case is found.</summary>
     private async Task<Checked[]> CheckAsync(CaseId[] ids, CancellationToken cancel)
     {
         try
         {
             return await CheckRangeAsync(ids[0], ids[^1], cancel);
         }
-        catch (InvalidDataException) when (ids is [var id])
+        catch (Exception fault) when (DatabaseFaults.IsDamage(fault) && ids is [var id])
         {
             var found = new VerifyTally();
             found.Add(id, "its content cannot be read");
             return [new(id, await database.AnyAsync(IsRestricted.With(id), cancel), found)];
         }
-        catch (InvalidDataException)
+        catch (Exception fault) when (DatabaseFaults.IsDamage(fault))
         {
             var half = ids.Length / 2;
             return [.. await CheckAsync(ids[..half], cancel), .. await CheckAsync(ids[half..], cancel)];
@@ -217,7 +233,8 @@ public sealed class Verification(
                     moved: before is null || before.Organisation != state.Organisation
                 )
             );
-            await VerifyRegisterAsync(id, entry, count, cancel);
+            if (entry.Events.Any(@event => @event is RegisterChanged))
+                await VerifyRegisterAsync(id, entry, count, cancel);
         }
         if (!HasState(stored, state!))
             count.Add(id, "the state is not what the entries give");
@@ -225,7 +242,7 @@ public sealed class Verification(
             count.Add(id, "what it was opened for is not what its first entry says");
         if (state!.Version != stored.Version || CaseStatusNames.NameOf(state.Status) != stored.Status)
             count.Add(id, "version or status is not that of the state");
-        stored.Tables.Compare(replayed, stored.UnitPath, id, count);
+        stored.Tables.Compare(replayed, id, count);
         if (!count.IsWrong && !await index.AgreesAsync(stored, state, referenceData.Current.Definitions))
             count.Add(id, $"the search index has other words; {IndexVerification.Advice}");
         return state;

@@ -49,6 +49,7 @@ internal sealed class VerifyTally
             Meetings + count.Meetings,
             MemberRows + count.MemberRows
         );
+        Anchors += count.Anchors;
         wrong += count.wrong;
         faults.AddRange(count.faults.Take(Math.Max(0, Most - faults.Count)));
     }

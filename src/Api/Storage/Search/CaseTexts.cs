@@ -1,4 +1,5 @@
 using System.Net;
+using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Rules;
@@ -15,10 +16,14 @@ public sealed record CasePassage(TextKind Kind, Text Label, string Words);
 /// <summary>The texts of a case that everybody may read who sees the case. Nothing else enters the search index.</summary>
 internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry> history, DefinitionBook definitions)
 {
+    private static readonly ConditionalWeakTable<HumanStep, StepFields> FieldsByStep = [];
+
     private readonly Definition[] versions = Redaction.VersionsOf(state, definitions);
 
     /// <param name="Path">"step.field", or "step.field.column"</param>
     private sealed record Entered(string Path, Field Field, JsonElement Value);
+
+    private sealed record StepFields(Field[] WithText, Field[] WithPrivate);
 
     /// <summary>A quick test for the writer of a step. It ignores who may read the texts.</summary>
     public static bool MayExistIn(CaseState state, Definition definition) =>
@@ -76,7 +81,7 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
             .Concat(events.OfType<StepCorrected>().Select(corrected => (corrected.Step, corrected.Data)));
         return from form in forms
             from version in versions
-            from entered in ValuesOf(form.Step, FieldsOf(form.Step, version).Where(HoldsPrivate), form.Data)
+            from entered in ValuesOf(form.Step, FieldsOf(form.Step, version).WithPrivate, form.Data)
             where IsPrivate(entered.Field) && entered.Value.ValueKind != JsonValueKind.Null
             select entered;
     }
@@ -103,7 +108,7 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
 
     private static IEnumerable<Entered> ValuesOf(CaseState state, Definition definition) =>
         state.Visits.SelectMany(visit =>
-            ValuesOf(visit.Key, FieldsOf(visit.Key, definition).Where(HoldsText), visit.Value.Data)
+            ValuesOf(visit.Key, FieldsOf(visit.Key, definition).WithText, visit.Value.Data)
         );
 
     private static IEnumerable<Entered> ValuesOf(string path, IEnumerable<Field> fields, JsonElement form)
@@ -123,8 +128,13 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
         }
     }
 
-    private static ImmutableArray<Field> FieldsOf(string step, Definition definition) =>
-        definition.Nodes.GetValueOrDefault(step) is HumanStep human ? human.Fields : [];
+    private static StepFields FieldsOf(string step, Definition definition) =>
+        definition.Nodes.GetValueOrDefault(step) is HumanStep human
+            ? FieldsByStep.GetValue(human, Classify)
+            : new([], []);
+
+    private static StepFields Classify(HumanStep step) =>
+        new([.. step.Fields.Where(HoldsText)], [.. step.Fields.Where(HoldsPrivate)]);
 
     private static bool IsPrivate(Field field) => field.Private || field.Identity;
 

@@ -83,7 +83,7 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Turns
             var found = await texts.ReadAsync(cases, withPapers: true, cancel);
             return [.. found.SelectMany(@case => IndexedText.OfCase(@case.State, @case.Passages))];
         }
-        catch (Exception damage) when (damage is not OperationCanceledException && !DatabaseFaults.IsAway(damage))
+        catch (Exception fault) when (DatabaseFaults.IsDamage(fault))
         {
             var half = cases.Length / 2;
             return half == 0
