@@ -34,13 +34,16 @@ public sealed class DutyStore(IDatabase database)
         """
     );
 
-    // The first condition lets the database use the index of the cases that do not run.
-    private static readonly Statement ReadBulkLapses = new(
-        $"""
-        select unit_path, closed_at from {CaseRows.ForAnybody} c
-        where status <> 'running' and status = 'withdrawn' and outcome = '{ClosingReasons.Lapsed}'
-            and closed_at >= $1:long and unit_path >= $2:text and unit_path < $3:text
-        """
+    // "status <> 'running'" lets the database use the index of the cases that do not run.
+    private static readonly RareRows BulkLapses = new(
+        $"(select status from {CaseRows.ForSystem} where status <> 'running')",
+        "status = 'withdrawn'",
+        isWithdrawn =>
+            $"""
+                select unit_path, closed_at from {CaseRows.ForAnybody} c
+                where status <> 'running' and {isWithdrawn} and outcome = '{ClosingReasons.Lapsed}'
+                    and closed_at >= $1:long and unit_path >= $2:text and unit_path < $3:text
+                """
     );
 
     private static readonly Statement ReadOpened = new(
@@ -73,11 +76,14 @@ public sealed class DutyStore(IDatabase database)
         return lapses;
     }
 
-    public Task<List<BulkLapse>> BulkLapsesAsync(string path, DateOnly since) =>
-        database.ListAsync(
-            ReadBulkLapses.With(Instant.StartOf(since), path, SubCaseStore.EndOf(path)),
+    public async Task<List<BulkLapse>> BulkLapsesAsync(string path, DateOnly since)
+    {
+        var read = await BulkLapses.StatementAsync(database, path);
+        return await database.ListAsync(
+            read.With(Instant.StartOf(since), path, SubCaseStore.EndOf(path)),
             row => new BulkLapse(row.Text(0), row.Instant(1).Day)
         );
+    }
 
     public async Task<SuggestedPeriods> SuggestedAsync(string procedure, OrganisationId unit)
     {

@@ -4,7 +4,6 @@ using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Deadlines;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Leading;
 
@@ -39,20 +38,19 @@ public sealed record LateItem(
 public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private const string CatchUpRule = "opening.catch-up";
+    private const string IsLate = "d.due < $1:day";
 
     // Both tables are filtered by path, so the database can start with the late deadlines or the unit's cases, whichever are fewer.
-    private static readonly Statement ReadWithin = new(
-        Select("d.unit_path >= $2 and d.unit_path < $3 and c.unit_path >= $2 and c.unit_path < $3"),
-        Day,
-        Str,
-        Str
+    private static readonly RareRows LateWithin = new("deadlines d", IsLate, isLate =>
+        Select(
+            $"{isLate} and d.unit_path >= $2:text and d.unit_path < $3:text and c.unit_path >= $2 and c.unit_path < $3"
+        )
     );
 
     private static readonly Statement ReadUrged = new(
-        Select("(d.case_id, d.deadline) in (select case_id, deadline from urged_work where person = $2 and day = $3)"),
-        Day,
-        Int,
-        Day
+        Select(
+            $"{IsLate} and (d.case_id, d.deadline) in (select case_id, deadline from urged_work where person = $2:int and day = $3:day)"
+        )
     );
 
     private static readonly Statement CountPassed = new(
@@ -60,8 +58,11 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
     );
 
     /// <summary>What is late in the cases of a unit and below it, the oldest first.</summary>
-    public Task<List<LateItem>> WithinAsync(string path, DateOnly today, CancellationToken cancel = default) =>
-        ReadAsync(ReadWithin.With(today, path, SubCaseStore.EndOf(path)), today, cancel);
+    public async Task<List<LateItem>> WithinAsync(string path, DateOnly today, CancellationToken cancel = default)
+    {
+        var read = await LateWithin.StatementAsync(database, path, today);
+        return await ReadAsync(read.With(today, path, SubCaseStore.EndOf(path)), today, cancel);
+    }
 
     /// <summary>Returns the work of an urging that is still late.</summary>
     public Task<List<LateItem>> UrgedAsync(Urging urging, DateOnly today) =>
@@ -81,7 +82,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
             left join work_items w on w.case_id = d.case_id and w.state = 'open' and w.{ByClass.Open}
                 and (d.is_span or w.item = d.work_item)
             left join work_item_assignees a on a.case_id = w.case_id and a.item = w.item and a.box in ('mine', 'queue')
-            where d.due < $1 and {condition}
+            where {condition}
                 and c.status = 'running' and not d.is_wait and not d.is_reminder and not d.resting and d.{ByClass.Open}
             order by d.due, c.number, d.deadline, a.person
             """;

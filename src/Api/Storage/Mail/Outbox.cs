@@ -108,12 +108,13 @@ public sealed class Outbox
     public Outbox(IDatabase database, TimeProvider time)
     {
         (this.database, this.time) = (database, time);
-        // with open ranges, PostgreSQL expects many rows and reads the whole table
+        // With open ranges, PostgreSQL reads the whole table. Without the state beside each range, SQLite reads the whole queue.
         claim = new Statement(
             $"""
             update outbox set due_at = $2:long, attempts = attempts + 1 where id in (
-                select id from outbox where state = 'queued'
-                    and (due_at between {-long.MaxValue} and $1:long or due_at between $1 + {LongestWait} + 1 and {long.MaxValue})
+                select id from outbox
+                where (state = 'queued' and due_at between {-long.MaxValue} and $1:long
+                        or state = 'queued' and due_at between $1 + {LongestWait} + 1 and {long.MaxValue})
                     and (kind = '{MailKinds.Message}') = $4:flag
                 order by {Urgency}, due_at, id limit $3:int{database.SkipLocked})
             returning {Columns}, {Urgency}
