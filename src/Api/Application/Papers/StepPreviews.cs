@@ -22,7 +22,11 @@ public sealed record PreviewedPaper(PrintedPaperView Printed, ImmutableArray<Pap
 /// <param name="Refusal">why it cannot be sent yet. The papers then have dotted lines for what is missing, and no number</param>
 public sealed record StepPreview(IReadOnlyList<PreviewedPaper> Papers, Refusal? Refusal)
 {
+    public static readonly StepPreview Empty = new([], Refusal: null);
+
     public IEnumerable<FreePassage> Passages => Papers.SelectMany(paper => paper.Passages);
+
+    public AssumedView[] Assumed => [.. Papers.SelectMany(paper => paper.Printed.Assumed).Distinct()];
 
     public IReadOnlyList<MissingSign> MissingSigns =>
         [.. Papers.SelectMany(paper => paper.Printed.MissingSigns).DistinctBy(missing => missing.Sign)];

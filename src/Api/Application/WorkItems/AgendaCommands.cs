@@ -108,7 +108,7 @@ public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
         foreach (var (at, row) in Value.At(data, MeetingFields.Lines).Items.Index())
             if (
                 row is ObjectValue { Json: var typed }
-                && Value.At(typed, MeetingFields.Done).YesNo == true
+                && IsTicked(row)
                 && meeting.Lines.FirstOrDefault(line =>
                     !line.IsAlone && line.Item == Value.At(typed, MeetingFields.Item).Print()
                 )
@@ -120,6 +120,9 @@ public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
                     Value.At(typed, MeetingFields.Note) is { IsEmpty: false } note ? note.Print() : null
                 );
     }
+
+    private static bool IsTicked(Value line) =>
+        line is ObjectValue { Json: var typed } && Value.At(typed, MeetingFields.Done).YesNo == true;
 
     private static string PathOf(int row) => $"{MeetingFields.Lines}[{row}].{MeetingFields.Note}";
 
@@ -141,7 +144,7 @@ public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
         // only a meeting has lines, and one that was held has no outcome to choose
         if (
             request.Data is not { ValueKind: JsonValueKind.Object } data
-            || !data.TryGetProperty(MeetingFields.Lines, out _)
+            || !Value.At(data, MeetingFields.Lines).Items.Any(IsTicked)
         )
             return (lines, unrecorded);
         if (

@@ -130,8 +130,10 @@ internal sealed class Offers(Run run) : RunPart(run)
     /// <summary>Adds the values of read-only fields. A browser does not post them, but conditions read them.</summary>
     internal JsonElement WithReadOnly(HumanStep step, JsonElement typed)
     {
+        if (typed.ValueKind == JsonValueKind.Object && !step.Fields.Any(IsComputed))
+            return typed;
         var form = typed.ValueKind == JsonValueKind.Object ? JsonNode.Parse(typed.GetRawText())!.AsObject() : [];
-        foreach (var field in step.Fields.Where(field => field is { ReadOnly: true, Prefill: not null }))
+        foreach (var field in step.Fields.Where(IsComputed))
         {
             if (field.Prefill!.Of(Values(step, JsonSerializer.SerializeToElement(form))) is { IsEmpty: false } computed)
                 form[field.Id] = computed.ToJson();
@@ -143,13 +145,15 @@ internal sealed class Offers(Run run) : RunPart(run)
 
     private static JsonElement WithReadOnlyOf(HumanStep step, JsonElement form, JsonElement computed)
     {
+        if (!step.Fields.Any(IsComputed))
+            return form;
         var fields = form.EnumerateObject()
-            .Where(field => !IsComputed(field))
-            .Concat(computed.EnumerateObject().Where(IsComputed));
+            .Where(field => !IsComputed(step.Field(field.Name)))
+            .Concat(computed.EnumerateObject().Where(field => IsComputed(step.Field(field.Name))));
         return JsonSerializer.SerializeToElement(fields.ToDictionary(field => field.Name, field => field.Value));
-
-        bool IsComputed(JsonProperty field) => step.Field(field.Name) is { ReadOnly: true, Prefill: not null };
     }
+
+    private static bool IsComputed(Field? field) => field is { ReadOnly: true, Prefill: not null };
 
     private static OfferedOutcome Confirmation(string id, string vi, string en) =>
         new(new Outcome(id, new Text(vi, en)) { CommentRequired = id == "dispute", Final = id == "confirm" }, [], []);

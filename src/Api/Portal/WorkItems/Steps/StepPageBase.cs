@@ -5,7 +5,6 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Sittings;
 using Procedures.Api.Application.WorkItems;
-using Procedures.Api.OfficeFiles.Pdf;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Sittings;
 using Procedures.Api.Storage.WorkItems;
@@ -142,9 +141,9 @@ public abstract class StepPageBase : PortalPage
             )
         );
 
-    /// <summary>Returns the signs that the step's papers cannot print. The check-answers page reports them.</summary>
-    private protected async Task<IReadOnlyList<MissingSign>> MissingSignsAsync(CompleteRequest request) =>
-        View is { Prints: true } ? (await Printing.OfAsync(Viewer, Key, request, Language)).MissingSigns : [];
+    /// <summary>Prints the step's papers, if it has any. This is costly, so a request should do it once.</summary>
+    private protected async Task<StepPreview> PreviewAsync(CompleteRequest request) =>
+        View is { Prints: true } ? await Printing.OfAsync(Viewer, Key, request, Language) : StepPreview.Empty;
 
     private protected async Task Submit()
     {
@@ -183,7 +182,7 @@ public abstract class StepPageBase : PortalPage
                 else if (
                     NeedsCheck(typed.Outcome)
                     || (await Acts.EndsAsync(Viewer, Key, typed.Completion, Language)).Count > 0
-                    || (await MissingSignsAsync(typed.Completion)).Count > 0
+                    || (await PreviewAsync(typed.Completion)).MissingSigns.Count > 0
                 )
                     await KeepAsync(typed, Here + "/check?draft={draft}");
                 else
