@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 using Procedures.Api.Tests.Storms;
 using Procedures.Tests;
@@ -30,27 +29,5 @@ public sealed class OutageLogTests(PostgresServer postgres)
 
         log.Entries.ShouldContain(entry => entry.StartsWith("The database does not answer", StringComparison.Ordinal));
         string.Concat(log.Entries).Length.ShouldBeLessThan(2_000, string.Join('\n', log.Entries));
-    }
-
-    private sealed class KeptLog : ILoggerProvider, ILogger
-    {
-        public ConcurrentQueue<string> Entries { get; } = [];
-
-        public ILogger CreateLogger(string categoryName) => this;
-
-        public bool IsEnabled(LogLevel logLevel) => true;
-
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => null;
-
-        public void Log<TState>(
-            LogLevel logLevel,
-            EventId eventId,
-            TState state,
-            Exception? exception,
-            Func<TState, Exception?, string> formatter
-        ) => Entries.Enqueue($"{formatter(state, exception)}{exception}");
-
-        public void Dispose() { }
     }
 }

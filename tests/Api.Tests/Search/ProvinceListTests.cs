@@ -1,8 +1,13 @@
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.Search;
 using Procedures.Api.Tests.Campaigns;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Operation;
 using Procedures.Api.Tests.Portal;
 
 namespace Procedures.Api.Tests.Search;
@@ -20,6 +25,39 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
 
         officer.Texts(".best .whole").ShouldBe(["Chi bộ thôn 3", "Chi bộ thôn 3", "Chi bộ thôn 3"]);
         officer.Texts(".best li").ShouldAllBe(hit => hit.Contains("Đảng bộ xã Mẫu 77"));
+    }
+
+    [Fact]
+    public async Task A_member_is_found_in_one_of_hundreds_of_namesake_cells()
+    {
+        await host.Factory.Services.GetRequiredService<SearchIndexer>().CatchUpAsync();
+        var officer = await Visitor.SignInAsync(host, "chuyenvien.tinh");
+        await officer.OpenAsync("/search");
+        await officer.PostAsync("", ("q", "Huỳnh Thị thôn 3"));
+
+        officer.Texts(".best li").ShouldNotBeEmpty();
+        officer.Texts(".best li").ShouldAllBe(hit => hit.Contains("Huỳnh Thị") && hit.Contains("thôn 3"));
+    }
+
+    [Fact]
+    public async Task The_warm_up_prepares_every_page_and_logs_no_read()
+    {
+        var log = new KeptLog();
+        using var loggers = new LoggerFactory([log]);
+        using var warmUp = ActivatorUtilities.CreateInstance<WarmUp>(
+            host.Factory.Services,
+            loggers.CreateLogger<WarmUp>()
+        );
+        var database = host.Factory.Services.GetRequiredService<IDatabase>();
+        var countReads = new Statement(
+            "select (select count(*) from administration_acts) + count(*) from looks"
+        ).With();
+        var before = await database.SingleAsync(countReads, row => row.Long(0));
+
+        await warmUp.PrepareAsync();
+
+        log.Entries.ShouldBeEmpty();
+        (await database.SingleAsync(countReads, row => row.Long(0))).ShouldBe(before);
     }
 
     [Fact]

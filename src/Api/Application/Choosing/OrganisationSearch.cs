@@ -1,3 +1,4 @@
+using System.Collections;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Organisations;
@@ -10,27 +11,14 @@ internal static class OrganisationSearch
     /// <summary>Up to this many are compared one by one.</summary>
     private const int FewOrganisations = 500;
 
-    private static readonly DirectoryCache<OrganisationId, string[]> OwnWords = new(
-        (directory, _, id) => SearchWords.Split($"{directory.NameOf(id)} {directory.NameOf(id, english: true)}")
-    );
+    /// <summary>Thousands of cells have the same name. They share its words, which makes comparing them much quicker.</summary>
+    private static readonly DirectoryCache<string, string[]> WordsOfName = new((_, _, name) => SearchWords.Split(name));
 
-    private static readonly DirectoryCache<OrganisationId, string[]> AllWords = new(
-        (directory, day, id) =>
-            [.. Above(id, directory, day).Prepend(id).SelectMany(named => OwnWords.Get(directory, day, named))]
-    );
+    private static readonly DirectoryCache<OrganisationId, Entry> Entries = new(EntryOf);
 
-    /// <summary>The organisations by each of their words and by their code. Its key is the province.</summary>
+    /// <summary>Its key is the province.</summary>
     private static readonly DirectoryCache<OrganisationId, WordIndex> Index = new(
-        (directory, day, _) =>
-            new(
-                directory
-                    .All.SelectMany(
-                        unit => AllWords.Get(directory, day, unit.Id).Distinct(),
-                        (unit, word) => (Word: word, unit.Id)
-                    )
-                    .ToLookup(pair => pair.Word, pair => pair.Id),
-                directory.All.ToLookup(string? (unit) => unit.Code, unit => unit.Id)
-            )
+        (directory, day, _) => new([.. directory.All.Select(unit => Entries.Get(directory, day, unit.Id))])
     );
 
     private static readonly DirectoryCache<OrganisationId, OrganisationId[]> Subtrees = new(
@@ -50,13 +38,12 @@ internal static class OrganisationSearch
         var directory = context.Organisations;
         var today = context.Today;
         if (among.Skip(FewOrganisations).Any())
-        {
-            var candidates = Index.Get(directory, today, directory.Root).CandidatesFor(words, typed);
-            among = candidates.Count == 0 ? [] : among.Where(candidates.Contains);
-        }
-        return among
-            .Where(id => words.AreIn(AllWords.Get(directory, today, id)) || directory.Get(id).Code == typed)
-            .OrderByDescending(id => words.AreIn(OwnWords.Get(directory, today, id)));
+            among = Index.Get(directory, today, directory.Root).Narrow(among, words, typed);
+        var matching = among
+            .Select(id => Entries.Get(directory, today, id))
+            .Where(entry => words.AreIn(entry.AllWords) || entry.Code == typed)
+            .ToLookup(entry => words.AreIn(entry.OwnWords), entry => entry.Id);
+        return matching[true].Concat(matching[false]);
     }
 
     /// <summary>Returns the names above an organisation, up to its commune. For a commune, returns the province.</summary>
@@ -92,15 +79,49 @@ internal static class OrganisationSearch
         DateOnly day
     ) => directory.AncestorsAt(id, day).Where(above => above != directory.Root);
 
-    private sealed record WordIndex(ILookup<string, OrganisationId> ByWord, ILookup<string?, OrganisationId> ByCode)
+    private static Entry EntryOf(OrganisationDirectory directory, DateOnly day, OrganisationId id)
     {
-        /// <summary>Those that have the rarest of the words, or the code.</summary>
-        public HashSet<OrganisationId> CandidatesFor(SearchWords words, string? code)
+        var own = WordsOf(id);
+        return new(id, directory.Get(id).Code, own, [.. own, .. Above(id, directory, day).SelectMany(WordsOf)]);
+
+        string[] WordsOf(OrganisationId unit) =>
+            WordsOfName.Get(directory, day, $"{directory.NameOf(unit)} {directory.NameOf(unit, english: true)}");
+    }
+
+    /// <param name="AllWords">its own, and those of the names above it</param>
+    private sealed record Entry(OrganisationId Id, string Code, string[] OwnWords, string[] AllWords);
+
+    /// <summary>The organisations by each of their words and by their code.</summary>
+    private sealed class WordIndex(Entry[] entries)
+    {
+        /// <summary>A power of two. Ids that share a mark only make the caller compare a few more names.</summary>
+        private const int Marks = 1 << 16;
+
+        private readonly ILookup<string?, OrganisationId> byCode = entries.ToLookup(
+            string? (entry) => entry.Code,
+            entry => entry.Id
+        );
+
+        private readonly ILookup<char, IGrouping<string, OrganisationId>> byInitial = (
+            from entry in entries
+            from word in entry.AllWords.Distinct()
+            group entry.Id by word
+        ).ToLookup(word => word.Key[0]);
+
+        /// <summary>Keeps those that may have the rarest of the words, or the code.</summary>
+        public IEnumerable<OrganisationId> Narrow(IEnumerable<OrganisationId> among, SearchWords words, string? code)
         {
             var rarest = words
-                .Words.Select(typed => ByWord.Where(word => SearchWords.Matches(typed, word.Key)).ToArray())
+                .Words.Select(typed =>
+                    byInitial[typed[0]].Where(word => SearchWords.Matches(typed, word.Key)).ToArray()
+                )
                 .MinBy(matches => matches.Sum(units => units.Count()))!;
-            return [.. rarest.SelectMany(units => units), .. ByCode[code]];
+            var isMarked = new BitArray(Marks);
+            foreach (var id in rarest.SelectMany(units => units).Concat(byCode[code]))
+                isMarked[MarkOf(id)] = true;
+            return isMarked.HasAnySet() ? among.Where(id => isMarked[MarkOf(id)]) : [];
+
+            static int MarkOf(OrganisationId id) => id.Value & (Marks - 1);
         }
     }
 }

@@ -151,6 +151,9 @@ public sealed class SearchQueries(
     {
         if (reading.What.Length == 0)
             return [];
+        // a query with thousands of places is slow, and most words beside a place are no name at all
+        if (reading.Places?.Length > CaseSearch.FewPlaces && await names.IsNobodysNameAsync(reading.What))
+            return [];
         var scope = context.Viewer.ForReads();
         var places = reading.PathsIn(context);
         // SQLite reads synchronously on the calling thread

@@ -12,6 +12,8 @@ namespace Procedures.Api.Storage.Cases;
 /// <summary>Search conditions on cases, in addition to the list's filters. A null condition is ignored.</summary>
 public sealed record CaseSearch
 {
+    public const int FewPlaces = 100;
+
     public string[]? Numbers { get; init; }
 
     public PersonId[]? Subjects { get; init; }
@@ -26,7 +28,7 @@ public sealed record CaseSearch
     public string? Words { get; init; }
 
     /// <summary>The cases of few organisations are read whole and sorted.</summary>
-    internal bool HasFewPlaces => Places is { Length: <= 100 };
+    internal bool HasFewPlaces => Places is { Length: <= FewPlaces };
 
     internal OrganisationId[]? Organisations => Places?.Select(UnitPaths.Last).ToArray();
 }

@@ -60,4 +60,9 @@ public sealed class NameSearchStore(IDatabase database)
                 .Select(row => new NamedMember(row.Id, row.Name, row.BirthDate, row.Cell))
                 .ToListAsync();
     }
+
+    /// <summary>True if the index shows that no name in the whole province has these words.</summary>
+    public async Task<bool> IsNobodysNameAsync(string words) =>
+        await SearchIndex.CandidatesAsync(database, new(TextKind.Name, words)) is { } candidates
+        && candidates.All(key => key.Person is null);
 }
