@@ -64,12 +64,10 @@ internal sealed class HourBenchmark(
         await using var first = await StartAsync();
         await using var second = hosts > 1 ? await StartAsync() : null;
         crowd.Hosts = second is null ? [first.Url] : [first.Url, second.Url];
-        // in turn, so that the runtime has a core on which to optimise the code
-        await crowd.VisitInTurnAsync(WarmUpVisits * hosts, crowd.NewTally());
+        var hour = new HourBenchmark(crowd, TimeSpan.FromSeconds(Math.Max(10, options.Seconds)), table, ReadCpu);
+        await hour.WarmUpAsync(hosts);
         if (options.Rate is not null)
             Console.Error.WriteLine("The host is warm.");
-
-        var hour = new HourBenchmark(crowd, TimeSpan.FromSeconds(Math.Max(10, options.Seconds)), table, ReadCpu);
         if (options.Rate is { } rate)
             PrintRequests(await hour.TryAsync(rate));
         else
@@ -91,6 +89,28 @@ internal sealed class HourBenchmark(
                 smtp.OpenSettings("None"),
                 earlierProgram
             );
+    }
+
+    /// <summary>The runtime compiles busy code twice more. That takes a core for minutes, and is no cost of a visit.</summary>
+    private async Task WarmUpAsync(int hosts)
+    {
+        for (var round = 0; round < 2; round++)
+        {
+            // in turn, so that the runtime has a core on which to optimise the code
+            await crowd.VisitInTurnAsync(WarmUpVisits * hosts, crowd.NewTally());
+            await WaitUntilCalmAsync();
+        }
+    }
+
+    private async Task WaitUntilCalmAsync()
+    {
+        var pause = TimeSpan.FromSeconds(2);
+        TimeSpan before;
+        do
+        {
+            before = readCpu().Hosts;
+            await Task.Delay(pause);
+        } while (readCpu().Hosts - before > pause / 2);
     }
 
     private async Task MeasureAsync(bool overloads)

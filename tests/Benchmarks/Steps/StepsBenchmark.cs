@@ -54,7 +54,7 @@ internal static class StepsBenchmark
         await WarmUpAsync(ours, databases, writers: 1);
         await WarmUpAsync(limit, databases, writers: 1);
 
-        foreach (var writers in databases is SqliteDatabases ? new[] { 1, 16 } : [1, 4, 16])
+        foreach (var writers in new[] { 1, 4, 16 })
         {
             var (limits, laps) = (new List<Lap>(), new List<Lap>());
             for (var pair = 0; pair < Pairs; pair++)
