@@ -14,10 +14,13 @@ public sealed class TemplateTests(AnOffice office) : IClassFixture<AnOffice>
     private const string Decision = "/api/rules/template/admission-decision",
         Morning = "/api/rules/mail/morning";
 
-    private static object Entered(object typed, string from = "2027-01-01") =>
+    /// <summary>The office runs on the real clock. A change from this day is not yet in force for the other tests.</summary>
+    private static readonly DateOnly NextMonth = SampleRegister.Today.AddMonths(1);
+
+    private static object Entered(object typed) =>
         new
         {
-            from,
+            from = NextMonth,
             typed,
             reason = "Theo hướng dẫn mới",
         };
@@ -76,7 +79,7 @@ public sealed class TemplateTests(AnOffice office) : IClassFixture<AnOffice>
                 "/api/rules/template/redo-letter",
                 new
                 {
-                    from = "2027-06-01",
+                    from = NextMonth.AddMonths(5),
                     shipped = true,
                     reason = "Dùng lại bản chung",
                 }
@@ -86,10 +89,10 @@ public sealed class TemplateTests(AnOffice office) : IClassFixture<AnOffice>
             office.Services.GetRequiredService<PaperPress>(),
             office.Services.GetRequiredService<ReferenceDataCache>().Current
         );
-        string On(int year, int month) => press.On(register.Own, new DateOnly(year, month, 15)).TextOf("redo-letter");
-        On(2026, 12).ShouldBe(register.Shipped.Templates["redo-letter"]);
-        On(2027, 1).ShouldBe("<h1>Thư của xã</h1>\n");
-        On(2027, 6).ShouldBe(register.Shipped.Templates["redo-letter"]);
+        string On(DateOnly day) => press.On(register.Own, day).TextOf("redo-letter");
+        On(NextMonth.AddDays(-1)).ShouldBe(register.Shipped.Templates["redo-letter"]);
+        On(NextMonth).ShouldBe("<h1>Thư của xã</h1>\n");
+        On(NextMonth.AddMonths(5)).ShouldBe(register.Shipped.Templates["redo-letter"]);
     }
 
     [Fact]
@@ -105,15 +108,15 @@ public sealed class TemplateTests(AnOffice office) : IClassFixture<AnOffice>
         await office.Administrator.PostAsJsonAsync(Morning, Entered(changed)).JsonAsync();
         var register = office.Services.GetRequiredService<ReferenceDataCache>().Current;
         register
-            .Words("morning", new(2026, 12, 31), Language.Vietnamese)
+            .Words("morning", NextMonth.AddDays(-1), Language.Vietnamese)
             .Say("tasks", ("count", 2))
             .ShouldBe("2 việc chờ đồng chí");
         register
-            .Words("morning", new(2027, 1, 1), Language.Vietnamese)
+            .Words("morning", NextMonth, Language.Vietnamese)
             .Say("tasks", ("count", 2))
             .ShouldBe("Hôm nay có 2 việc");
         register
-            .Words("morning", new(2027, 1, 1), Language.English)
+            .Words("morning", NextMonth, Language.English)
             .Say("tasks", ("count", 2))
             .ShouldBe("2 tasks wait for you");
 
