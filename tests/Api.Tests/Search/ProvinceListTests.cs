@@ -35,8 +35,9 @@ public sealed class ProvinceListTests(AWholeProvince host) : IClassFixture<AWhol
         await officer.OpenAsync("/search");
         await officer.PostAsync("", ("q", "Huỳnh Thị thôn 3"));
 
-        officer.Texts(".best li").ShouldNotBeEmpty();
-        officer.Texts(".best li").ShouldAllBe(hit => hit.Contains("Huỳnh Thị") && hit.Contains("thôn 3"));
+        var members = officer.Texts(".best li").Except(["Xem thêm"]).ToArray();
+        members.ShouldNotBeEmpty();
+        members.ShouldAllBe(hit => hit.Contains("Huỳnh Thị") && hit.Contains("thôn 3"));
     }
 
     [Fact]
