@@ -1,4 +1,3 @@
-using System.Collections;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Organisations;
@@ -94,9 +93,6 @@ internal static class OrganisationSearch
     /// <summary>The organisations by each of their words and by their code.</summary>
     private sealed class WordIndex(Entry[] entries)
     {
-        /// <summary>A power of two. Ids that share a mark only make the caller compare a few more names.</summary>
-        private const int Marks = 1 << 16;
-
         private readonly ILookup<string?, OrganisationId> byCode = entries.ToLookup(
             string? (entry) => entry.Code,
             entry => entry.Id
@@ -108,7 +104,7 @@ internal static class OrganisationSearch
             group entry.Id by word
         ).ToLookup(word => word.Key[0]);
 
-        /// <summary>Keeps those that may have the rarest of the words, or the code.</summary>
+        /// <summary>Keeps those that have the rarest of the words, or the code.</summary>
         public IEnumerable<OrganisationId> Narrow(IEnumerable<OrganisationId> among, SearchWords words, string? code)
         {
             var rarest = words
@@ -116,12 +112,8 @@ internal static class OrganisationSearch
                     byInitial[typed[0]].Where(word => SearchWords.Matches(typed, word.Key)).ToArray()
                 )
                 .MinBy(matches => matches.Sum(units => units.Count()))!;
-            var isMarked = new BitArray(Marks);
-            foreach (var id in rarest.SelectMany(units => units).Concat(byCode[code]))
-                isMarked[MarkOf(id)] = true;
-            return isMarked.HasAnySet() ? among.Where(id => isMarked[MarkOf(id)]) : [];
-
-            static int MarkOf(OrganisationId id) => id.Value & (Marks - 1);
+            var candidates = rarest.SelectMany(units => units).Concat(byCode[code]).ToHashSet();
+            return candidates.Count == 0 ? [] : among.Where(candidates.Contains);
         }
     }
 }
