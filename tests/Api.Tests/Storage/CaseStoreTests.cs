@@ -560,10 +560,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Theory]
-    [InlineData("\u0002not what the packer writes")]
-    [InlineData("[{\"cut off")]
-    [InlineData("[null]")]
-    public async Task A_damaged_entry_is_reported_and_the_other_cases_are_still_verified(string damaged)
+    [InlineData("\u0002not what the packer writes", "ZstdException")]
+    [InlineData("[{\"cut off", "JsonReaderException")]
+    [InlineData("[null]", "NullReferenceException")]
+    public async Task A_damaged_entry_is_reported_and_the_other_cases_are_still_verified(string damaged, string cause)
     {
         var @case = await store.AcceptedAsync();
         await store.AcceptedAsync();
@@ -576,7 +576,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var report = await store.Get<Verification>().RunAsync();
         await store.Store.WriteAsync([write.With(@case.Id, intact)]);
 
-        report.Faults.ShouldBe([$"{@case.Id}: its content cannot be read"]);
+        report.Faults.ShouldBe([$"{@case.Id}: its content cannot be read ({cause})"]);
         report.Cases.ShouldBe(before.Cases - 1);
     }
 

@@ -173,7 +173,8 @@ public sealed class Verification(
         catch (Exception fault) when (DatabaseFaults.IsDamage(fault) && ids is [var id])
         {
             var found = new VerifyTally();
-            found.Add(id, "its content cannot be read");
+            // the exception's message may quote personal data, so only its type is named
+            found.Add(id, $"its content cannot be read ({fault.GetType().Name})");
             return [new(id, await database.AnyAsync(IsRestricted.With(id), cancel), found)];
         }
         catch (Exception fault) when (DatabaseFaults.IsDamage(fault))
