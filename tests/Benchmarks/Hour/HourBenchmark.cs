@@ -20,6 +20,8 @@ internal sealed class HourBenchmark(
     /// <summary>The search ends when a rate that failed is so near to one that held.</summary>
     private const double Precision = 1.15;
 
+    private static readonly TimeSpan LongestWaitForCalm = TimeSpan.FromMinutes(10);
+
     private static readonly Statement CountClockEntries = new(
         "select count(*) from case_events where at >= $1 and person is null",
         Column.Long
@@ -105,9 +107,12 @@ internal sealed class HourBenchmark(
     private async Task WaitUntilCalmAsync()
     {
         var pause = TimeSpan.FromSeconds(2);
+        var waited = Stopwatch.StartNew();
         TimeSpan before;
         do
         {
+            if (waited.Elapsed > LongestWaitForCalm)
+                throw new TimeoutException("The host has no visitors, but it still keeps half a core busy.");
             before = readCpu().Hosts;
             await Task.Delay(pause);
         } while (readCpu().Hosts - before > pause / 2);
