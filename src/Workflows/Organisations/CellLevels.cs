@@ -29,7 +29,7 @@ internal static class CellLevels
     {
         var earlierParents = tree.Find(unit.Id)?.Parents ?? [];
         var days = DaysOfChange(unit, earlierParents, tree);
-        if (days.All(day => AdjustedType(day) == TypeOf(unit, day)))
+        if (days.All(day => AdjustedType(day) == unit.TypeAt(day)))
             return unit;
 
         var types = new List<Dated<string>> { new(AdjustedType(days[0]), days[0]) };
@@ -44,7 +44,7 @@ internal static class CellLevels
 
         string AdjustedType(DateOnly day)
         {
-            var type = TypeOf(unit, day);
+            var type = unit.TypeAt(day);
             var isGrassroots = IsAboveGrassroots(unit.Parents, day);
             if (!OrganisationTypes.IsCell(type) || isGrassroots == IsAboveGrassroots(earlierParents, day))
                 return type;
@@ -72,9 +72,6 @@ internal static class CellLevels
         return [unit.Founded, .. days.Where(day => day > unit.Founded).Order()];
     }
 
-    private static string TypeOf(Organisation unit, DateOnly day) =>
-        unit.Types.RowAt(day)?.Value ?? OrganisationTypes.Cell;
-
     private static Text TypeName(Organisation unit, DateOnly day) =>
-        new(OrganisationTypes.NameOf(TypeOf(unit, day)), OrganisationTypes.NameOf(TypeOf(unit, day), english: true));
+        new(OrganisationTypes.NameOf(unit.TypeAt(day)), OrganisationTypes.NameOf(unit.TypeAt(day), english: true));
 }

@@ -63,6 +63,8 @@ public sealed record Organisation(
 
     private static bool IsFormerKind(Dated<string> flag) => flag.Value.StartsWith(FormerKind, StringComparison.Ordinal);
 
+    internal string TypeAt(DateOnly on) => Types.RowAt(on)?.Value ?? OrganisationTypes.Cell;
+
     public string? KindAt(DateOnly on) =>
         FormerKinds.Where(row => on <= row.To).MinBy(row => row.To) is { } then
             ? then.Value[FormerKind.Length..]

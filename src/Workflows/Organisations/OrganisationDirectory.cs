@@ -89,7 +89,7 @@ public sealed partial class OrganisationDirectory
                 : found.Name
             : $"#{id}";
 
-    public string TypeAt(OrganisationId id, DateOnly on) => Get(id).Types.RowAt(on)?.Value ?? OrganisationTypes.Cell;
+    public string TypeAt(OrganisationId id, DateOnly on) => Get(id).TypeAt(on);
 
     /// <summary>
     /// Checks whether an organisation has a flag on a day. Whether it has no standing committee is derived from its seats. The stored flag

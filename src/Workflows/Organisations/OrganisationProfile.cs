@@ -20,7 +20,7 @@ public sealed record OrganisationProfile(
             one.Name,
             one.NameEn,
             one.Code,
-            one.Types.RowAt(on)?.Value ?? OrganisationTypes.Cell,
+            one.TypeAt(on),
             one.KindAt(on),
             one.Area,
             Joined(one.MarksAt(on)),

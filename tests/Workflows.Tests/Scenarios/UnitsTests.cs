@@ -69,6 +69,18 @@ public sealed class UnitsTests
         province.Simulated.Organisations.All.Single(one => one.Name == "Chi bộ thôn 9");
 
     [Fact]
+    public void Two_grassroots_cells_merge_into_a_grassroots_cell()
+    {
+        var province = new AProvince("2026-03-02", Twelve with { Kind = "grassroots-cell" }, "cell-merge");
+
+        Merged(province, "2026-04-01");
+        province.On("2026-04-01");
+
+        var tree = province.Simulated.Organisations;
+        tree.TypeAt(Made(province).Id, Day("2026-04-01")).ShouldBe(OrganisationTypes.GrassrootsCell);
+    }
+
+    [Fact]
     public void Two_cells_are_counted_apart_to_the_last_day_and_as_one_from_the_next()
     {
         var province = FourteenAndNine("cell-merge");
