@@ -41,15 +41,16 @@ internal static class OpeningActs
                 .FormAsync(viewer, procedure.Id, null, GivenSubject.None, null, Language.Vietnamese);
             if (turn.Dice.Pick(form?.Choices.Items.Where(choice => choice.Hindrance is null) ?? []) is not { } choice)
                 continue;
+            var subject = SubjectOf(turn, procedure, choice);
             var body = new
             {
                 procedure = procedure.Id,
                 organisation = choice.Place.Value,
-                subject = SubjectOf(turn, procedure, choice),
+                subject,
             };
             var reply = await turn.PostAsync(starter, route, body);
             // the page must not tell beforehand that a restricted case stands in the way
-            if (reply.Code != Refusal.SpeakFirst.Code)
+            if (reply.Code != Refusal.SpeakFirst.Code && !AsksAboutNamesake(turn, procedure, subject, reply))
                 turn.ShouldAccept(reply, $"opening {procedure.Id}");
             if (!reply.IsDone)
                 return null;
@@ -76,10 +77,16 @@ internal static class OpeningActs
     private static object SubjectOf(Turn turn, Definition procedure, Choice choice) =>
         procedure.SubjectKind switch
         {
-            Subject.Applicant => new { name = $"Người Mẫu {turn.Dice.Between(1, 99_999)}", birthDate = "1996-03-10" },
+            Subject.Applicant => new Applicant($"Người Mẫu {turn.Dice.Between(1, 99_999)}", "1996-03-10"),
             Subject.Member => new { id = choice.Id },
             _ => new { id = choice.Place.Value },
         };
+
+    /// <summary>The dice may give two applicants one name. Then the program rightly asks whether they are one person.</summary>
+    private static bool AsksAboutNamesake(Turn turn, Definition procedure, object subject, Reply reply) =>
+        reply.Code == "already-open"
+        && subject is Applicant applicant
+        && turn.Desk.Cases.Open.Any(@case => @case.Procedure == procedure.Id && @case.Subject.Name == applicant.Name);
 
     private static Task<CaseId?> OpenCampaignAsync(Turn turn)
     {
@@ -102,4 +109,6 @@ internal static class OpeningActs
         if (suggested is not null && reply.Code != Refusal.SpeakFirst.Code)
             turn.ShouldAccept(reply, "a suggestion");
     }
+
+    private sealed record Applicant(string Name, string BirthDate);
 }
