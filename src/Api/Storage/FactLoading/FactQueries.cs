@@ -76,10 +76,13 @@ internal static class FactQueries
             _ => null,
         };
 
-    private static object? FromHistory(FactKey key, List<MemberRow> rows, Instant now) =>
-        key is FormerCellFact former
-            ? MemberHistory.FormerCell(rows, former.On, now)
-            : MemberHistory.AsOf(rows, ((MemberFact)key).On, now);
+    private static object? FromHistory(FactKey key, List<MemberRow> rows, Instant now)
+    {
+        if (key is FormerCellFact former)
+            return MemberHistory.FormerCell(rows, former.On, now);
+        var day = ((MemberFact)key).On;
+        return MemberHistory.AsOf(rows, day, now) ?? DaysBeforeRegister.RecordOf(rows, day, now);
+    }
 
     private static (Query, Func<object?>) OfPerson(PersonId person, Func<List<MemberRow>, object?> answer)
     {
@@ -109,9 +112,9 @@ internal static class FactQueries
     private static (Query, Func<object?>) OfRoll(RollFact roll)
     {
         var members = ImmutableArray.CreateBuilder<RollMember>();
-        return (new(StepStatements.ReadRoll.With(roll.Cell, roll.On), row =>
+        return (new(DaysBeforeRegister.ReadRoll.With(roll.Cell, roll.On), row =>
             {
-                if (MemberJson.Read(row.DecryptedText(0)) is { IsMember: true } member)
+                if (DaysBeforeRegister.RecordOf(row, roll.On) is { IsMember: true } member)
                     members.Add(RollMember.Of(member) with { HasMail = row.Int(1) > 0 });
             }), () => members.ToImmutable());
     }
@@ -119,9 +122,9 @@ internal static class FactQueries
     private static (Query, Func<object?>) OfCell(CellFact cell)
     {
         var members = ImmutableArray.CreateBuilder<MemberRecord>();
-        return (new(StepStatements.ReadRoll.With(cell.Cell, cell.On), row =>
+        return (new(DaysBeforeRegister.ReadRoll.With(cell.Cell, cell.On), row =>
             {
-                if (MemberJson.Read(row.DecryptedText(0)) is { IsMember: true, TemporaryHere: false } member)
+                if (DaysBeforeRegister.RecordOf(row, cell.On) is { IsMember: true, TemporaryHere: false } member)
                     members.Add(member);
             }), () => members.ToImmutable());
     }

@@ -47,7 +47,7 @@ internal static class StepStatements
     // if several rows of a person cover the day, the one written last counts
     public static readonly Statement ReadRoll = new(
         """
-        select record, case when exists (select 1 from persons p where p.id = r.person and p.email is not null) then 1 else 0 end from member_rows r where organisation = $1:int and valid_from <= $2:day and (valid_to is null or valid_to >= $2)
+        select record from member_rows r where organisation = $1:int and valid_from <= $2:day and (valid_to is null or valid_to >= $2)
         and not exists (select 1 from member_rows n where n.person = r.person and n.id > r.id and n.valid_from <= $2 and (n.valid_to is null or n.valid_to >= $2))
         order by person
         """
