@@ -7,11 +7,15 @@ public static class DayCells
 {
     /// <summary>Null for anything else, such as a year alone.</summary>
     /// <param name="latest">a two-digit year that would be after this day means 19xx</param>
-    public static DateOnly? Read(Cell cell, DateOnly latest)
+    public static DateOnly? Read(Cell cell, DateOnly latest) =>
+        ReadKnown(cell, latest) is { Part: KnownPart.Day } day ? day.First : null;
+
+    /// <summary>Also reads a month or a year alone, as a date of birth may be.</summary>
+    public static KnownDay? ReadKnown(Cell cell, DateOnly latest)
     {
         if (cell.Kind == CellKind.Day)
-            return Days.OfNumber(cell.Number, cell.Shown) is { Part: KnownPart.Day } counted ? counted.First : null;
-        return Days.Of(cell.Text, latest) is [{ Part: KnownPart.Day } typed] ? typed.First : null;
+            return Days.OfNumber(cell.Number, cell.Shown);
+        return Days.Of(cell.Text, latest) is [var typed] ? typed : null;
     }
 
     /// <summary>

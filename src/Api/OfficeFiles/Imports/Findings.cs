@@ -37,6 +37,7 @@ public sealed class Findings
 
     /// <summary>Each row whose personal number does not fit its person. A note names the first of them.</summary>
     public List<string> NumberWrongRows { get; } = [];
+    public TitleQuestions Titles { get; } = new();
     public int NumberChecked { get; set; }
     public int Probationers { get; set; }
     public Dictionary<string, (string Name, ImmutableArray<OrganisationId> Cells, int People)> Ambiguous { get; } = [];

@@ -74,6 +74,27 @@ public sealed class LabelledTable
         }
     }
 
+    /// <summary>The same for an upload.</summary>
+    public static async Task<(LabelledTable? Table, Refusal? Refusal)> ReadAsync(
+        Stream file,
+        IReadOnlyList<string> labels,
+        int mostRows,
+        int mostCharacters
+    )
+    {
+        var path = Path.GetTempFileName();
+        try
+        {
+            await using (var copy = File.OpenWrite(path))
+                await file.CopyToAsync(copy);
+            return Read(path, labels, mostRows, mostCharacters);
+        }
+        finally
+        {
+            File.Delete(path);
+        }
+    }
+
     private static (int Sheet, LabelledTable Table) Find(Book book, IReadOnlyList<string> labels)
     {
         var headers =

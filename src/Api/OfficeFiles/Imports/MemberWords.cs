@@ -114,19 +114,18 @@ internal static class MemberWords
     /// <param name="roles">the existing roles, which are matched by name</param>
     public static (string Role, PostLevel Level)? Post(string text, Roles roles)
     {
-        foreach (var part in text.Split(',', ';', '/', '+'))
+        foreach (var title in PartyTitle.In(text))
         {
-            var key = CellText.Key(part);
+            var key = title.Key.Replace("ubkt", "uy ban kiem tra", StringComparison.Ordinal);
             // in "Bí thư Đảng ủy xã Mẫu" the organisation follows the post
             var place = Places
                 .Select(place => $"{key} ".IndexOf($" {place} ", StringComparison.Ordinal))
                 .Where(at => at > 0)
                 .DefaultIfEmpty(key.Length)
                 .Min();
-            var committee = place < key.Length && !key[(place + 1)..].StartsWith('c');
-            var isOfProvince =
-                committee && Provinces.Any(name => key[(place + 1)..].StartsWith(name, StringComparison.Ordinal));
-            var above = isOfProvince ? PostLevel.Province : PostLevel.Committee;
+            var level = LevelOf(key[place..].TrimStart());
+            var committee = level is PostLevel.Committee or PostLevel.Province;
+            var above = level == PostLevel.Province ? PostLevel.Province : PostLevel.Committee;
             var deputy = key[..place].Contains("thuong truc", StringComparison.Ordinal);
             var rest = key[..place].Replace(" thuong truc", "", StringComparison.Ordinal);
             if (rest is "bi thu" or "bt")
@@ -135,18 +134,32 @@ internal static class MemberWords
                 return (Roles.CellDeputy, PostLevel.Cell);
             if (rest is "pho bi thu" or "pbt" && deputy)
                 return (Roles.StandingDeputySecretary, above);
-            if (
-                roles.Kinds.FirstOrDefault(post =>
-                    !post.At.IsEmpty
-                    && post.Id != Roles.Administrator
-                    && CellText.Key(post.Vi) is var name
-                    && (name == key || name == key[..place])
-                ) is
-                { } known
-            )
-                return (known.Id, known.At.Any(OrganisationTypes.IsCell) ? PostLevel.Cell : above);
+            if ((PostNamed(key, roles) ?? PostNamed(key[..place], roles)) is { } known)
+            {
+                if (known.At is [OrganisationTypes.Province])
+                    return (known.Id, PostLevel.Province);
+                return (known.Id, known.At.Any(OrganisationTypes.IsCell) && !committee ? PostLevel.Cell : above);
+            }
         }
         return null;
+    }
+
+    private static PostKind? PostNamed(string key, Roles roles) =>
+        roles.Kinds.FirstOrDefault(post =>
+            !post.At.IsEmpty && post.Id != Roles.Administrator && CellText.Key(post.Vi) == key
+        );
+
+    /// <summary>The level of the organisation that follows a title. Null if the words name none.</summary>
+    /// <param name="place">a key of <see cref="CellText"/></param>
+    public static PostLevel? LevelOf(string place)
+    {
+        if (Provinces.Any(Begins))
+            return PostLevel.Province;
+        if (Cells.Any(Begins))
+            return PostLevel.Cell;
+        return Places.Any(Begins) ? PostLevel.Committee : null;
+
+        bool Begins(string words) => $"{place} ".StartsWith($"{words} ", StringComparison.Ordinal);
     }
 
     /// <summary>Words that say that somebody holds no post.</summary>
@@ -162,15 +175,7 @@ internal static class MemberWords
 
     private static readonly string[] Provinces = ["tinh uy", "thanh uy", "dang bo tinh", "dang bo thanh pho"];
 
-    private static readonly string[] Places =
-    [
-        "chi bo",
-        "chi uy",
-        "cb",
-        "dang uy",
-        "dang bo",
-        "du",
-        "db",
-        .. Provinces,
-    ];
+    private static readonly string[] Cells = ["chi bo", "chi uy", "cb"];
+
+    private static readonly string[] Places = [.. Cells, "dang uy", "dang bo", "du", "db", .. Provinces];
 }

@@ -23,6 +23,7 @@ internal sealed class PersonRowReader(
         ? names.Within(plan.Scope, plan.Name, cells: true)
         : plan.TitleCells;
     private readonly ImmutableArray<LineFault>.Builder faults = ImmutableArray.CreateBuilder<LineFault>();
+    private readonly TitleReader titles = new(context.Directory, context.Today, context.Answers);
     private BookRow row = new();
 
     public MemberLine Read(BookRow read)
@@ -220,15 +221,16 @@ internal sealed class PersonRowReader(
 
     private (string Role, OrganisationId At)? Post(ImmutableArray<OrganisationId> cells)
     {
-        if (Text(Field.Post) is not { } text || MemberWords.IsNoPost(text))
+        if (Text(Field.Post) is not { } text || cells.IsEmpty)
             return null;
-        if (MemberWords.Post(text, context.Directory.Roles) is not var (role, level))
-            Fault("unknown-post", "post", $"Không hiểu chức vụ “{text}”.", $"The post “{text}” is not understood.");
-        else if (level == PostLevel.Province)
-            return (role, context.Directory.Root);
-        else if (cells is [var cell] && (level == PostLevel.Committee ? names.Above(cell) : cell) is { } at)
-            return (role, at);
-        return null;
+        var meanings = titles.Read(text, cells[0]);
+        foreach (var question in meanings.Select(meaning => meaning.Question).OfType<ReadQuestion>())
+            findings.Titles.Add(question);
+        foreach (var words in meanings.Where(meaning => meaning.IsUnknown).Select(meaning => meaning.Title.Words))
+            Fault("unknown-post", "post", $"Không hiểu chức vụ “{words}”.", $"The post “{words}” is not understood.");
+        var post = meanings.FirstOrDefault(meaning => meaning.Post is not null)?.Post;
+        // while the cell is unclear, only a post at the province is certain
+        return cells.Length == 1 || post?.At == context.Directory.Root ? post : null;
     }
 
     private delegate (string? Value, NumberState State) ReadNumber(in Cell cell, string text);

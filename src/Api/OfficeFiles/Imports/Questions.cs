@@ -111,6 +111,7 @@ public static class Questions
                     ]
                 )
             );
+        questions.AddRange(findings.Titles.MostFrequent);
         return questions.ToImmutable();
     }
 }

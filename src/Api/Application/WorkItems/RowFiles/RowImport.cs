@@ -35,7 +35,8 @@ public static class RowImport
     {
         FieldView[] columns = [.. repeat.Fields!.Where(column => !column.ReadOnly || column == repeat.KeyColumn)];
         FieldView[] names = [.. NameColumns(repeat)];
-        var (table, refusal) = await OpenAsync(file, [.. columns, .. names]);
+        string[] labels = [.. columns.Concat(names).Select(column => column.Label)];
+        var (table, refusal) = await LabelledTable.ReadAsync(file, labels, FormReader.MostRows, Draft.MostBytes);
         if (table is null)
             return (null, refusal!.Sentence);
 
@@ -99,26 +100,6 @@ public static class RowImport
     }
 
     private static string KeyIn(JsonObject row, FieldView key) => RowKeys.Of(row[key.Id]?.ToString());
-
-    private static async Task<(LabelledTable?, Refusal?)> OpenAsync(Stream file, FieldView[] columns)
-    {
-        var path = Path.GetTempFileName();
-        try
-        {
-            await using (var copy = File.OpenWrite(path))
-                await file.CopyToAsync(copy);
-            return LabelledTable.Read(
-                path,
-                [.. columns.Select(column => column.Label)],
-                FormReader.MostRows,
-                Draft.MostBytes
-            );
-        }
-        finally
-        {
-            File.Delete(path);
-        }
-    }
 
     private static Text? ReadColumn(FieldView column, Cell[] cells, JsonObject[] rows, DateOnly today)
     {

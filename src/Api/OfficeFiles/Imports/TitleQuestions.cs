@@ -1,0 +1,58 @@
+using Procedures.Organisations;
+using Procedures.Organisations.Matching;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>Collects the questions about the titles of one file. An answer applies to everybody who has that title.</summary>
+public sealed class TitleQuestions
+{
+    public const string Commune = "commune";
+
+    /// <summary>A column of jobs can have thousands of different titles. The lines of the rarer ones get a note.</summary>
+    private const int MostAsked = 20;
+
+    private readonly Dictionary<string, (ReadQuestion Question, int People)> found = [];
+
+    internal IEnumerable<ReadQuestion> MostFrequent =>
+        found.Values.OrderByDescending(title => title.People).Take(MostAsked).Select(title => title.Question);
+
+    internal void Add(ReadQuestion question) =>
+        found[question.Id] = (question, found.GetValueOrDefault(question.Id).People + 1);
+
+    internal static string IdOf(PartyTitle title) => $"title/{title.Key}";
+
+    internal static ReadQuestion WhichCommittee(PartyTitle title) =>
+        new(
+            IdOf(title),
+            new Text(
+                $"Trên chi bộ có nhiều cấp đảng ủy. “{title.Words}” là của đảng ủy nào?",
+                $"There are several committees above the cell. Which one does “{title.Words}” mean?"
+            ),
+            [
+                new("nearest", new Text("Đảng ủy ngay trên chi bộ", "The one directly above the cell")),
+                new(Commune, new Text("Đảng ủy xã, phường", "The commune's")),
+            ]
+        );
+
+    internal static ReadQuestion WhichBody(PartyTitle title, Bodies bodies)
+    {
+        string[] offered =
+        [
+            Bodies.CellCommittee,
+            Bodies.FullCommittee,
+            Bodies.StandingCommittee,
+            Bodies.InspectionCommission,
+        ];
+        return new(
+            IdOf(title),
+            new Text(
+                $"Chưa hiểu chức vụ “{title.Words}”. Người giữ chức vụ này là ủy viên của tập thể nào?",
+                $"The title “{title.Words}” is unknown. In which body does its holder have a seat?"
+            ),
+            [
+                new("none", new Text("Không phải ủy viên", "In none")),
+                .. offered.Select(body => new ReadChoice(body, bodies.Find(body)!.Name)),
+            ]
+        );
+    }
+}
