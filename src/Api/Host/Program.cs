@@ -19,6 +19,7 @@ using Procedures.Api.Host.Endpoints.Ratings;
 using Procedures.Api.Host.Endpoints.Records;
 using Procedures.Api.Host.Endpoints.Register;
 using Procedures.Api.Host.Endpoints.Rules;
+using Procedures.Api.Host.Endpoints.Seats;
 using Procedures.Api.Host.Endpoints.Setup;
 using Procedures.Api.Host.Endpoints.Signing;
 using Procedures.Api.Host.Endpoints.Sittings;
@@ -99,6 +100,7 @@ try
     app.MapPaperFiles();
     app.MapPaperWays();
     app.MapOrganisations();
+    app.MapSeats();
     app.MapSampleFiles();
     app.MapMemberLists();
     app.MapLists();
@@ -107,6 +109,7 @@ try
     app.MapPosts();
     app.MapSetup();
     app.MapRollout();
+    app.MapGaps();
     app.MapApprovals();
     app.MapPaperRegister();
     app.MapIssuing();
@@ -123,6 +126,7 @@ try
     app.MapStatistics();
     app.MapMeetings();
     app.MapRecords();
+    app.MapEarlierRecords();
     app.MapSittings();
     app.MapWrittenRounds();
     app.MapFigures();

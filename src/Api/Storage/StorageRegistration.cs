@@ -131,6 +131,7 @@ public static class StorageRegistration
         services.AddSingleton<CaseDryRun>();
         services.AddSingleton<UnitPathStore>();
         services.AddSingleton<PersonStore>();
+        services.AddSingleton<ListedTitleStore>();
         services.AddSingleton(provider => new ScenarioStore(
             Store(provider),
             Time(provider),

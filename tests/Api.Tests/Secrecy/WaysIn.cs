@@ -54,6 +54,23 @@ internal sealed class WaysIn(HttpClient administrator, int self, int insider, in
             ["an account for a member"] = () => Post("/api/users", new { person = 18 }),
             ["an inspection post for a friend"] = () => GivePost(friend, "inspection-officer"),
             ["a post and an account in bulk"] = () => HandOut(19, "inspection-officer"),
+            ["a seat on the inspection commission for a friend"] = () =>
+                Post(
+                    "/api/seats",
+                    new
+                    {
+                        seats = new[]
+                        {
+                            new
+                            {
+                                organisation = Committee,
+                                body = "inspection-commission",
+                                person = 18,
+                                from = Today,
+                            },
+                        },
+                    }
+                ),
             ["a lower class"] = () =>
                 PublishAsync("suspension", drawing => drawing["customProperties"]!["procedure"]!["class"] = "B"),
             ["a wider circle, through Studio"] = () =>

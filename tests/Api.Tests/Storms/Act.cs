@@ -24,6 +24,8 @@ internal sealed record Act(string Name, int Weight, Func<Turn, Task> RunAsync, F
         .. PaperActs.All,
         .. NationalActs.All,
         .. RegisterActs.All,
+        .. SeatActs.All,
+        .. EarlierRecordActs.All,
         .. AccountActs.All,
         .. AdministrationActs.All,
         .. RolloutActs.All,

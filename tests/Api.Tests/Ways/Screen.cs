@@ -50,8 +50,9 @@ internal sealed class Screen(HttpClient browser, Action<Screen> onLoad)
     public async Task PressAsync(IElement button) => await ShowAsync(await PostAsync(button));
 
     /// <summary>Chooses a file for the only list of the form, and has it read.</summary>
-    public async Task ReadRowsAsync(byte[] file) =>
-        await ShowAsync(await PostAsync(Find("button[value^='read-rows:']")!, file));
+    public Task ReadRowsAsync(byte[] file) => UploadAsync(Find("button[value^='read-rows:']")!, file);
+
+    public async Task UploadAsync(IElement button, byte[] file) => await ShowAsync(await PostAsync(button, file));
 
     /// <summary>Posts a form and leaves the page as it is, as a download does.</summary>
     public async Task<HttpResponseMessage> PostAsync(IElement button, byte[]? file = null)

@@ -4,6 +4,7 @@ using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Figures.Locks;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Seats;
 using Procedures.Api.Application.Setup;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Signing;
@@ -471,6 +472,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
             ),
             _ => RequestWords.Sentence(row, context)
                 ?? RegisterWords.Sentence(row, context)
+                ?? SeatWords.Sentence(row, context)
                 ?? Procedures.Api.Application.Papers.Books.PaperWords.Sentence(row, context)
                 ?? ClosingWords.Sentence(row, context)
                 ?? SignInWords.Sentence(row, context)

@@ -8,6 +8,7 @@ internal static class HealthRegistration
             .AddSingleton<IChecks, ServerChecks>()
             .AddSingleton<IChecks, SendingChecks>()
             .AddSingleton<IChecks, OfficeChecks>()
+            .AddSingleton<IChecks, GapChecks>()
             .AddSingleton<Doctor>()
             .AddSingleton<HealthWatch>();
 }

@@ -127,7 +127,11 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
         var paper = row.DecisionNo is { } number
             ? context.Say($"quyết định {number}", $"decision {number}")
             : context.Say("quyết định", "decision");
-        var decided = $"{context.Day(row.DecidedOn ?? row.RecordedOn)}: {paper}";
+        var entered = context.Day(row.RecordedOn);
+        var when = row.DecidedOn is { } day
+            ? context.Day(day)
+            : context.Say($"Ghi ngày {entered}", $"Entered on {entered}");
+        var decided = $"{when}: {paper}";
         // If this is the only sentence, it does not repeat the result that is shown beside it.
         if (alone && row is { Self: null, Cell: null } && votes.Count == 0)
         {

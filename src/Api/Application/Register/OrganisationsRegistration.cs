@@ -1,4 +1,6 @@
 using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Records.Earlier;
+using Procedures.Api.Application.Seats;
 
 namespace Procedures.Api.Application.Register;
 
@@ -15,6 +17,8 @@ internal static class OrganisationsRegistration
         services.AddSingleton<MovePreview>();
         services.AddSingleton<RegisterCommands>();
         services.AddSingleton<ProposalCommands>();
+        services.AddSingleton<SeatCommands>().AddSingleton<SeatQueries>().AddSingleton<SeatSuggestions>();
+        services.AddSingleton<EarlierRecords>().AddSingleton<EarlierFiles>();
         return services;
     }
 }

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Records.Earlier;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Users;
 
@@ -54,6 +55,8 @@ internal static class RegisterWords
             "organisation-moved" => new("Chuyển cấp trên", "Moved in the tree"),
             "organisation-merged" => new("Sáp nhập", "Merged"),
             "organisation-dissolved" => new("Giải thể", "Dissolved"),
+            EarlierRecords.Entered => new("Ghi thông tin trước đây", "Earlier record entered"),
+            EarlierRecords.Removed => new("Bỏ thông tin ghi nhầm", "Earlier record removed"),
             _ => null,
         };
 }

@@ -15,6 +15,7 @@ public sealed class RolloutPreviews(
     FirstDayStore firstDays,
     DailyOpenings openings,
     OpenCaseStore openCases,
+    GapQueries gaps,
     CaseClock clock
 )
 {
@@ -48,6 +49,7 @@ public sealed class RolloutPreviews(
         var byAwaitsOrder = current
             .Definitions.Drawn.Where(drawing => moves.Any(move => move.Group == drawing.Topic))
             .ToLookup(drawing => current.Definitions.IsOff(drawing.Id));
+        var beginning = moves.SelectMany(move => move.Units, (move, unit) => (move.Group, unit)).ToHashSet();
         var withoutOfficer = units.Where(unit => LacksOfficer(unit, directory, day));
         return new(
             day,
@@ -57,8 +59,13 @@ public sealed class RolloutPreviews(
             Opens: await OpeningsAsync(plan, byAwaitsOrder[false], morning, language),
             Officials: CountOfficials(units, directory, day),
             AwaitOrder: [.. byAwaitsOrder[true].Select(drawing => drawing.Name.In(language))],
-            WithoutOfficer: [.. withoutOfficer.Select(unit => RolloutQueries.NameOf(unit, directory, language))]
+            WithoutOfficer: [.. withoutOfficer.Select(unit => RolloutQueries.NameOf(unit, directory, language))],
+            Gaps: await gaps.PreviewAsync(Begins, day, language)
         );
+
+        bool Begins(Definition drawing, OrganisationId place) =>
+            beginning.Contains((drawing.Topic, Switchboard.UnitOf(place, directory, day)))
+            && !current.Definitions.IsOff(drawing.Id);
     }
 
     private async Task<List<RolloutOpeningView>> OpeningsAsync(

@@ -47,6 +47,7 @@ public sealed record RolloutPreviewView(bool Changes, RolloutStartView? Starts, 
 /// <param name="Officials">the people who hold a post in these units, and so can get mail about work</param>
 /// <param name="AwaitOrder">the names of procedures that stay off until an order comes</param>
 /// <param name="WithoutOfficer">the names of units that have no organisation officer to take the work</param>
+/// <param name="Gaps">what these procedures need in these units, and the office has not entered</param>
 public sealed record RolloutStartView(
     DateOnly Day,
     int Procedures,
@@ -55,7 +56,8 @@ public sealed record RolloutStartView(
     IReadOnlyList<RolloutOpeningView> Opens,
     int Officials,
     IReadOnlyList<string> AwaitOrder,
-    IReadOnlyList<string> WithoutOfficer
+    IReadOnlyList<string> WithoutOfficer,
+    IReadOnlyList<GapView> Gaps
 );
 
 public sealed record RolloutOpeningView(string Procedure, string Name, int Cases);

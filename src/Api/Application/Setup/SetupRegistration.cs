@@ -12,5 +12,6 @@ public static class SetupRegistration
             .AddSingleton<RolloutQueries>()
             .AddSingleton<RolloutPreviews>()
             .AddSingleton<RolloutCommands>()
+            .AddSingleton<GapQueries>()
             .AddSingleton<MailTrial>();
 }

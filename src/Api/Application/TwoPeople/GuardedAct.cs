@@ -4,6 +4,7 @@ using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Imports;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Seats;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Organisations;
@@ -27,6 +28,7 @@ public sealed record ApprovalResult(Refusal? Refusal, HandingOutResult? Accounts
 [JsonDerivedType(typeof(UndoPublication), "undo-publication")]
 [JsonDerivedType(typeof(Override), "override")]
 [JsonDerivedType(typeof(OnRegister), "register")]
+[JsonDerivedType(typeof(OnSeats), "seats")]
 [JsonDerivedType(typeof(ConfirmImport), "confirm-import")]
 [JsonDerivedType(typeof(UndoImport), "undo-import")]
 internal abstract record GuardedAct
@@ -109,6 +111,12 @@ internal abstract record GuardedAct
     {
         public override async Task<ApprovalResult> RunAsync(Viewer by, IServiceProvider services) =>
             new((await services.GetRequiredService<RegisterCommands>().DoAsync(by, Act)).Refusal);
+    }
+
+    internal sealed record OnSeats(SeatChange Change) : GuardedAct
+    {
+        public override async Task<ApprovalResult> RunAsync(Viewer by, IServiceProvider services) =>
+            new(await services.GetRequiredService<SeatCommands>().SaveAsync(by, Change));
     }
 
     internal sealed record ConfirmImport(int Number, int Version) : GuardedAct

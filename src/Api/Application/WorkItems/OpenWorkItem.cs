@@ -68,6 +68,7 @@ internal sealed class OpenWorkItem(
             Instructions = Say(step.Instructions),
             Basis = Words.Basis(step.Basis, offer.BasisOn ?? context.Today, context),
             Trouble = Say(offer.Trouble),
+            EmptyBody = offer.EmptyBody,
             Warnings = [.. offer.Warnings.Select(warning => context.Say(warning))],
             Obstacles = MayDoWork ? offer.Obstacles : [],
             NeedsFacts = step.NeedsFacts,

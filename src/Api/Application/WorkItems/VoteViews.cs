@@ -19,6 +19,10 @@ internal static class VoteViews
         var quorum = vote.Quorum.Threshold.Threshold;
         var basis = context.Say(vote.Threshold.ViWithSource, vote.Threshold.EnWithSource);
         var size = vote.Base.Size;
+        var nobodyCounts =
+            size == 0
+                ? context.Say("Chưa có ai được tính để biểu quyết vào ngày này.", "Nobody can vote on this day.")
+                : null;
         return new VoteView(
             Base: size,
             Counted: [.. names.Select(voter => new CountedView(voter.Member.Value, voter.Name))],
@@ -35,15 +39,17 @@ internal static class VoteViews
             Threshold: $"{context.Say(threshold.Vi, threshold.En)} {who}",
             Basis: basis,
             Body: $"{context.Organisations.Bodies.NameOf(vote.Body, context.English)}, {context.Organisations.NameOf(vote.Organisation, context.English)}",
-            Words: context.Say(
-                $"Cần {vote.Needed}/{size} phiếu ({threshold.Vi} {who} – {Source(vote.Threshold, context)})",
-                $"Needs {vote.Needed} of {size} votes ({threshold.En} of {who} – {Source(vote.Threshold, context)})"
-            ),
+            Words: nobodyCounts
+                ?? context.Say(
+                    $"Cần {vote.Needed}/{size} phiếu ({threshold.Vi} {who} – {Source(vote.Threshold, context)})",
+                    $"Needs {vote.Needed} of {size} votes ({threshold.En} of {who} – {Source(vote.Threshold, context)})"
+                ),
             Committee: vote.Committee,
-            QuorumWords: context.Say(
-                $"Cần có mặt ít nhất {vote.QuorumNeeded}/{size} ({quorum.Vi}{Assumed(vote.Quorum, context)})",
-                $"At least {vote.QuorumNeeded} of {size} must be present ({quorum.En}{Assumed(vote.Quorum, context)})"
-            )
+            QuorumWords: nobodyCounts
+                ?? context.Say(
+                    $"Cần có mặt ít nhất {vote.QuorumNeeded}/{size} ({quorum.Vi}{Assumed(vote.Quorum, context)})",
+                    $"At least {vote.QuorumNeeded} of {size} must be present ({quorum.En}{Assumed(vote.Quorum, context)})"
+                )
         );
     }
 

@@ -54,6 +54,10 @@ public sealed record WorkItemView
     /// <summary>Sentences about whom a later step of the case will affect. Empty if the procedure has no impact preview.</summary>
     public IReadOnlyList<string> Foreseen { get; init; } = [];
 
+    /// <summary>The body that is to meet, if the register lists none of its members.</summary>
+    [JsonIgnore]
+    public Seat? EmptyBody { get; init; }
+
     /// <summary>What has to happen first. Shown only to people who may do the work.</summary>
     [JsonIgnore]
     public IReadOnlyList<Obstacle> Obstacles { get; init; } = [];

@@ -17,6 +17,8 @@ internal static class HealthCommands
             await said.WriteLineAsync($"{MarkOf(check.Urgency), -5} {check.Id}: {check.State.Vi} / {check.State.En}");
             if (check.IsBad)
                 await said.WriteLineAsync($"      {check.Remedy.Vi}\n      {check.Remedy.En}");
+            if (check is { IsBad: true, Page: { } page })
+                await said.WriteLineAsync($"      → {page}");
         }
         return checks.Any(check => check.Urgency == Urgency.Now) ? 1 : 0;
     }

@@ -2,6 +2,7 @@ using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
@@ -19,7 +20,7 @@ public sealed record UsersFound(
 );
 
 /// <summary>
-/// Reads accounts, posts and absences for an act, and collects its changes. They are written in one commit, together with the entries of
+/// Reads accounts, posts, seats and absences for an act, and collects its changes. They are written in one commit, together with the entries of
 /// the audit log and the request to re-route open work.
 /// </summary>
 public sealed class UserChanges
@@ -72,6 +73,7 @@ public sealed class UserChanges
     private readonly List<Position> given = [];
     private readonly Dictionary<int, DateOnly> ended = [];
     private readonly Dictionary<PersonId, bool> onPaper = [];
+    private readonly Dictionary<(OrganisationId, string, PersonId, DateOnly), BodyMember> seats = [];
     private IReadOnlyCollection<Absence>? absences;
     private int nextPost;
 
@@ -97,6 +99,9 @@ public sealed class UserChanges
         await session.OneAsync<(string, string, OrganisationId)?>(ReadPerson.With(person), row =>
             (row.Text(0), row.Text(1), row.Organisation(2))
         );
+
+    public Task<Dictionary<PersonId, PersonSummary>> SummariesAsync(IEnumerable<PersonId> people) =>
+        PersonSummary.ReadAsync(session.ReadAsync, people);
 
     /// <summary>Returns a person's account. If there are several, it prefers an enabled one.</summary>
     public Task<Account?> AccountAsync(PersonId person) => FirstAsync(each => AccountStore.Reading(person, each));
@@ -234,6 +239,9 @@ public sealed class UserChanges
         calls.Add(EndPost.With(post.Id, last));
     }
 
+    /// <summary>Adds a seat, or replaces the one that begins on the same day.</summary>
+    public void Put(BodyMember seat) => seats[(seat.Organisation, seat.Body, seat.Person, seat.From)] = seat;
+
     /// <summary>Sets whether a person works on paper.</summary>
     public void WorksOnPaper(PersonId person, bool on)
     {
@@ -277,6 +285,11 @@ public sealed class UserChanges
     {
         var number = await AuditLog.NextAsync(session, entries.Count);
         var after = After();
+        if (seats.Count > 0)
+        {
+            after = (after ?? Directory).With(new TreeChange([], [], [.. seats.Values]));
+            calls.AddRange(seats.Values.Select(RegisterRows.Of));
+        }
         List<RoutingChange> routing = after is not null
             ? [.. RoutingChange.Between(Directory, clock.Today, after, clock.Today), .. presences]
             : presences;

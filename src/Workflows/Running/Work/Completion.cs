@@ -66,6 +66,9 @@ internal sealed class Completion(Run run) : RunPart(run)
         Run.Involvement.CheckInvolved(asked, data, errors);
         done = done with { Passages = TypedPassages.Read(done.Passages, errors) };
         var second = step.IsConfirmed ? Run.Confirmations.CheckSecondPerson(step, data, errors) : null;
+        // without members no chair can be chosen and no count is right, so the refusal begins with that cause
+        if (!errors.IsEmpty && EmptyBody.At(context) is { } empty)
+            throw new RefusedException(errors.ToRefusal() with { Sentence = empty.Sentence });
         RefuseOn(errors);
         if (second is { } person && Facts.HasAccount(person))
             return Run.Confirmations.AskToConfirm(item, done with { Data = data }, person, settled!);

@@ -28,6 +28,9 @@ public sealed record Offer(
     /// <summary>The information shown beside the form; null: none.</summary>
     public OfferedSheet? Sheet { get; init; }
 
+    /// <summary>The body that is to meet, if the register lists none of its members on that day.</summary>
+    public Seat? EmptyBody { get; init; }
+
     /// <summary>Its fields of points, by their ids.</summary>
     public ImmutableSortedDictionary<string, OfferedScores> Scores { get; init; } =
         ImmutableSortedDictionary<string, OfferedScores>.Empty;

@@ -27,6 +27,7 @@ internal sealed class Offers(Run run) : RunPart(run)
             asked = FormObstacles.WithLateReason(asked);
         var values = Values(asked, context.Typed);
         var sheet = step.Offer(context);
+        var emptyBody = confirms ? null : EmptyBody.At(context);
         var scores = StepContext.Try(() => Run.Scores.OfferScores(asked, context.Typed), out var unscored);
         var (foreseen, trouble) =
             asked.Foresees is { } later && !isLike ? Run.Effects.Foresee(later, values) : ([], null);
@@ -60,7 +61,8 @@ internal sealed class Offers(Run run) : RunPart(run)
             Step = asked with { Fields = [.. asked.Fields.Select(field => WithoutHiddenColumns(field, step, values))] },
             Part = context.Part,
             Sheet = sheet,
-            Trouble = sheet?.Trouble ?? unscored,
+            Trouble = emptyBody?.Sentence ?? sheet?.Trouble ?? unscored,
+            EmptyBody = emptyBody?.Seat,
             Meeting = meeting,
             FindsOutcome = !confirms && (step.Outcomes.Any(outcome => outcome.Computed) || !step.Parts.IsEmpty),
             Foreseen = foreseen,

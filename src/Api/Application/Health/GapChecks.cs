@@ -1,0 +1,39 @@
+using Procedures.Api.Application.Setup;
+
+namespace Procedures.Api.Application.Health;
+
+/// <summary>The units have what their procedures need. The result names no person, because it goes into logs and emails.</summary>
+internal sealed class GapChecks(GapQueries gaps) : IChecks
+{
+    private const string Id = "gaps";
+
+    public async Task<Check[]> RunAsync()
+    {
+        var counts = (await gaps.TodayAsync()).Where(gap => gap.Kind.Blocks).CountBy(gap => gap.Kind).ToArray();
+        if (counts.Length == 0)
+            return
+            [
+                Check.Fine(
+                    Id,
+                    "Các quy trình đang dùng có đủ điều kiện để chạy",
+                    "The procedures in use have what they need"
+                ),
+            ];
+
+        var state = new Text(
+            "Quy trình đang dùng còn thiếu điều kiện để chạy",
+            "Procedures in use lack something that they need"
+        );
+        return
+        [
+            new(Id, Urgency.ThisWeek, state)
+            {
+                Remedy = new(ToDo(Language.Vietnamese), ToDo(Language.English)),
+                Page = "/administration/gaps",
+            },
+        ];
+
+        string ToDo(Language language) =>
+            string.Join(" ", counts.Select(kind => $"{kind.Key.Action.In(language)} ({kind.Value})."));
+    }
+}

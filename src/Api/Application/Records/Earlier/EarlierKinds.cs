@@ -1,0 +1,124 @@
+using Procedures.Api.Storage.Rules;
+using Procedures.Organisations;
+using Procedures.Steps;
+using static Procedures.Api.Application.Records.Earlier.EarlierFieldType;
+
+namespace Procedures.Api.Application.Records.Earlier;
+
+/// <summary>The kinds of earlier records. Their fields have the ids under which procedures write the same records.</summary>
+internal static class EarlierKinds
+{
+    private const string GradesRule = "rating.grades";
+
+    private static readonly EarlierField OfYear = new(EarlierKind.Year, new("Năm", "Year"), Year);
+
+    private static readonly EarlierField[] Decision =
+    [
+        new("decisionNo", new("Số quyết định", "Decision number"), Words, IsRequired: false),
+        new(EarlierKind.DecisionDate, new("Ngày quyết định", "Decision date"), PastDay, IsRequired: false),
+    ];
+
+    private static readonly EarlierKind Congress = new(
+        "congress",
+        new("Đại hội, nhiệm kỳ", "Congress and term"),
+        RecordKinds.Congress,
+        [
+            new(EarlierKind.From, new("Ngày đại hội", "Day of the congress"), PastDay),
+            new("termName", new("Nhiệm kỳ", "Term"), Words),
+            new("termUntil", new("Ngày hết nhiệm kỳ", "End of the term"), Day),
+            new("seats", new("Số cấp ủy viên", "Number of seats"), Count, IsRequired: false),
+        ],
+        Keys: [EarlierKind.From]
+    )
+    {
+        OfOrganisations = true,
+    };
+
+    private static readonly EarlierKind Award = new(
+        "award-to-member",
+        new("Khen thưởng đảng viên", "Award to a member"),
+        RecordKinds.Award,
+        [
+            OfYear,
+            new("kind", new("Loại khen thưởng", "Kind of award"), Choice)
+            {
+                Options =
+                [
+                    new("year", new("Trong năm", "Of the year")),
+                    new("five-years", new("Năm năm liền", "Five years running")),
+                ],
+            },
+            new("form", new("Hình thức", "Form"), Choice)
+            {
+                Options =
+                [
+                    new("praise", new("Biểu dương", "Praise")),
+                    new("certificate", new("Giấy khen", "Certificate")),
+                    new("diploma", new("Bằng khen", "Diploma")),
+                ],
+            },
+            .. Decision,
+        ],
+        Keys: [EarlierKind.Year, "kind"]
+    );
+
+    private static readonly EarlierKind Badge = new(
+        "party-badge",
+        new("Huy hiệu Đảng", "Party badge"),
+        RecordKinds.Badge,
+        [
+            new("milestone", new("Năm tuổi Đảng", "Years of membership"), Count),
+            new(EarlierKind.From, new("Ngày quyết định", "Decision date"), PastDay),
+        ],
+        Keys: ["milestone"]
+    );
+
+    private static readonly EarlierKind ManagedAbove = new(
+        "managed-above",
+        new("Diện cấp trên quản lý", "Managed by the committee above"),
+        RecordKinds.PostManagement,
+        [
+            new("by", new("Cấp quản lý", "Managed by"), Words),
+            new(EarlierKind.From, new("Từ ngày", "From"), PastDay),
+            new(EarlierKind.To, new("Đến hết ngày", "Until"), Day, IsRequired: false),
+        ],
+        Keys: [EarlierKind.From]
+    );
+
+    public static EarlierKind[] All(ReferenceData office, DateOnly today)
+    {
+        var grades = office.Rules.TryAt(GradesRule, today, out var rule, office.Province) ? RuleChoices.Of(rule) : [];
+        var grade = new EarlierField("grade", new("Xếp loại", "Grade"), Choice) { Options = grades };
+        var rating = new EarlierKind(
+            "rating-of-member",
+            new("Xếp loại đảng viên", "Rating of a member"),
+            RecordKinds.Rating,
+            [OfYear, grade, .. Decision],
+            Keys: [EarlierKind.Year]
+        )
+        {
+            Rated = "member",
+        };
+        return
+        [
+            Congress,
+            rating,
+            rating with
+            {
+                Id = "rating-of-organisation",
+                Name = new("Xếp loại tổ chức", "Rating of an organisation"),
+                Rated = "organisation",
+                OfOrganisations = true,
+            },
+            Award,
+            Award with
+            {
+                Id = "award-to-organisation",
+                Name = new("Khen thưởng tổ chức", "Award to an organisation"),
+                OfOrganisations = true,
+            },
+            Badge,
+            ManagedAbove,
+        ];
+    }
+}

@@ -1,0 +1,109 @@
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Register;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Records.Earlier;
+
+/// <summary>An earlier record as it was typed.</summary>
+/// <param name="Subject">the id of the member or the organisation</param>
+/// <param name="Values">by the ids of the kind's fields</param>
+public sealed record EarlierRow(int Subject, IReadOnlyDictionary<string, string?>? Values);
+
+/// <summary>A record to write. If it has an id, it replaces that row.</summary>
+internal sealed record EarlierChange(EarlierSubject Subject, RegisterRecord Record, RegisterRecord? Former);
+
+/// <summary>Compares typed records with the stored ones. The preview of a file and the command both use it.</summary>
+internal sealed class EarlierPlan(
+    EarlierKind kind,
+    Dictionary<int, EarlierSubject> subjects,
+    ILookup<int, StoredRecord> stored,
+    DateOnly today
+)
+{
+    private static readonly Refusal NotAllowed = new(
+        Refusal.NotAllowed.Code,
+        "Đồng chí chỉ ghi được cho đảng viên, tổ chức thuộc phạm vi của mình, và không ghi cho chính mình.",
+        "You can enter records only within your own organisations, and not about yourself."
+    );
+
+    private static readonly Refusal DecidedByCase = new(
+        "decided-by-case",
+        "Mục này do một hồ sơ ghi vào sổ. Muốn sửa thì mở lại hồ sơ đó.",
+        "A case has written this record. Reopen that case to change it."
+    );
+
+    private static readonly Refusal Twice = new(
+        "listed-twice",
+        "Mục này đã có ở một dòng phía trên.",
+        "An earlier row has the same record."
+    );
+
+    private readonly HashSet<(int Subject, string Key)> listed = [];
+
+    public List<EarlierChange> Changes { get; } = [];
+
+    public static async Task<EarlierPlan> LoadAsync(
+        Func<Query[], Task> read,
+        EarlierKind kind,
+        IEnumerable<int> ids,
+        Viewer viewer,
+        OrganisationDirectory directory
+    )
+    {
+        var subjects = await EarlierSubject.FindAsync(read, kind, ids, viewer, directory);
+        var stored =
+            subjects.Count == 0
+                ? []
+                : await EarlierRecordStore.ReadAsync(read, kind.Record, kind.OfOrganisations, subjects.Keys);
+        return new(
+            kind,
+            subjects,
+            stored.Where(row => kind.Includes(row.Record)).ToLookup(row => row.Subject),
+            viewer.Today
+        );
+    }
+
+    /// <summary>Null if the viewer may not enter records about it.</summary>
+    public EarlierSubject? Subject(int id) => subjects.GetValueOrDefault(id);
+
+    public IEnumerable<StoredRecord> RecordsOf(int subject) => stored[subject];
+
+    /// <summary>Adds the row to the changes, unless the register has it already.</summary>
+    public Refusal? Enter(EarlierRow row)
+    {
+        if (Subject(row.Subject) is not { } subject)
+            return NotAllowed;
+        var (record, refusal) = kind.Read(row.Values ?? ImmutableDictionary<string, string?>.Empty, today);
+        if (record is null)
+            return refusal;
+        var key = kind.KeyOf(record);
+        if (!listed.Add((row.Subject, key)))
+            return Twice;
+
+        var former = stored[row.Subject].FirstOrDefault(known => kind.KeyOf(known.Record) == key);
+        if (
+            former is not null
+            && kind.Describe(former.Record, Language.Vietnamese) == kind.Describe(record, Language.Vietnamese)
+        )
+            return null;
+        if (former is { IsOfCase: true })
+            return DecidedByCase;
+        Changes.Add(new(subject, record with { Id = former?.Record.Id ?? 0 }, former?.Record));
+        return null;
+    }
+
+    /// <summary>A record that is gone already is no error.</summary>
+    public Refusal? Remove(int subjectId, long id)
+    {
+        if (Subject(subjectId) is not { } subject)
+            return NotAllowed;
+        var found = stored[subjectId].FirstOrDefault(known => known.Record.Id == id);
+        if (found is { IsOfCase: true })
+            return DecidedByCase;
+        if (found is not null)
+            Changes.Add(new(subject, found.Record with { State = RegisterRecord.Annulled }, Former: null));
+        return null;
+    }
+}

@@ -1,0 +1,120 @@
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Records.Earlier;
+
+/// <param name="IsOfCase">a case wrote it, so it cannot be changed here</param>
+public sealed record EarlierRecordView(long Id, string Words, bool IsOfCase);
+
+/// <param name="Name">of the member or the organisation</param>
+public sealed record EarlierRecordsView(string Name, IReadOnlyList<EarlierRecordView> Items);
+
+/// <summary>Lists, enters and removes earlier records. One commit stores the records and their entries in the audit log.</summary>
+public sealed class EarlierRecords(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
+{
+    public const int MostRows = 5_000;
+    internal const string Entered = "record-entered";
+    internal const string Removed = "record-removed";
+
+    private static readonly Refusal WrongCount = new(
+        "invalid",
+        $"Mỗi lần ghi được từ 1 đến {Written.Number(MostRows)} dòng.",
+        $"Send between 1 and {MostRows} rows at once."
+    );
+
+    public EarlierKind[] Kinds => EarlierKinds.All(referenceData.Current, clock.Today);
+
+    public EarlierKind? Find(string? id) => Array.Find(Kinds, kind => kind.Id == id);
+
+    /// <summary>Null if the viewer may not enter records about the subject.</summary>
+    public async Task<EarlierRecordsView?> ListAsync(Viewer viewer, EarlierKind kind, int subject, Language language)
+    {
+        var plan = await PlanAsync(viewer, kind, [subject]);
+        var records = plan.RecordsOf(subject)
+            .Select(row => new EarlierRecordView(row.Record.Id, kind.Describe(row.Record, language), row.IsOfCase));
+        return plan.Subject(subject) is { } found ? new(found.Name, [.. records]) : null;
+    }
+
+    /// <summary>Stores all rows, or none.</summary>
+    public async Task<Refusal?> EnterAsync(Viewer by, EarlierKind kind, EarlierRow[] rows)
+    {
+        if (rows.Length is 0 or > MostRows)
+            return WrongCount;
+        return await WriteAsync(by, kind, rows.Select(row => row.Subject), plan =>
+            rows.Select(plan.Enter).OfType<Refusal>().FirstOrDefault()
+        );
+    }
+
+    public Task<Refusal?> RemoveAsync(Viewer by, EarlierKind kind, int subject, long id) =>
+        WriteAsync(by, kind, [subject], plan => plan.Remove(subject, id));
+
+    internal Task<EarlierPlan> PlanAsync(Viewer viewer, EarlierKind kind, IEnumerable<int> subjects) =>
+        EarlierPlan.LoadAsync(
+            queries => database.ReadAsync(default, queries),
+            kind,
+            subjects,
+            viewer,
+            referenceData.Current.Directory
+        );
+
+    private Task<Refusal?> WriteAsync(
+        Viewer by,
+        EarlierKind kind,
+        IEnumerable<int> subjects,
+        Func<EarlierPlan, Refusal?> decide
+    ) =>
+        database.RunAsync(
+            async session =>
+            {
+                // waits for other edits of the register, so that two officers cannot enter the same record twice
+                await AuditLog.NextAsync(session, entries: 0);
+                var plan = await EarlierPlan.LoadAsync(
+                    session.ReadAsync,
+                    kind,
+                    subjects,
+                    by,
+                    referenceData.Current.Directory
+                );
+                var refusal = decide(plan);
+                if (refusal is null && plan.Changes.Count > 0)
+                {
+                    var firstEntry = await AuditLog.NextAsync(session, plan.Changes.Count);
+                    await session.CommitAsync([
+                        .. plan.Changes.SelectMany((change, index) => CallsOf(change, kind, by, firstEntry + index)),
+                    ]);
+                }
+                return refusal;
+            },
+            alone: true
+        );
+
+    private Call[] CallsOf(EarlierChange change, EarlierKind kind, Viewer by, int entryNumber)
+    {
+        var (subject, record, former) = change;
+        var path = referenceData.Current.Directory.PathAt(subject.Place, clock.Today);
+        var before = former is null ? "" : $"{kind.Describe(former, Language.Vietnamese)} → ";
+        var entry = new AuditLogEntry(
+            subject.Person ?? default,
+            subject.Name,
+            Organisation: subject.Place,
+            Detail: $"{kind.Name.Vi}. {before}{kind.Describe(record, Language.Vietnamese)}"
+        );
+        return
+        [
+            EarlierRecordStore.Adding(
+                record,
+                subject.Person,
+                kind.OfOrganisations ? subject.Place : null,
+                path,
+                clock.Now
+            ),
+            AuditLog.Adding(entryNumber, clock.Now, by.Person, by.Name, record.Counts ? Entered : Removed, entry),
+        ];
+    }
+}

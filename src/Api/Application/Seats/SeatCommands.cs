@@ -1,0 +1,102 @@
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Users;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Seats;
+
+/// <summary>Enters and corrects the members of bodies. One commit stores the seats and their entries in the audit log.</summary>
+public sealed class SeatCommands(
+    UserTransactions users,
+    TwoPersonRule rule,
+    ReferenceDataCache referenceData,
+    Rerouting rerouting
+)
+{
+    private const int MostSeats = 30_000;
+    private const int LongestReason = 500;
+
+    /// <summary>Returns null if the change is stored, or if the register had it already.</summary>
+    public async Task<Refusal?> SaveAsync(Viewer by, SeatChange change, Idempotency? idempotency = null)
+    {
+        if (FaultOf(change) is { } fault)
+            return fault;
+        var refusal = await rule.GuardAsync(ActingUser.Of(by), guard =>
+            users.RunAsync(changes => SaveAsync(by, change, idempotency, guard, changes), guard.BeginAsync)
+        );
+        if (refusal is not null)
+            return refusal;
+        await referenceData.RefreshAsync();
+        await rerouting.SoonAsync();
+        return null;
+    }
+
+    private static Refusal? FaultOf(SeatChange change)
+    {
+        var count = change.Given.Length + change.Replaced.Length;
+        if (count == 0)
+            return Refusal.At(
+                "person",
+                "invalid",
+                new("Đề nghị chọn ít nhất một người.", "Choose at least one person.")
+            );
+        if (count > MostSeats)
+            return new(
+                "too-many",
+                $"Mỗi lần ghi được tối đa {Written.Number(MostSeats)} ủy viên. Đề nghị làm theo từng đảng bộ.",
+                $"At most {MostSeats} seats can be saved at once. Take one committee at a time."
+            );
+        if (change.Reason?.Length > LongestReason)
+            return Refusal.At(
+                "reason",
+                "invalid",
+                new($"Lý do dài quá {LongestReason} ký tự.", $"The reason is longer than {LongestReason} characters.")
+            );
+        return !change.Replaced.IsEmpty && string.IsNullOrWhiteSpace(change.Reason)
+            ? Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence)
+            : null;
+    }
+
+    private static async Task<Refusal?> SaveAsync(
+        Viewer by,
+        SeatChange change,
+        Idempotency? idempotency,
+        AccessGuard guard,
+        UserChanges changes
+    )
+    {
+        var directory = changes.Directory;
+        var places = change.Given.Concat(change.Replaced).Select(seat => seat.Organisation).Distinct();
+        if (!places.All(place => SeatRules.MayEdit(by, place, directory)))
+            return Refusal.NotAllowed;
+        if (await changes.RepeatsAsync(idempotency) is { } isSame)
+            return isSame ? null : Idempotency.KeyReused;
+
+        var people = await changes.SummariesAsync(change.Given.Select(seat => seat.Person));
+        var eligible = people.Values.Where(person =>
+            person.State == MemberStates.Official && by.Sees(directory.PathAt(person.Cell, by.Today))
+        );
+        var plan = new SeatPlan(directory, eligible.ToDictionary(person => person.Id), by.Today);
+        if (plan.Apply(change) is { } refusal)
+            return refusal;
+        if (
+            guard.Check(new GuardedAct.OnSeats(change), SeatAccess.ChangeOf([.. plan.Gained], change.Reason, guard)) is
+            { } held
+        )
+            return held;
+
+        foreach (var seat in plan.Removed)
+            changes.Put(seat.EndedBefore(seat.From));
+        foreach (var seat in plan.Added)
+            changes.Put(seat);
+        foreach (var (act, entry) in SeatWords.EntriesOf(plan, change.Reason))
+            changes.Log(act, entry);
+        await changes.CommitAsync(by.Person, by.Name, idempotency);
+        return null;
+    }
+}

@@ -1,0 +1,82 @@
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Users;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Seats;
+
+/// <summary>The texts about seats on pages and in the audit log.</summary>
+public static class SeatWords
+{
+    private const string Given = "seat-given";
+    private const string Corrected = "seat-corrected";
+    private const string Removed = "seat-removed";
+
+    /// <summary>"từ 01/07/2025 đến hết 30/06/2030"</summary>
+    public static Text Days(DateOnly from, DateOnly? to) =>
+        to is { } last
+            ? new(
+                $"từ {Written.Date(from)} đến hết {Written.Date(last)}",
+                $"from {Written.Date(from)} to {Written.Date(last)}"
+            )
+            : new($"từ {Written.Date(from)}", $"from {Written.Date(from)}");
+
+    /// <summary>"Ban thường vụ, Đảng bộ xã Mẫu"</summary>
+    internal static Text Body(OrganisationId organisation, string body, OrganisationDirectory directory) =>
+        new(
+            $"{directory.Bodies.NameOf(body)}, {directory.NameOf(organisation)}",
+            $"{directory.Bodies.NameOf(body, english: true)}, {directory.NameOf(organisation, english: true)}"
+        );
+
+    /// <summary>A seat that is removed and given again with other days is one correction.</summary>
+    internal static IEnumerable<(string Act, AuditLogEntry Entry)> EntriesOf(SeatPlan plan, string? reason)
+    {
+        var removed = plan.Removed.ToLookup(HolderOf);
+        foreach (var seat in plan.Added)
+        {
+            var formerDays = string.Join("; ", removed[HolderOf(seat)].Select(Span));
+            yield return formerDays is ""
+                ? (Given, EntryOf(seat))
+                : (Corrected, EntryOf(seat) with { Detail = formerDays });
+        }
+        var kept = plan.Added.Select(HolderOf).ToHashSet();
+        foreach (var seat in plan.Removed.Where(seat => !kept.Contains(HolderOf(seat))))
+            yield return (Removed, EntryOf(seat));
+
+        static (OrganisationId, string, PersonId) HolderOf(BodyMember seat) =>
+            (seat.Organisation, seat.Body, seat.Person);
+
+        static string Span(BodyMember seat) =>
+            $"{Written.Date(seat.From)} – {(seat.To is { } last ? Written.Date(last) : "…")}";
+
+        AuditLogEntry EntryOf(BodyMember seat) =>
+            new(
+                seat.Person,
+                seat.Name,
+                Organisation: seat.Organisation,
+                First: seat.From,
+                Last: seat.To,
+                Other: seat.Body,
+                Reason: reason
+            );
+    }
+
+    /// <summary>Null for an entry about something else.</summary>
+    internal static string? Sentence(AuditLogRow row, ViewContext context)
+    {
+        if (row.Act is not (Given or Corrected or Removed))
+            return null;
+        var body = context.Say(Body(row.Organisation!.Value, row.OtherName!, context.Organisations));
+        var seat = $"{row.PersonName}, {body}, {context.Say(Days(row.FirstDay!.Value, row.LastDay))}";
+        return row.Act switch
+        {
+            Given => context.Say($"Ghi ủy viên: {seat}.", $"Entered a seat: {seat}."),
+            Removed => context.Say($"Bỏ ủy viên ghi nhầm: {seat}.", $"Removed a seat: {seat}."),
+            _ => context.Say(
+                $"Sửa ngày của ủy viên: {seat} (trước ghi {row.Detail}).",
+                $"Corrected a seat: {seat} (before: {row.Detail})."
+            ),
+        };
+    }
+}

@@ -1,0 +1,136 @@
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Rules;
+using Procedures.Checks;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Setup;
+
+/// <summary>Compares what procedures need with what the office has entered.</summary>
+/// <param name="accounts">the enabled ones</param>
+internal sealed class GapFinder(
+    UnitNeeds needs,
+    ReferenceData office,
+    Dictionary<PersonId, Account> accounts,
+    DateOnly day
+)
+{
+    private const int MostNames = 3;
+
+    private readonly OrganisationDirectory directory = office.Directory;
+
+    /// <summary>Those that block come first.</summary>
+    public Gap[] All()
+    {
+        var posts = needs
+            .Posts.Keys.Select(post => new NeededPost(
+                post.Organisation,
+                post.Role,
+                directory.Holders(post.Role, post.Organisation, day)
+            ))
+            .ToArray();
+        Gap[] found = [.. Rules(), .. EmptyBodies(), .. VacantPosts(posts), .. Accounts(posts), .. Addresses(posts)];
+        return [.. found.OrderByDescending(gap => gap.Kind.Blocks)];
+    }
+
+    private IEnumerable<Gap> Rules() =>
+        from need in needs.Rules
+        where !office.Rules.TryAt(need.Key, day, out _, office.Province)
+        let sentence = new Text(
+            $"Quy định “{need.Key}” chưa có giá trị cho ngày {Written.Date(day)}. Cần cho: {need.Value.Name.Vi}.",
+            $"The rule “{need.Key}” has no value for {Written.Date(day)}. Needed for: {need.Value.Name.En}."
+        )
+        select new Gap(GapKind.Rule, directory.Root, sentence, $"/rules/rule/{Uri.EscapeDataString(need.Key)}");
+
+    private IEnumerable<Gap> EmptyBodies() =>
+        from need in needs.VotingBodies
+        let place = need.Key.Organisation
+        where directory.Body(place, need.Key.Body, day).IsEmpty
+        let body = directory.Bodies.Find(need.Key.Body)!
+        let sentence = new Text(
+            $"{body.Vi} {directory.NameOf(place)} chưa có ủy viên. Cần cho: {need.Value.Name.Vi}.",
+            $"{body.Name.En}, {directory.NameOf(place, english: true)}: no members. Needed for: {need.Value.Name.En}."
+        )
+        orderby place == directory.Root, place
+        select new Gap(GapKind.Body, UnitOf(place), sentence, $"/organisations/{place}/bodies/add?body={body.Id}");
+
+    /// <summary>A post for which a colleague of the same organisation steps in, such as a cell's teller, is no gap.</summary>
+    private IEnumerable<Gap> VacantPosts(NeededPost[] posts) =>
+        from post in posts
+        where !directory.PostAt(post.Organisation, post.Role, day).Any()
+        where post.HasNobody || post.Holders.All(holder => holder.Organisation != post.Organisation)
+        group post by post.Organisation into vacant
+        orderby vacant.Key
+        select VacanciesAt(vacant.Key, [.. vacant]);
+
+    private Gap VacanciesAt(OrganisationId place, NeededPost[] posts)
+    {
+        var hasNobody = posts.Any(post => post.HasNobody);
+        Text effect = hasNobody
+            ? new("Chưa có cán bộ nào nhận việc thay.", "No official can take over the work.")
+            : new("Cán bộ cấp trên phải làm thay.", "An official of a higher level has to do the work.");
+        return new(
+            hasNobody ? GapKind.Post : GapKind.PostWithStandIn,
+            UnitOf(place),
+            new(
+                $"{directory.NameOf(place)} chưa có: {Names(english: false)}. {effect.Vi}",
+                $"{directory.NameOf(place, english: true)} lacks: {Names(english: true)}. {effect.En}"
+            ),
+            $"/administration/posts/unit?organisation={place}"
+        );
+
+        string Names(bool english) =>
+            string.Join(", ", posts.Select(post => directory.Roles.NameOf(post.Role, english)));
+    }
+
+    private IEnumerable<Gap> Accounts(NeededPost[] posts)
+    {
+        var stranded = posts.Where(post => !post.Holders.Any(holder => accounts.ContainsKey(holder.Person)));
+        return ByUnit(
+            GapKind.Account,
+            stranded.SelectMany(post => post.Holders),
+            new("Sẽ nhận việc nhưng chưa có tài khoản đang mở", "Will get work without an enabled account"),
+            unit => $"/administration/posts?organisation={unit}"
+        );
+    }
+
+    private IEnumerable<Gap> Addresses(NeededPost[] posts) =>
+        ByUnit(
+            GapKind.Address,
+            posts
+                .SelectMany(post => post.Holders)
+                .Where(holder => accounts.GetValueOrDefault(holder.Person) is { Email: null }),
+            new("Chưa có địa chỉ thư để nhận nhắc việc", "No email address for reminders"),
+            unit => $"/administration/contacts?organisation={unit}&state=missing"
+        );
+
+    private IEnumerable<Gap> ByUnit(
+        GapKind kind,
+        IEnumerable<Holder> people,
+        Text lack,
+        Func<OrganisationId, string> pageOf
+    )
+    {
+        foreach (var unit in people.DistinctBy(holder => holder.Person).GroupBy(holder => UnitOf(holder.Organisation)))
+        {
+            var names = string.Join(", ", unit.Take(MostNames).Select(holder => holder.Name));
+            var more = unit.Count() - MostNames;
+            Text rest = more > 0 ? new($" và {more} đồng chí khác", $" and {more} more") : new("", "");
+            yield return new(
+                kind,
+                unit.Key,
+                new($"{lack.Vi}: {names}{rest.Vi}.", $"{lack.En}: {names}{rest.En}."),
+                pageOf(unit.Key)
+            );
+        }
+    }
+
+    private OrganisationId UnitOf(OrganisationId place) => Switchboard.UnitOf(place, directory, day);
+
+    /// <param name="Holders">who would get its work</param>
+    private sealed record NeededPost(OrganisationId Organisation, string Role, ImmutableArray<Holder> Holders)
+    {
+        /// <summary>Work that finds no official waits with the administrator.</summary>
+        public bool HasNobody => Holders.All(holder => holder.Role == Roles.Administrator);
+    }
+}

@@ -1,0 +1,76 @@
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
+using Procedures.Checks;
+using Procedures.Definitions;
+
+namespace Procedures.Api.Application.Setup;
+
+/// <summary>Says what is missing before a case meets it. It reads no case, so it reveals none.</summary>
+public sealed class GapQueries(
+    ReferenceDataCache referenceData,
+    AccountStore accounts,
+    ProvinceSums sums,
+    CaseClock clock
+)
+{
+    private static readonly DirectoryCache<ReferenceData, UnitNeeds> NeedsInUse = new(
+        (_, day, office) =>
+        {
+            var inUse = office.InUse;
+            return NeedsOf((drawing, place) => inUse.At(drawing.Id, place, day), office, day);
+        }
+    );
+
+    /// <summary>The gaps of the procedures that are in use today.</summary>
+    public async Task<GapView[]> ListAsync(Language language) => ViewsOf(await TodayAsync(), language);
+
+    internal async Task<Gap[]> TodayAsync()
+    {
+        var office = referenceData.Current;
+        var today = clock.Today;
+        return await sums.ForLeadersAsync(
+            nameof(GapQueries),
+            () => FindAsync(NeedsInUse.Get(office.Directory, today, office), office, today),
+            await accounts.VersionAsync()
+        );
+    }
+
+    /// <summary>The gaps that the chosen procedures would meet at the chosen organisations.</summary>
+    internal async Task<GapView[]> PreviewAsync(
+        Func<Definition, OrganisationId, bool> isChosen,
+        DateOnly day,
+        Language language
+    )
+    {
+        var office = referenceData.Current;
+        return ViewsOf(await FindAsync(NeedsOf(isChosen, office, day), office, day), language);
+    }
+
+    private static UnitNeeds NeedsOf(
+        Func<Definition, OrganisationId, bool> isChosen,
+        ReferenceData office,
+        DateOnly day
+    ) => new(office.Definitions.Published, isChosen, office.Directory, office.Competence, day);
+
+    private async Task<Gap[]> FindAsync(UnitNeeds needs, ReferenceData office, DateOnly day)
+    {
+        var enabled = (await accounts.AllAsync())
+            .Where(account => account.Enabled)
+            .DistinctBy(account => account.Person);
+        return new GapFinder(needs, office, enabled.ToDictionary(account => account.Person), day).All();
+    }
+
+    private GapView[] ViewsOf(Gap[] gaps, Language language) =>
+        Array.ConvertAll(gaps, gap => new GapView(
+            gap.Kind.Id,
+            gap.Kind.Blocks,
+            gap.Unit.Value,
+            RolloutQueries.NameOf(gap.Unit, referenceData.Current.Directory, language),
+            gap.Sentence.In(language),
+            gap.Kind.Action.In(language),
+            gap.Page
+        ));
+}

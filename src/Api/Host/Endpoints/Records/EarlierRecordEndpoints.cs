@@ -1,0 +1,75 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Records.Earlier;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Storage.Running;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Endpoints.Records;
+
+/// <summary>Congresses, ratings and honours from before the system, for those who may edit the register.</summary>
+internal static class EarlierRecordEndpoints
+{
+    public sealed record EarlierRowsRequest(EarlierRow?[]? Rows);
+
+    /// <param name="Id">as the list of the subject's records gives it</param>
+    public sealed record EarlierRemovalRequest(int Subject, long Id);
+
+    public static void MapEarlierRecords(this IEndpointRouteBuilder routes)
+    {
+        var records = routes
+            .MapGroup("/api/earlier-records/{kind}")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Records");
+        records
+            .MapGet("", List)
+            .Describe("ListEarlierRecords", "The records of one kind about a member or an organisation");
+        records.MapPost("", Enter).Describe("EnterEarlierRecords", "Enter or correct records that no case has written");
+        records
+            .MapPost("remove", Remove)
+            .Describe("RemoveEarlierRecord", "Remove a record that was entered by mistake");
+    }
+
+    private static async Task<Results<Ok<EarlierRecordsView>, ProblemHttpResult>> List(
+        string kind,
+        int? subject,
+        Asking asking,
+        EarlierRecords records
+    )
+    {
+        var found = records.Find(kind) is { } known
+            ? await records.ListAsync(asking.Viewer, known, subject ?? 0, asking.Language)
+            : null;
+        return found is null ? asking.Refuse(Refusals.NotFound) : TypedResults.Ok(found);
+    }
+
+    private static Task<Results<NoContent, ProblemHttpResult>> Enter(
+        string kind,
+        EarlierRowsRequest request,
+        Asking asking,
+        EarlierRecords records
+    ) =>
+        WriteAsync(records.Find(kind), asking, known =>
+            records.EnterAsync(asking.Viewer, known, [.. (request.Rows ?? []).OfType<EarlierRow>()])
+        );
+
+    private static Task<Results<NoContent, ProblemHttpResult>> Remove(
+        string kind,
+        EarlierRemovalRequest request,
+        Asking asking,
+        EarlierRecords records
+    ) =>
+        WriteAsync(records.Find(kind), asking, known =>
+            records.RemoveAsync(asking.Viewer, known, request.Subject, request.Id)
+        );
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> WriteAsync(
+        EarlierKind? kind,
+        Asking asking,
+        Func<EarlierKind, Task<Refusal?>> write
+    )
+    {
+        var refusal = kind is null ? Refusals.NotFound : await write(kind);
+        return refusal is null ? TypedResults.NoContent() : asking.Refuse(refusal);
+    }
+}

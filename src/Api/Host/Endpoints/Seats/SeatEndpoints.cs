@@ -1,0 +1,64 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Seats;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Endpoints.Seats;
+
+/// <summary>The members of bodies, for administrators and for the organisation officers at or above the body.</summary>
+internal static class SeatEndpoints
+{
+    public sealed record SeatRequest(int? Organisation, string? Body, int? Person, DateOnly? From, DateOnly? To);
+
+    /// <param name="Replaces">the stored seats to remove, each with its first day. To correct a seat, name it here and give it again</param>
+    /// <param name="Reason">required if a seat is replaced</param>
+    public sealed record SeatChangeRequest(SeatRequest?[]? Seats, SeatRequest?[]? Replaces, string? Reason);
+
+    public static void MapSeats(this IEndpointRouteBuilder routes)
+    {
+        var seats = routes.MapGroup("/api/seats").RequireAuthorization(Policies.SignedIn).WithTags("Organisations");
+        seats.MapGet("", List).Describe("ListSeats", "The present and former members of an organisation's bodies");
+        seats.MapPost("", Save).Describe("SaveSeats", "Give, correct or remove seats");
+        seats.MapGet("suggestions", Suggestions).Describe("ListSuggestedSeats", "The seats that imported lists name");
+    }
+
+    private static Results<Ok<Page<SeatView>>, ProblemHttpResult> List(
+        int? organisation,
+        Asking asking,
+        SeatQueries queries
+    ) =>
+        queries.Of(asking.Viewer, new(organisation ?? 0), asking.Language) is { } found
+            ? TypedResults.Ok(new Page<SeatView>([.. found.Seats], null))
+            : asking.Refuse(Refusal.NotAllowed);
+
+    private static async Task<Ok<Page<SeatView>>> Suggestions(
+        int? organisation,
+        Asking asking,
+        SeatSuggestions suggestions
+    )
+    {
+        OrganisationId? within = organisation is { } id ? new OrganisationId(id) : null;
+        var bodies = await suggestions.ListAsync(asking.Viewer, within, asking.Language);
+        return TypedResults.Ok(new Page<SeatView>([.. bodies.SelectMany(body => body.Seats)], null));
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Save(
+        SeatChangeRequest request,
+        Asking asking,
+        SeatCommands commands
+    )
+    {
+        var change = new SeatChange(EntriesOf(request.Seats), EntriesOf(request.Replaces), request.Reason);
+        return await commands.SaveAsync(asking.Viewer, change, asking.Idempotency()) is { } refusal
+            ? asking.Refuse(refusal)
+            : TypedResults.NoContent();
+    }
+
+    private static ImmutableArray<SeatEntry> EntriesOf(SeatRequest?[]? seats) =>
+        [.. (seats ?? []).OfType<SeatRequest>().Select(EntryOf)];
+
+    private static SeatEntry EntryOf(SeatRequest seat) =>
+        new(new(seat.Organisation ?? 0), seat.Body ?? "", new(seat.Person ?? 0), seat.From ?? default, seat.To);
+}

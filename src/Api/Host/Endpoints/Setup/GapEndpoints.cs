@@ -1,0 +1,18 @@
+using Procedures.Api.Application.Setup;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+
+namespace Procedures.Api.Host.Endpoints.Setup;
+
+internal static class GapEndpoints
+{
+    public static void MapGaps(this IEndpointRouteBuilder routes) =>
+        routes
+            .MapGet("/api/gaps", async (Asking asking, GapQueries gaps) =>
+                TypedResults.Ok(new Page<GapView>(await gaps.ListAsync(asking.Language), null))
+            )
+            .RequireAuthorization(Policies.Administrator)
+            .WithTags("Rollout")
+            .Describe("ListGaps", "What the procedures in use need and the office has not entered");
+}

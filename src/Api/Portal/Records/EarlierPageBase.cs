@@ -1,0 +1,30 @@
+using Microsoft.AspNetCore.Components;
+using Procedures.Api.Application.Records.Earlier;
+using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Running;
+
+namespace Procedures.Api.Portal.Records;
+
+/// <summary>A page about one kind of earlier records. Its address says whether they are about members or organisations.</summary>
+public abstract class EarlierPageBase : PortalPage
+{
+    [Inject]
+    internal EarlierRecords Records { get; set; } = default!;
+
+    private protected string Register => OfOrganisations ? "/organisations" : "/members";
+
+    private protected bool OfOrganisations => Http.Request.Path.StartsWithSegments("/organisations");
+
+    private protected EarlierKind[] Kinds =>
+        field ??= Array.FindAll(Records.Kinds, kind => kind.OfOrganisations == OfOrganisations);
+
+    private protected EarlierKind Kind => Array.Find(Kinds, kind => kind.Id == Http.Request.Query["kind"]) ?? Kinds[0];
+
+    private protected void Answer(Refusal? refusal)
+    {
+        if (refusal is null)
+            Go($"{Http.Request.Path}?kind={Kind.Id}&done=saved");
+        else
+            Refuse(FormErrors.Of(refusal, Language));
+    }
+}

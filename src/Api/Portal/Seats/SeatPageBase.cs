@@ -1,0 +1,34 @@
+using Microsoft.AspNetCore.Components;
+using Procedures.Api.Application.Seats;
+using Procedures.Api.Portal.Shared.Forms;
+
+namespace Procedures.Api.Portal.Seats;
+
+/// <summary>A page that saves seats with the days typed into "from" and "to".</summary>
+public abstract class SeatPageBase : PortalPage
+{
+    private static readonly string[] DayFields = ["from", "to"];
+
+    [Inject]
+    internal SeatCommands Commands { get; set; } = default!;
+
+    private protected DateOnly? TypedFrom => PostedForm.ParseDate(PostedWord("from"));
+
+    private protected DateOnly? TypedTo => PostedForm.ParseDate(PostedWord("to"));
+
+    /// <summary>What was typed into a field, or the day with which the form begins.</summary>
+    private protected string? DayIn(string name, DateOnly? initial) =>
+        Posted.Count > 0 ? PostedWord(name) : Date(initial);
+
+    private protected async Task SaveAsync(SeatChange change, string nextPage)
+    {
+        if (Array.Find(DayFields, IsNoDay) is { } wrong)
+            Refuse(FormErrors.At(wrong, T("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Enter the day, e.g. 05/02/2026.")));
+        else if (await Commands.SaveAsync(Viewer, change) is { } refusal)
+            Refuse(FormErrors.Of(refusal, Language));
+        else
+            Go($"{nextPage}?done=saved");
+    }
+
+    private bool IsNoDay(string name) => PostedWord(name) is { } typed && PostedForm.ParseDate(typed) is null;
+}

@@ -1,0 +1,71 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Storage.Register;
+
+/// <param name="Subject">the id of the person or the organisation</param>
+/// <param name="IsOfCase">a case wrote it, so only that case can change it</param>
+public sealed record StoredRecord(int Subject, RegisterRecord Record, bool IsOfCase);
+
+/// <summary>Reads and adds the records that an officer enters without a case. Restricted kinds never pass here.</summary>
+public static class EarlierRecordStore
+{
+    private const string Entered = "entered";
+    private const string Seeded = "seed";
+
+    private static readonly ManyStatement OfPeople = Counting("person");
+    private static readonly ManyStatement OfOrganisations = Counting("organisation");
+
+    /// <summary>The records of a kind that count, the latest first.</summary>
+    public static async Task<List<StoredRecord>> ReadAsync(
+        Func<Query[], Task> read,
+        string kind,
+        bool ofOrganisations,
+        IEnumerable<int> subjects
+    )
+    {
+        var found = new List<StoredRecord>();
+        await read([.. (ofOrganisations ? OfOrganisations : OfPeople).Of(subjects, Add, kind)]);
+        return found;
+
+        void Add(Row row)
+        {
+            var record = new RegisterRecord(row.Long(1), kind, row.Day(2), row.DayOrNull(3), row.DecryptedJson(4));
+            found.Add(new(row.Int(0), record, IsOfCase: row.Text(5) is not (Entered or Seeded)));
+        }
+    }
+
+    /// <param name="record">it replaces the row that has its id, unless that is 0</param>
+    /// <param name="path">of the organisation, or of the person's cell</param>
+    public static Call Adding(
+        RegisterRecord record,
+        PersonId? person,
+        OrganisationId? organisation,
+        string path,
+        Instant now
+    ) =>
+        StepStatements.AddRecord.With(
+            record.Kind,
+            Concealed.PersonOf(record.Kind, person),
+            organisation,
+            path,
+            record.From,
+            record.To,
+            now,
+            Entered,
+            record.State,
+            record.Id > 0 ? record.Id : null,
+            Concealed.DataOf(record.Kind, record.Data.GetRawText())
+        );
+
+    private static ManyStatement Counting(string subject) =>
+        new(
+            $"""
+            select r.{subject}, r.id, r.valid_from, r.valid_to, r.data, r.cause from records r
+            where r.{subject} in ($keys:int) and r.kind = $1:text and (r.state is null or r.state = '{RegisterRecord.UnderReview}')
+            and not exists (select 1 from records n where n.{subject} = r.{subject} and n.kind = $1 and n.replaces = r.id)
+            order by r.valid_from desc, r.id desc
+            """
+        );
+}

@@ -1,0 +1,39 @@
+using Procedures.Api.Storage.Database;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Storage.Register;
+
+/// <summary>Who a person of the register is today. The caller decides who may see it.</summary>
+public sealed record PersonSummary(PersonId Id, string Name, string State, OrganisationId Cell, KnownDay? Born)
+{
+    private const string Select = "select id, name, state, cell, birth_date, birth_known from persons";
+
+    private static readonly ManyStatement ById = new($"{Select} where id in ($keys:int)");
+    private static readonly ManyStatement ByName = new($"{Select} where search in ($keys:text)");
+
+    public static async Task<Dictionary<PersonId, PersonSummary>> ReadAsync(
+        Func<Query[], Task> read,
+        IEnumerable<PersonId> people
+    )
+    {
+        var found = new Dictionary<PersonId, PersonSummary>();
+        foreach (var query in ById.Of(people, row => found[row.Person(0)] = Of(row)))
+            await read([query]);
+        return found;
+    }
+
+    /// <summary>Everybody who has one of the names, whatever its accents and case.</summary>
+    public static async Task<List<PersonSummary>> NamedAsync(IDatabase database, IEnumerable<string> names)
+    {
+        var found = new List<PersonSummary>();
+        foreach (var query in ByName.Of(names.Select(name => Folded.Of(name)), row => found.Add(Of(row))))
+            await database.ReadAsync(default, query);
+        return found;
+    }
+
+    private static PersonSummary Of(Row row)
+    {
+        KnownDay? born = row.DayOrNull(4) is { } day ? new KnownDay(day, (KnownPart)row.Int(5)) : null;
+        return new(row.Person(0), row.Text(1), row.Text(2), row.Organisation(3), born);
+    }
+}

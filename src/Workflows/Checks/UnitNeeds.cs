@@ -1,0 +1,150 @@
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Checks;
+
+/// <summary>
+/// The posts, bodies and rules that procedures need on a day, each with the first procedure that needs it. It follows from the drawings and
+/// the competence table, for a case about an ordinary member. No case is read.
+/// </summary>
+public sealed class UnitNeeds
+{
+    private readonly OrganisationDirectory directory;
+    private readonly CompetenceTable table;
+    private readonly DateOnly day;
+    private readonly Dictionary<(OrganisationId Organisation, string Role), Definition> posts = [];
+    private readonly Dictionary<Seat, Definition> bodies = [];
+    private readonly Dictionary<string, Definition> rules = [];
+
+    /// <param name="isInUse">whether an organisation uses a procedure; it must agree for the cells of one committee</param>
+    public UnitNeeds(
+        IEnumerable<Definition> drawings,
+        Func<Definition, OrganisationId, bool> isInUse,
+        OrganisationDirectory directory,
+        CompetenceTable table,
+        DateOnly day
+    )
+    {
+        this.directory = directory;
+        this.table = table;
+        this.day = day;
+        var groups = AlikeOrganisations();
+        foreach (var drawing in drawings)
+        {
+            var users = Array.FindAll(groups, alike => HasCasesAt(drawing, alike[0]) && isInUse(drawing, alike[0]));
+            if (users.Length > 0)
+                Add(drawing, users);
+        }
+    }
+
+    /// <summary>The posts to which steps give work.</summary>
+    public IReadOnlyDictionary<(OrganisationId Organisation, string Role), Definition> Posts => posts;
+
+    /// <summary>The bodies with seats that meet or vote.</summary>
+    public IReadOnlyDictionary<Seat, Definition> VotingBodies => bodies;
+
+    /// <summary>The ids of the rules that votes and deadlines read.</summary>
+    public IReadOnlyDictionary<string, Definition> Rules => rules;
+
+    private void Add(Definition drawing, OrganisationId[][] users)
+    {
+        var steps = drawing.Nodes.Values.OfType<HumanStep>().ToArray();
+        var handlers = steps
+            .SelectMany(step => step.Who)
+            .Where(who => who is { Role: not null, Of: not null })
+            .Select(who => (Role: who.Role!, Place: who.Of!))
+            .Distinct()
+            .ToArray();
+        var voters = steps.Select(BodyOf).OfType<VotingBody>().Distinct().ToArray();
+        foreach (var rule in steps.SelectMany(RulesOf).OfType<string>())
+            rules.TryAdd(rule, drawing);
+
+        foreach (var alike in users)
+        {
+            var competence = table.Find(drawing.Matter, alike[0], day, directory, CompetenceTargets.IsUsual);
+            foreach (var (role, place) in handlers)
+            {
+                if (
+                    PlaceOf(place, alike[0], competence) is not { } at
+                    || directory.Roles.Find(role)?.At.Contains(TypeOf(at)) != true
+                )
+                    continue;
+                foreach (var organisation in at == alike[0] ? alike : [at])
+                    posts.TryAdd((organisation, role), drawing);
+            }
+            foreach (var seat in voters.SelectMany(body => SeatsOf(body, alike[0], competence)).Where(HasSeats))
+            {
+                foreach (var organisation in seat.Organisation == alike[0] ? alike : [seat.Organisation])
+                    bodies.TryAdd(seat with { Organisation = organisation }, drawing);
+            }
+        }
+    }
+
+    /// <summary>Like cells of one committee have the same needs, so a province works them out once for each group.</summary>
+    private OrganisationId[][] AlikeOrganisations() =>
+        [
+            .. from organisation in directory.All
+            where organisation.Exists(day)
+            let type = organisation.TypeAt(day)
+            let parent = directory.ParentAt(organisation.Id, day)
+            let anchor = OrganisationTypes.IsCell(type) && parent != directory.Root ? parent : organisation.Id
+            group organisation.Id by (
+                anchor,
+                type,
+                organisation.KindAt(day),
+                string.Join(',', organisation.MarksAt(day))
+            ) into alike
+            select alike.ToArray(),
+        ];
+
+    private bool HasCasesAt(Definition drawing, OrganisationId organisation) =>
+        drawing.SubjectKind == Subject.OrganisationKind
+            ? drawing.Start.For.IsEmpty || drawing.Start.For.Contains(TypeOf(organisation))
+            : OrganisationTypes.IsCell(TypeOf(organisation));
+
+    private static VotingBody? BodyOf(HumanStep step) =>
+        step is Meeting { Rows: null } meeting ? meeting.Body : step.Voters;
+
+    private static IEnumerable<string?> RulesOf(HumanStep step) =>
+        step.Uses.OfType<RuleUse>().Select(use => use.Id).Append(step.Deadline?.Rule);
+
+    private OrganisationId? PlaceOf(string place, OrganisationId organisation, Competence? competence) =>
+        place switch
+        {
+            Places.Decider => competence?.Decider,
+            Places.Proposer => competence?.Proposer,
+            _ => Places.IsKnown(place) ? directory.Place(place, organisation, day) : null,
+        };
+
+    private IEnumerable<Seat> SeatsOf(VotingBody body, OrganisationId organisation, Competence? competence)
+    {
+        if (body.CompetentAs is null)
+        {
+            var at = PlaceOf(body.Of ?? Places.Cell, organisation, competence) ?? organisation;
+            return [new(at, directory.ActingBody(at, body.Kind, day))];
+        }
+        if (competence is null)
+            return [];
+        if (body.CompetentAs == Places.Proposer)
+            return competence is { Proposer: { } proposer, ProposerBody: { } proposing }
+                ? [new(proposer, proposing)]
+                : [];
+
+        // a lighter sanction is decided below the body that may decide them all
+        var lower = competence
+            .Named.TakeWhile(named => !named.Is(competence.Decider, competence.DeciderBody))
+            .Where(named => competence.IsByGrade && named.DecidesAny);
+        return
+        [
+            .. lower.Select(named => new Seat(named.Organisation, named.Body)),
+            new(competence.Decider, competence.DeciderBody),
+        ];
+    }
+
+    private bool HasSeats(Seat seat) =>
+        seat.Body != Bodies.CellMeeting && directory.Bodies.IsAt(seat.Body, TypeOf(seat.Organisation));
+
+    private string TypeOf(OrganisationId organisation) => directory.TypeAt(organisation, day);
+}
