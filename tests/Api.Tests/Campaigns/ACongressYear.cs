@@ -49,7 +49,7 @@ internal sealed class ACongressYear
                 termUntil = "2032-06-30",
                 pilotsBy = "2027-04-23",
                 heldBy = "2027-06-30",
-                ratifiedBy = "2027-07-30",
+                ratifiedBy = "2027-08-02",
                 closedBy = "2027-08-31",
             }
         );

@@ -70,7 +70,7 @@ public sealed class EndpointAccessTests(AHost host) : IClassFixture<AHost>
         var year = await secretary.GetAsync("/api/calendars?year=2026").JsonAsync();
         year.Items("rows").Single(row => row.Text("day") == "2026-01-10").Text("kind").ShouldBe("working");
         year.GetProperty("mayChange").GetBoolean().ShouldBeFalse();
-        (await secretary.GetAsync("/api/calendars?year=2027").JsonAsync())
+        (await secretary.GetAsync("/api/calendars?year=2028").JsonAsync())
             .GetProperty("provisional")
             .GetBoolean()
             .ShouldBeTrue();

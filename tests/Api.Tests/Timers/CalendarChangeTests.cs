@@ -39,7 +39,7 @@ public abstract class CalendarChangeTests
         );
     }
 
-    private static async Task<DateOnly> DueAsync(TimersHost host, CaseState @case) =>
+    private protected static async Task<DateOnly> DueAsync(TimersHost host, CaseState @case) =>
         (await host.StateAsync(@case.Id)).Deadlines.Values.Single(one => one.Of == "ceremony").Due;
 
     private protected static async Task<int> RecountedAsync(TimersHost host, CaseState @case) =>
@@ -48,7 +48,7 @@ public abstract class CalendarChangeTests
             .OfType<DeadlineChanged>()
             .Count(changed => changed.Change == "recounted");
 
-    private static CalendarRequest Off(int? organisation, string day) =>
+    private protected static CalendarRequest Off(int? organisation, string day) =>
         new(
             organisation,
             day,
@@ -201,6 +201,48 @@ public sealed class SqliteCalendarChangeTests : CalendarChangeTests
 {
     private protected override Task<TimersHost> StartAsync(ICommandWatch? watch = null) =>
         TimersHost.StartAsync("2026-01-05T08:00", watch: watch);
+
+    [Fact]
+    public async Task An_upgrade_recounts_running_deadlines_and_keeps_the_offices_own_days()
+    {
+        const string Clock = "2027-07-01T08:00";
+        using var folder = new TemporaryFolder();
+        var database = folder.File("procedures.db");
+        var earlierRelease = new Dictionary<string, string?> { ["Workflows"] = FilesWithout("2027-07-27", folder) };
+        CaseState @case;
+        await using (var earlier = await TimersHost.StartAsync(Clock, earlierRelease, sqlite: database))
+        {
+            await earlier
+                .Get<CalendarCommands>()
+                .EnterAsync(Administrator(earlier), Off(null, "2027-07-09"), Language.Vietnamese);
+            await earlier.Get<Recounts>().RunAsync();
+            @case = await earlier.ReceivedAsync(new(2027, 7, 1));
+            (await DueAsync(earlier, @case)).ShouldBe(new(2027, 8, 13));
+        }
+
+        await using var upgraded = await TimersHost.StartAsync(Clock, sqlite: database, join: true);
+        await upgraded.Get<Recounts>().RunAsync();
+
+        (await DueAsync(upgraded, @case)).ShouldBe(new(2027, 8, 16), "both 9 and 27 July are off");
+        (await RecountedAsync(upgraded, @case)).ShouldBe(1);
+        (await upgraded.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
+    }
+
+    /// <summary>Copies the shipped files, without the procedures and without one row of the calendar.</summary>
+    private static string FilesWithout(string day, TemporaryFolder folder)
+    {
+        var copy = folder.File("workflows");
+        foreach (var name in (string[])["calendars", "rules", "regulations", "templates", "mails"])
+        {
+            Directory.CreateDirectory(Path.Combine(copy, name));
+            foreach (var file in Directory.EnumerateFiles(Path.Combine(Repository.Workflows, name)))
+            {
+                var lines = File.ReadLines(file).Where(line => !line.Contains(day, StringComparison.Ordinal));
+                File.WriteAllLines(Path.Combine(copy, name, Path.GetFileName(file)), lines);
+            }
+        }
+        return copy;
+    }
 }
 
 [Trait("needs", "postgres")]

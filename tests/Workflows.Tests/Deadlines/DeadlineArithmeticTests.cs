@@ -128,10 +128,10 @@ public sealed class DeadlineArithmeticTests
         "30 working days from 13 February 2026, leaving out 16 February–20 February"
     )]
     [InlineData(
-        "30-12-2026",
+        "30-12-2027",
         2,
-        "2 ngày làm việc kể từ 30/12/2026, bỏ 1/1/2027 (lịch tạm tính)",
-        "2 working days from 30 December 2026, leaving out 1 January 2027 (provisional calendar)"
+        "2 ngày làm việc kể từ 30/12/2027, bỏ 3/1/2028 (lịch tạm tính)",
+        "2 working days from 30 December 2027, leaving out 3 January 2028 (provisional calendar)"
     )]
     [InlineData(
         "23-02-2026",
@@ -172,6 +172,6 @@ public sealed class DeadlineArithmeticTests
     [Fact]
     public void The_due_day_of_a_provisional_year_says_so() =>
         DeadlineArithmetic
-            .Explain(Day("26-03-2027"), new(30, DeadlineUnit.WorkingDays), Calendar)
-            .Vi.ShouldBe("30 ngày làm việc kể từ 26/03/2027, bỏ 16/4, 30/4, 3/5 (lịch tạm tính)");
+            .Explain(Day("03-07-2028"), new(30, DeadlineUnit.WorkingDays), Calendar)
+            .Vi.ShouldBe("30 ngày làm việc kể từ 03/07/2028, bỏ 27/7 (lịch tạm tính)");
 }

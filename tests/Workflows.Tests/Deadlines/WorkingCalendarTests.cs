@@ -15,6 +15,11 @@ public sealed class WorkingCalendarTests
     [InlineData("10-01-2026", true, "a make-up Saturday")]
     [InlineData("02-01-2026", false, "the Friday it makes up for")]
     [InlineData("18-02-2026", false, "Tết")]
+    [InlineData("04-02-2027", false, "the first day of Tết")]
+    [InlineData("11-02-2027", true, "the first day after Tết")]
+    [InlineData("27-07-2026", true, "not yet a holiday")]
+    [InlineData("27-07-2027", false, "a holiday from 2027")]
+    [InlineData("27-07-2028", false, "a holiday in a year without notice too")]
     [InlineData("26-04-2026", false, "Hùng Kings' day, a Sunday")]
     [InlineData("27-04-2026", false, "the Monday after it")]
     [InlineData("22-08-2026", true, "a make-up Saturday before National Day")]
@@ -105,9 +110,9 @@ public sealed class WorkingCalendarTests
 
     [Theory]
     [InlineData("01-02-2026", "31-12-2026", false)]
-    [InlineData("20-12-2026", "01-01-2027", true)]
+    [InlineData("20-12-2027", "01-01-2028", true)]
     [InlineData("05-01-2028", "06-01-2028", true)] // no calendar of that year yet
-    [InlineData("01-01-2027", "20-12-2026", true)]
+    [InlineData("01-01-2028", "20-12-2027", true)]
     public void A_count_that_reaches_a_year_without_notice_is_provisional(string from, string to, bool provisional) =>
         Calendar.IsProvisional(Day(from), Day(to)).ShouldBe(provisional);
 

@@ -23,7 +23,7 @@ public sealed class CongressRulesTests
     [InlineData("scenario 15: ratified after the conclusion", "result.ratify", "18-06-2027", "09-07-2027")]
     [InlineData("scenario 16: the congress is held again", "congress.again", "07-06-2027", "19-07-2027")]
     [InlineData("scenario 18: held on the last day, reported", "result.report", "30-06-2027", "09-07-2027")]
-    [InlineData("scenario 18: and ratified", "result.ratify", "09-07-2027", "30-07-2027")]
+    [InlineData("scenario 18: and ratified", "result.ratify", "09-07-2027", "02-08-2027")]
     [InlineData("scenario 20: the latest shift", "congress.shift.cell", "20-06-2027", "20-12-2027")]
     [InlineData(
         "scenario 20: a committee's congress is announced",

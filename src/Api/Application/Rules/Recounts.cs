@@ -20,8 +20,10 @@ public sealed class Recounts(
 {
     private const int Block = 100;
     private const int AtOnce = 8;
+    private const string NewFiles = "Lịch làm việc được cập nhật";
 
     private readonly SemaphoreSlim oneAtATime = new(1);
+    private bool hasFollowedFiles;
 
     /// <summary>Applies every unfinished change and returns how many cases were recounted.</summary>
     public async Task<int> RunAsync(CancellationToken cancel = default)
@@ -32,12 +34,32 @@ public sealed class Recounts(
             var recounted = 0;
             foreach (var change in await store.RunningAsync(cancel))
                 recounted += await RunAsync(change, cancel);
+            if (!hasFollowedFiles)
+                recounted += await FollowFilesAsync(cancel);
             return recounted;
         }
         finally
         {
             oneAtATime.Release();
         }
+    }
+
+    /// <summary>
+    /// After an upgrade or a restore, the stored due days may have been counted with other calendar files.
+    /// So each start compares them once.
+    /// </summary>
+    private async Task<int> FollowFilesAsync(CancellationToken cancel)
+    {
+        var current = referenceData.Current;
+        var moves = await store.AllMovesAsync(current.Calendars, current.Directory, clock.Today, cancel);
+        var cases = moves.Select(move => move.Case).ToHashSet();
+        await Parallel.ForEachAsync(
+            cases,
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
+            async (@case, stop) => await RecountAsync(@case, NewFiles, stop)
+        );
+        hasFollowedFiles = true;
+        return cases.Count;
     }
 
     private async Task<int> RunAsync(CalendarChange change, CancellationToken cancel)
@@ -68,7 +90,7 @@ public sealed class Recounts(
                 await Parallel.ForEachAsync(
                     block,
                     new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
-                    async (entry, stop) => await RecountAsync(entry.Case, change, stop)
+                    async (entry, stop) => await RecountAsync(entry.Case, change.Words.Vi, stop)
                 );
                 tried.UnionWith(block.Select(command => command.Case));
                 shown -= block.Count(command => command.Shown);
@@ -81,11 +103,11 @@ public sealed class Recounts(
 
     public void Dispose() => oneAtATime.Dispose();
 
-    private async Task RecountAsync(CaseId @case, CalendarChange change, CancellationToken cancel)
+    private async Task RecountAsync(CaseId @case, string reason, CancellationToken cancel)
     {
         try
         {
-            await runner.HandleAsync(@case, new RecountDeadlines(change.Words.Vi) { By = Actor.Clock }, cancel: cancel);
+            await runner.HandleAsync(@case, new RecountDeadlines(reason) { By = Actor.Clock }, cancel: cancel);
         }
 #pragma warning disable CA1031 // one case that cannot go on must not hold up all others
         catch (Exception e) when (e is not OperationCanceledException)

@@ -74,12 +74,18 @@ public sealed class CalendarStore
 {
     private const string ChangeColumns = "id, organisation, day, vi, en, reason, name, at, total, recounted, state";
 
+    private static readonly string InWorkingDays = $"""
+        select d.case_id, d.deadline, d."of", d.statutory, d.start, d.due, d.working_days, d.extended_by, d.class, c.number, c.subject_name, c.organisation, c.definition_version, c.class
+        from deadlines d join {CaseRows.ForSystem} c on c.id = d.case_id
+        where d.working_days is not null and not d.resting
+        """;
+
+    private static readonly Statement ReadAllCounting = new(InWorkingDays);
+
     // both conditions use the index of due days: deadlines that count forward across the day, and those that count backward
     private static readonly Statement ReadCounting = new(
         $"""
-        select d.case_id, d.deadline, d."of", d.statutory, d.start, d.due, d.working_days, d.extended_by, d.class, c.number, c.subject_name, c.organisation, c.definition_version, c.class
-        from deadlines d join {CaseRows.ForSystem} c on c.id = d.case_id
-        where d.working_days is not null and not d.resting and ((d.due >= $1:day and d.start < $1) or (d.due <= $1 and d.start > $1)) and d.unit_path >= $2:text and d.unit_path < $3:text
+        {InWorkingDays} and ((d.due >= $1:day and d.start < $1) or (d.due <= $1 and d.start > $1)) and d.unit_path >= $2:text and d.unit_path < $3:text
         order by d.due, d.case_id, d.deadline
         """
     );
@@ -119,7 +125,7 @@ public sealed class CalendarStore
     /// <summary>
     /// Returns a unit's deadlines that count across a day and get a different due day from these calendars, the earliest first.
     /// </summary>
-    public async Task<List<DeadlineMove>> MovesAsync(
+    public Task<List<DeadlineMove>> MovesAsync(
         OrganisationId? organisation,
         DateOnly day,
         Calendars calendars,
@@ -128,11 +134,29 @@ public sealed class CalendarStore
         CancellationToken cancel = default
     )
     {
-        var moves = new List<DeadlineMove>();
         var path = organisation is { } unit && tree.Find(unit) is not null ? tree.PathAt(unit, today) : "/";
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadCounting.With(day, path, string.Concat(path.AsSpan(0, path.Length - 1), "0")), row =>
+        var acrossDay = ReadCounting.With(day, path, string.Concat(path.AsSpan(0, path.Length - 1), "0"));
+        return MovesAmongAsync(acrossDay, calendars, tree, today, cancel);
+    }
+
+    /// <summary>Returns all running deadlines that get a different due day from these calendars.</summary>
+    public Task<List<DeadlineMove>> AllMovesAsync(
+        Calendars calendars,
+        OrganisationDirectory tree,
+        DateOnly today,
+        CancellationToken cancel
+    ) => MovesAmongAsync(ReadAllCounting.With(), calendars, tree, today, cancel);
+
+    private async Task<List<DeadlineMove>> MovesAmongAsync(
+        Call deadlines,
+        Calendars calendars,
+        OrganisationDirectory tree,
+        DateOnly today,
+        CancellationToken cancel
+    )
+    {
+        var moves = new List<DeadlineMove>();
+        await database.ReadAsync(cancel, new Query(deadlines, row =>
             {
                 var place = row.Organisation(11);
                 var (from, to) = (
@@ -156,8 +180,7 @@ public sealed class CalendarStore
                                 || ((Confidentiality)row.Int(13)).IsNeedToKnow()
                         )
                     );
-            })
-        );
+            }));
         return moves;
     }
 
