@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
+using Procedures.Running;
 using Procedures.Steps;
 
 namespace Procedures.Definitions;
@@ -35,6 +36,10 @@ public static class NeedToKnow
                         .Select(step => step.Id),
                 ]
             );
+
+    /// <summary>Returns the steps that are still secret in a case. No refusal or count for an outsider may depend on them.</summary>
+    public static ImmutableHashSet<string> SecretStepsIn(this Definition definition, CaseState @case) =>
+        definition.Disclosing(@case.Disclosed).SecretSteps();
 
     /// <summary>Returns the drawing for a case in which these steps are no longer secret.</summary>
     public static Definition Disclosing(this Definition definition, IReadOnlyCollection<string>? steps)

@@ -118,11 +118,43 @@ public sealed class BulkClosingTests
     }
 
     [Fact]
-    public void A_case_that_waits_only_at_a_secret_step_stays_open()
+    public void A_case_that_waits_only_at_a_secret_step_stays_open_with_the_words_of_its_page()
     {
         var drawn = new Drawn().Task("names", """{"class":"C","neutral":{"vi":"Chuẩn bị"}}""").Finish("done");
 
-        Of(drawn.Lines("names > done")).Refuses(Close(), "cannot-close");
+        Of(drawn.Lines("names > done")).Refuses(Close(), "cannot-close").Sentence.Vi.ShouldBe("Chuẩn bị");
+    }
+
+    [Theory]
+    [InlineData("B", typeof(Refused))]
+    [InlineData("C", typeof(Accepted))]
+    public void An_act_of_the_level_above_bars_the_officer_only_if_the_page_shows_it(string @class, Type answer)
+    {
+        Command[] commands =
+        [
+            Close(),
+            Close(ClosingReasons.OpenedByMistake),
+            new Discard("Lập nhầm") { By = Officer },
+            new Discard(null) { By = Secretary },
+            new ReopenFrom("ask", "Làm lại") { By = Officer },
+        ];
+
+        foreach (var command in commands)
+            ReviewedAbove(@class).Decide(command).ShouldBeOfType(answer, command.ToString());
+    }
+
+    [Fact]
+    public void A_secret_step_is_corrected_only_after_the_undo_so_that_no_refusal_tells_of_it()
+    {
+        var @case = ReviewedAbove("C");
+        var reviewer = new Actor(@case.State.Visits["review"].By, "Người xem xét");
+        var corrected = System.Text.Json.JsonElement.Parse("""{"text":"hai"}""");
+        var correction = new CorrectStep("review", corrected, "Gõ nhầm") { By = reviewer };
+        @case.Does(Close());
+
+        @case.Refuses(correction, "case-closed");
+        @case.Does(Undo());
+        @case.Does(correction);
     }
 
     [Fact]
@@ -173,6 +205,20 @@ public sealed class BulkClosingTests
     {
         var @case = Of(Procedure());
         @case.Completes("ask", data: """{"text":"một"}""");
+        return @case;
+    }
+
+    private static ACase ReviewedAbove(string @class)
+    {
+        var review = $$"""
+            { "class": "{{@class}}", "who": [{"role":"provincial-organisation-officer","of":"province"}],
+              "fields": [{"id":"text","type":"text","vi":"Nội dung"}] }
+            """;
+        var drawn = new Drawn().Task("ask").Task("review", review).Task("check").Finish("done");
+        var @case = Of(drawn.Lines("ask > review, review > check, check > done"));
+        @case.Completes("ask");
+        var reviewer = @case.State.WorkItems.Values.Single().Assignees[0];
+        @case.Completes("review", by: new(reviewer.Person, reviewer.Name), data: """{"text":"một"}""");
         return @case;
     }
 

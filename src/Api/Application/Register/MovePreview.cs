@@ -4,6 +4,7 @@ using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
+using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 
@@ -59,6 +60,9 @@ public sealed class MovePreview(
             )
                 rerouted += accepted
                     .Events.OfType<WorkItemAssigned>()
+                    .Where(assignment =>
+                        !definition.SecretStepsIn(state).Contains(state.WorkItems[assignment.WorkItem].Step)
+                    )
                     .Count(assignment =>
                         !assignment
                             .Assignees.Select(who => who.Person)

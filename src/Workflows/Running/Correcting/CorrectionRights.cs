@@ -96,6 +96,9 @@ public sealed class CorrectionRights(
             || @case.Parent?.AnswersClosed is not null
         )
             return Refusal.CaseClosed;
+        // A correction bars the undo of a closing, and that refusal would tell an outsider of the secret step.
+        if (ClosingReasons.Of(@case) is not null && definition.SecretStepsIn(@case).Contains(step))
+            return Refusal.CaseClosed;
         if (person == @case.Subject.Person || !(IsAuthor(sent) || HoldsPostOfAuthor(sent) || IsOfficerAbove(step)))
             return new(
                 Refusal.NotAllowed.Code,

@@ -9,6 +9,8 @@ internal sealed class BulkClosing(Run run) : RunPart(run)
     private const string Closed = "Hồ sơ đã đóng.";
     private const string Undone = "Hoàn tác việc đóng hồ sơ.";
 
+    private ImmutableHashSet<string> SecretSteps => Definition.SecretStepsIn(State);
+
     internal Decision Close(CloseInBulk close)
     {
         RefuseUnless(ClosingReasons.All.Contains(close.Reason), ClosingReasons.Unknown);
@@ -20,8 +22,11 @@ internal sealed class BulkClosing(Run run) : RunPart(run)
             close.Mark is null || close.Mark == CloseInBulk.MarkOf(State, Definition),
             ClosingRefusals.Changed
         );
-        RefuseUnless(!WaitsOnlyInSecret(), ClosingRefusals.WaitsElsewhere);
-        RefuseUnless(!State.WorkItems.Values.Any(HasInvitedPeople), ClosingRefusals.MeetingIsConvened);
+        var visibleWork = State.WorkItems.Values.Where(item => !SecretSteps.Contains(item.Step)).ToArray();
+        // The officer cannot tell whether such a case is stale. The refusal only repeats what the case's page says.
+        if (visibleWork.Length == 0 && State.WorkItems.Values.FirstOrDefault() is { } hidden)
+            return Decision.Refuse(ClosingRefusals.InProgress(Definition.Step(hidden.Step).NeutralName));
+        RefuseUnless(!visibleWork.Any(HasInvitedPeople), ClosingRefusals.MeetingIsConvened);
         if (close.Reason == ClosingReasons.OpenedByMistake)
         {
             RefuseUnless(Definition.AllowsDiscarding, ClosingRefusals.MustCount);
@@ -60,13 +65,6 @@ internal sealed class BulkClosing(Run run) : RunPart(run)
         return Run.Rerouting.RerouteWork(new RerouteWork(Undone) { By = By, Moved = true });
     }
 
-    /// <summary>The officer cannot tell whether such a case is stale. Lists already show that it waits at a step with a neutral name.</summary>
-    private bool WaitsOnlyInSecret()
-    {
-        var secretSteps = Definition.SecretSteps();
-        return !State.WorkItems.IsEmpty && State.WorkItems.Values.All(item => secretSteps.Contains(item.Step));
-    }
-
     /// <summary>Whether people would have to be told that the work ends. No undo could take that mail back.</summary>
     private bool HasInvitedPeople(WorkItem item) =>
         Definition.Nodes.GetValueOrDefault(item.Step) is HumanStep step
@@ -75,10 +73,11 @@ internal sealed class BulkClosing(Run run) : RunPart(run)
     /// <summary>Whether the case has a paper in force or has written into the register. What secret steps did is not looked at.</summary>
     private bool HasLeftTraces()
     {
-        var secretSteps = Definition.Disclosing(State.Disclosed).SecretSteps();
-        var issuing = State.Papers.Where(paper => !paper.Lapsed).Select(paper => paper.Step);
+        var issuing = State
+            .Papers.Where(paper => !paper.Lapsed && !Run.Undoing.Rights.IsSecret(paper))
+            .Select(paper => paper.Step);
         var writing = Run.EventsSince(1).OfType<RegisterChanged>().Select(change => change.Step);
-        return issuing.Concat(writing).Any(step => !secretSteps.Contains(step));
+        return issuing.Concat(writing).Any(step => !SecretSteps.Contains(step));
     }
 
     /// <summary>A closed case can be corrected. Its return to the earlier state would silently void that.</summary>

@@ -22,7 +22,7 @@ public sealed record CloseInBulk(Guid Closing, string Reason) : CaseCommand
     /// </summary>
     public static string MarkOf(CaseState @case, Definition definition)
     {
-        var secretSteps = definition.SecretSteps();
+        var secretSteps = definition.SecretStepsIn(@case);
         // the id of a work item would tell how many secret ones came before it
         var work =
             from item in @case.WorkItems.Values

@@ -54,11 +54,7 @@ public static class ClosingRefusals
         "A need-to-know case ends only as its procedure says."
     );
 
-    internal static readonly Refusal WaitsElsewhere = new(
-        CannotClose,
-        "Hồ sơ đang chờ ở một bước hạn chế người biết.",
-        "The case waits at a need-to-know step."
-    );
+    internal static Refusal InProgress(Text wordsOfPage) => new(CannotClose, wordsOfPage.Vi, wordsOfPage.En);
 
     internal static readonly Refusal MeetingIsConvened = new(
         CannotClose,

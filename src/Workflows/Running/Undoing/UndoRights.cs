@@ -4,7 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Who may discard a case, close it in bulk or reopen it. The engine and the pages both use these checks.</summary>
+/// <summary>
+/// Who may discard a case, close it in bulk or reopen it. The engine and the pages both use these checks.
+/// What happened at a secret step does not count, because a refusal would reveal it.
+/// </summary>
 public sealed class UndoRights(
     CaseState @case,
     IReadOnlyList<CaseEntry> history,
@@ -21,7 +24,7 @@ public sealed class UndoRights(
     public bool IsAloneInIt =>
         history is [var first, ..]
         && first.Person == person
-        && @case.Papers.IsEmpty
+        && @case.Papers.All(IsSecret)
         && history.All(entry => entry.Person is null || entry.Person == person || !entry.Events.Any(IsAct));
 
     /// <summary>Whether discarding needs a reason. It always does after a launch, because others work in the sub-cases.</summary>
@@ -68,7 +71,7 @@ public sealed class UndoRights(
                 "invalid",
                 new("Đề nghị chọn một bước đã làm xong.", "Choose a step that is done.")
             );
-        if (person == @case.Subject.Person || !Oversees(visit.Number, fromAbove: true))
+        if (person == @case.Subject.Person || !Oversees(visit.Number, fromAbove: true, knowsSecrets: IsSecret(step)))
             return new(
                 Refusal.NotAllowed.Code,
                 "Chỉ cán bộ cấp trên của các tổ chức đã xử lý từ bước này mới mở lại được.",
@@ -93,17 +96,33 @@ public sealed class UndoRights(
             : null;
     }
 
-    private static bool IsAct(CaseEvent @event) =>
-        @event is WorkItemCompleted or SheetEntered or SheetDisputed or InterruptRaised;
+    internal bool IsSecret(IssuedPaper paper) =>
+        IsSecret(paper.Step)
+        || (!@case.Class.IsNeedToKnow() && definition.DossierLine(paper.Code)?.Class.IsNeedToKnow() == true);
+
+    private bool IsSecret(string step) => definition.SecretStepsIn(@case).Contains(step);
+
+    private bool IsSecret(int workItem) =>
+        Since(1).OfType<WorkItemOpened>().Any(opened => opened.Item.Id == workItem && IsSecret(opened.Item.Step));
+
+    private bool IsAct(CaseEvent @event) =>
+        @event switch
+        {
+            WorkItemCompleted done => !IsSecret(done.Step),
+            SheetEntered entered => !IsSecret(entered.WorkItem),
+            SheetDisputed disputed => !IsSecret(disputed.WorkItem),
+            _ => @event is InterruptRaised,
+        };
 
     private IEnumerable<CaseEvent> Since(int entry) =>
         history.Where(written => written.Number >= entry).SelectMany(written => written.Events);
 
     /// <summary>Whether the person is an officer responsible for the case and for all organisations that have acted since an entry.</summary>
-    private bool Oversees(int since, bool fromAbove)
+    private bool Oversees(int since, bool fromAbove, bool knowsSecrets = false)
     {
         var acted = Since(since)
             .OfType<WorkItemCompleted>()
+            .Where(done => knowsSecrets || !IsSecret(done.Step))
             .Select(done => done.Body?.Organisation ?? done.Handler ?? @case.Organisation);
         return new Oversight(@case, directory, today).Has(person, acted, fromAbove);
     }
