@@ -111,4 +111,14 @@ public sealed record Check(string Id, ImmutableArray<string> Outcomes, string Pa
 {
     /// <summary>The sentence is only a warning. It is shown as soon as the field is filled in, and nothing is refused.</summary>
     public bool Warns { get; init; }
+
+    /// <summary>The condition as the engine applies it. An empty limit for the field limits nothing, because no entry could meet it.</summary>
+    internal Condition Applied => Limit is null ? That : new Any([That, new Compare(Limit, Operator.IsEmpty, null)]);
+
+    private Term? Limit =>
+        That is Compare { Field: PathTerm limited } compare
+        && limited.Path == Path
+        && compare.Operator is Operator.AtLeast or Operator.AtMost or Operator.MoreThan or Operator.LessThan
+            ? compare.Value
+            : null;
 }

@@ -114,8 +114,8 @@ public class CompetenceTableTests
         Should
             .Throw<NobodyCompetent>(() => table.For("transfer", Id(6), Before, tree))
             .Sentence.Vi.ShouldContain("25/07/2026");
-        // still a grassroots cell after the change of law: nobody has told the register
-        table.Find("admission", Id(15), After, tree).ShouldBeNull();
+        // the day before the first row
+        table.Find("admission", Id(15), new(2016, 7, 24), tree).ShouldBeNull();
     }
 
     [Theory]

@@ -66,8 +66,21 @@ public sealed record Competence(
             : Array.FindIndex(Named.ToArray(), body =>
                 body.Organisation == last.Organisation && (last.Body is null || body.Body == last.Body)
             );
+        // The table may have changed since the ballot. No other body can issue and announce what this one has decided.
+        if (voted < 0 && last is { IsDecided: true, Grade: not null, Body: { } decidingBody })
+            return this with
+            {
+                Proposer = null,
+                ProposerBody = null,
+                ProposerRule = null,
+                Decider = last.Organisation,
+                DeciderBody = decidingBody,
+            };
         // an organisation that took the case itself is asked first; a body that has voted is not asked again
         var next = last is { Body: null } ? Math.Max(0, voted) : voted + 1;
+        // a case that has gone up does not come back to the cell, even if the row does not name the level that has it
+        if (last is not null && Named[0].Body == Bodies.CellMeeting)
+            next = Math.Max(next, 1);
         int[] able = [.. Enumerable.Range(0, Named.Length).Where(at => Decides(Named[at], last?.Grade))];
         if (able.Length == 0)
             able = [.. Enumerable.Range(0, Named.Length).Where(at => Named[at].DecidesAny)];

@@ -151,7 +151,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             )
         )
         {
-            if (check.That.Holds(values))
+            if (check.Applied.Holds(values))
                 continue;
             var row = check.That.FailingRow(values);
             errors.Add(

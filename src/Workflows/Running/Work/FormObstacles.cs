@@ -20,7 +20,7 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
         if (step.EventDate is { } eventDate)
             doneToday[eventDate] = Value.Of(Today).ToJson();
         var values = Values(step, JsonSerializer.SerializeToElement(doneToday), straight.Id);
-        var conditions = ChecksOfStraightWay(step).Select(check => (check.That, check.Sentence));
+        var conditions = ChecksOfStraightWay(step).Select(check => (That: check.Applied, check.Sentence));
         if (straight is { When: { } when, Otherwise: { } otherwise })
             conditions = conditions.Append((when, otherwise));
         var unmet = conditions
@@ -62,7 +62,7 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
         where check.Path == field.Id
         where FieldsReadBy(check.That.References, step).Distinct().SequenceEqual([field.Id])
         let form = JsonSerializer.SerializeToElement(new JsonObject { [field.Id] = State.Organisation.Value })
-        where !check.That.Holds(Values(step, form, step.Outcomes.FirstOrDefault()?.Id))
+        where !check.Applied.Holds(Values(step, form, step.Outcomes.FirstOrDefault()?.Id))
         select field.Id;
 
     private static IEnumerable<Check> ChecksOfStraightWay(HumanStep step) =>

@@ -104,7 +104,7 @@ internal sealed class Offers(Run run) : RunPart(run)
     private ImmutableArray<Text> Warnings(HumanStep step, JsonElement form, IValues values)
     {
         var drawn = step
-            .Checks.Where(check => check.Warns && IsFilledIn(check.Path.Split('[')[0]) && !check.That.Holds(values))
+            .Checks.Where(check => check.Warns && IsFilledIn(check.Path.Split('[')[0]) && !check.Applied.Holds(values))
             .Select(check => Merge.Fill(check.Sentence, check.That.WhereItFails(values)));
         return [.. drawn, .. new DoubtfulDates(Facts, Today).In(step, form, values)];
 
