@@ -125,6 +125,15 @@ public sealed class FormReaderTests
         Refused(People, $$"""{ "total": 15, "for": {{sent}} }""", "for", sentence);
 
     [Fact]
+    public void A_limit_of_a_number_that_is_no_field_is_not_called_a_day() =>
+        Refused(
+            """{ "id": "seats", "type": "number", "vi": "Số ghế", "en": "Seats", "notBefore": [{ "value": 3 }] }""",
+            """{ "seats": 1 }""",
+            "seats",
+            "Số ghế (1) không được ít hơn mức cho phép (3)."
+        );
+
+    [Fact]
     public void A_whole_number_is_one_however_it_was_written() =>
         Read(People, """{ "total": 15.0, "for": "15" }""").Data.GetRawText().ShouldBe("""{"total":15,"for":15}""");
 

@@ -5,7 +5,7 @@ namespace Procedures.Steps;
 /// <summary>Names the day that a date is compared with: "ngày họp", "ngày họp ở bước “Chi bộ xét”", "mốc tính từ ngày ký".</summary>
 internal static class DayNames
 {
-    private static readonly Text SomeDay = new("ngày", "the day");
+    public static readonly Text SomeDay = new("ngày", "the day");
 
     /// <param name="beside">the sibling fields of the field that is checked</param>
     public static Text Of(Term term, IValues values, ImmutableArray<Field> beside) =>

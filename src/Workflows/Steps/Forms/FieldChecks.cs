@@ -107,7 +107,12 @@ internal readonly record struct CheckedField(
     public ImmutableArray<FieldOption> Options => FormReader.Options(Field, Values, Form.Directory);
 
     /// <summary>Names a limit of the field for an error.</summary>
-    public Text NameOf(Term limit) => DayNames.Of(limit, Values, Siblings);
+    public Text NameOf(Term limit)
+    {
+        var name = DayNames.Of(limit, Values, Siblings);
+        var isNamedField = limit is PathTerm && name != DayNames.SomeDay;
+        return Field.Type == FieldType.Date || isNamedField ? name : new("mức cho phép", "the limit");
+    }
 
     /// <summary>Adds an error after the field's label and a colon.</summary>
     public void Refuse(string vi, string en) =>
