@@ -80,11 +80,14 @@ public sealed class StartQueries(
         var context = views.Context(viewer, language);
         OrganisationId[] places = [.. Starters.PlacesOf(definition, context, await PlaceOfAsync(viewer, given))];
         var roles = definition.Start.Who.Select(who => who.Role).OfType<string>().Distinct();
+        var periods = PeriodsOf(definition, context.Today);
         var form = new StartForm(
             definition.ForOutsiders(),
             definition.Situations.FirstOrDefault(drawn => drawn.Id == situation)
         )
         {
+            Periods = periods,
+            Period = periods.FirstOrDefault(period => period.Id == given.Period) ?? periods.LastOrDefault(),
             MayStart = places.Length > 0,
             IsInUse = context.Uses(drawing => drawing.Id == definition.Id),
             Starters = string.Join(", ", roles.Select(context.RoleWithin)),
@@ -111,7 +114,8 @@ public sealed class StartQueries(
                         definition,
                         choice.Place,
                         form.ChoosesMember ? choice.Id : null,
-                        context
+                        context,
+                        form.Period
                     ),
                 }
             );
@@ -169,6 +173,13 @@ public sealed class StartQueries(
         return false;
     }
 
+    private static Period[] PeriodsOf(Definition definition, DateOnly today)
+    {
+        if (definition.Start.Every?.InCalendar(today) is not { } running)
+            return [];
+        return [definition.Start.Every.InCalendar(running.Start.AddDays(-1))!, running];
+    }
+
     private static MemberFilter MembersFor(Definition definition, GivenSubject given, ViewContext context)
     {
         var directory = context.Organisations;
@@ -209,7 +220,8 @@ public sealed class StartQueries(
         Definition definition,
         OrganisationId place,
         int? member,
-        ViewContext context
+        ViewContext context,
+        Period? period = null
     )
     {
         if (context.Viewer.IsUnconfirmed && definition.Class.IsNeedToKnow())
@@ -230,6 +242,7 @@ public sealed class StartQueries(
         var command = new OpenCase(CaseIds.New(), place, subject, CaseJson.Empty)
         {
             By = CaseCommands.Actor(viewer, place, context),
+            Period = period?.Id,
         };
         if (await runner.PreviewOpeningAsync(definition.Id, command) is not { } refused)
             return null;

@@ -8,6 +8,9 @@ namespace Procedures.Api.Application.Cases.Starting;
 public sealed record GivenSubject(int? Member = null, int? Organisation = null)
 {
     public static readonly GivenSubject None = new();
+
+    /// <summary>The id of the period that the case is for. Null: the running one.</summary>
+    public string? Period { get; init; }
 }
 
 /// <summary>A procedure that the viewer may start.</summary>
@@ -25,6 +28,12 @@ public sealed record StartForm(Definition Procedure, Situation? Situation)
 
     /// <summary>The posts that start it, by name.</summary>
     public string Starters { get; init; } = "";
+
+    /// <summary>The last and the running period, for a procedure that has one case in each. A year is often rated in January.</summary>
+    public IReadOnlyList<Period> Periods { get; init; } = [];
+
+    /// <summary>The chosen one of <see cref="Periods"/>.</summary>
+    public Period? Period { get; init; }
 
     public Choices Choices { get; init; } = Choices.None;
 
