@@ -23,13 +23,16 @@ public class AHost : IAsyncLifetime
 
     protected virtual void AddServices(IServiceCollection services) { }
 
+    protected virtual Task PrepareDatabaseAsync(IReadOnlyDictionary<string, string?> settings) =>
+        PreparedDatabases.FillAsync(settings);
+
     public async ValueTask InitializeAsync()
     {
         var settings = new Dictionary<string, string?>(Settings);
         settings.TryAdd("Database:Sqlite", folder.File("procedures.db"));
         settings.TryAdd("Demo:Enabled", "true");
         settings.TryAdd("Clock:Start", "2026-01-05T08:00");
-        await PreparedDatabases.FillAsync(settings);
+        await PrepareDatabaseAsync(settings);
         factory = new ProgramFactory(settings, services =>
         {
             if (!Ticks)
@@ -37,6 +40,8 @@ public class AHost : IAsyncLifetime
             AddServices(services);
         });
         Anonymous = factory.NewClient();
+        if (settings["Demo:Enabled"] == "false")
+            return;
         Accounts =
         [
             .. (await Anonymous.GetFromJsonAsync<JsonElement>("/api/demo/accounts"))

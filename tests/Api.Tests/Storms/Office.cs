@@ -11,6 +11,7 @@ using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Backup;
@@ -21,6 +22,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Portal;
+using Procedures.Api.Tests.RealOffices;
 using Procedures.Api.Tests.Timers;
 using Procedures.Api.Tests.Ways;
 using Procedures.Definitions;
@@ -30,16 +32,16 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Storms;
 
 /// <summary>
-/// The real program with the demo's province. Nothing runs in its background, and its time stands still between two
-/// calls of <see cref="PassAsync"/>. So the same requests always lead to the same events.
+/// The real program with the demo's province or the real office. Nothing runs in its background, and its time stands still
+/// between two calls of <see cref="PassAsync"/>. So the same requests always lead to the same events.
 /// </summary>
 internal sealed class Office : IAsyncDisposable
 {
     public static readonly DateOnly FirstDay = new(2026, 1, 5);
 
-    private static readonly string Password = new PasswordHasher<string>(
+    private static readonly PasswordHasher<string> QuickHasher = new(
         Options.Create(new PasswordHasherOptions { IterationCount = 1 })
-    ).HashPassword("", "demo");
+    );
 
     private readonly TemporaryFolder folder = new();
     private readonly FakeTimeProvider time = new(TimeProvider.System.GetUtcNow());
@@ -90,6 +92,11 @@ internal sealed class Office : IAsyncDisposable
 
     public DateOnly Today => Now.Day;
 
+    /// <summary>It is a copy of the <see cref="RealOffice"/>, and no demo.</summary>
+    public bool IsReal { get; private init; }
+
+    private string Password => IsReal ? RealOffice.Password : "demo";
+
     /// <param name="isEncrypted">it has a Database:Key, as the installer gives one</param>
     public static async Task<Office> OpenAsync(string? postgres = null, bool isEncrypted = false)
     {
@@ -102,6 +109,19 @@ internal sealed class Office : IAsyncDisposable
             await storage.GetRequiredService<DatabaseEncryption>().ChangeKeyAsync();
         }
         await office.BeginAsync(Instant.StartOf(FirstDay) + TimeSpan.FromHours(9));
+        return office;
+    }
+
+    public static async Task<Office> OpenRealAsync()
+    {
+        var office = new Office(postgres: null) { IsReal = true };
+        var database = office.settings["Database:Sqlite"]!;
+        foreach (var (name, value) in RealOffice.Settings(database))
+            office.settings[name] = value;
+        await RealOffice.CopyToAsync(database);
+        await office.BeginAsync(Instant.StartOf(RealOffice.FirstDay) + TimeSpan.FromHours(9));
+        // the first cases open by themselves
+        await office.Get<DueWork>().RunDueAsync(office.Now);
         return office;
     }
 
@@ -176,7 +196,7 @@ internal sealed class Office : IAsyncDisposable
             if (reply.Status != HttpStatusCode.Unauthorized)
                 return reply;
         }
-        var signIn = new { userName = await UserNameAsync(request.By), password = "demo" };
+        var signIn = new { userName = await UserNameAsync(request.By), password = Password };
         tokens[request.By] = (await Http.PostAsJsonAsync("/api/sign-in", signIn).JsonAsync()).Text("accessToken");
         return await request.SendAsync(Http, tokens[request.By]);
     }
@@ -190,7 +210,7 @@ internal sealed class Office : IAsyncDisposable
         await screen.OpenAsync(address);
         if (!screen.Address.StartsWith("/sign-in", StringComparison.Ordinal))
             return screen;
-        await new PortalSession(browser).SignInAsync(await UserNameAsync(person));
+        await new PortalSession(browser).SignInAsync(await UserNameAsync(person), Password);
         await screen.OpenAsync(address);
         return screen;
     }
@@ -203,12 +223,13 @@ internal sealed class Office : IAsyncDisposable
         folder.Dispose();
     }
 
-    /// <summary>Whoever has got a new account or a one-time password has chosen the demo's password.</summary>
+    /// <summary>Whoever has got a new account or a one-time password has chosen the password that everybody has.</summary>
     private async Task<string> UserNameAsync(PersonId person)
     {
         var account = (await Get<AccountStore>().OfAsync(person))!;
         if (account.OneTime || account.PasswordHash is null)
-            await Get<AccountStore>().SaveAsync(account with { PasswordHash = Password, OneTime = false });
+            await Get<AccountStore>()
+                .SaveAsync(account with { PasswordHash = QuickHasher.HashPassword("", Password), OneTime = false });
         return account.UserName;
     }
 
@@ -236,6 +257,8 @@ internal sealed class Office : IAsyncDisposable
         factory = new ProgramFactory(settings, services =>
         {
             services.RemoveBackgroundWork();
+            if (IsReal)
+                RealOffice.UseMovableClock(services);
             services.AddSingleton<TimeProvider>(time);
             services.AddSingleton<ILoggerProvider>(new ErrorLog(this));
         });

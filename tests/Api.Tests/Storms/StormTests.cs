@@ -98,6 +98,17 @@ public sealed class StormTests(PostgresServer postgres)
         Assert.True(failures.IsEmpty, string.Join("\n\n", failures.Order()));
     }
 
+    [Fact]
+    [Trait("part", "office")]
+    public async Task A_storm_in_the_real_office_finds_nothing()
+    {
+        await using var office = await Office.OpenRealAsync();
+
+        var failure = await BlowAsync(await Desk.OfAsync(office), Setting("FIRST", 201), Setting("ACTS", 1_500));
+
+        failure.ShouldBeNull();
+    }
+
     private static int Setting(string name, int usual) =>
         int.TryParse(Environment.GetEnvironmentVariable(name), out var given) ? given : usual;
 
@@ -119,18 +130,17 @@ public sealed class StormTests(PostgresServer postgres)
         if (desk.Office.Findings.All is not [var first, ..] findings)
             return null;
 
-        var shrinker = new Shrinker(
-            moves => FindsAsync(seed, moves, first.Kind, desk.Office.Line is not null),
-            Setting("REPLAYS", 40)
-        );
+        var shrinker = new Shrinker(moves => FindsAsync(seed, moves, first.Kind, desk.Office), Setting("REPLAYS", 40));
         var shortest = await shrinker.ShrinkAsync([.. storm.Script.Take(first.Move)]);
         var file = await report.KeepAsync(shortest);
         return $"Seed {seed}:\n{string.Join('\n', findings.AsEnumerable())}\nThe {shortest.Length} moves in {file} lead to the first finding.";
     }
 
-    private async Task<bool> FindsAsync(int seed, Move[] script, string kind, bool onPostgres)
+    private async Task<bool> FindsAsync(int seed, Move[] script, string kind, Office like)
     {
-        await using var office = await OpenAsync(seed, onPostgres);
+        await using var office = like.IsReal
+            ? await Office.OpenRealAsync()
+            : await OpenAsync(seed, onPostgres: like.Line is not null);
         await new Storm(await Desk.OfAsync(office)).ReplayAsync(script);
         return office.Findings.All.Any(finding => finding.Kind == kind);
     }

@@ -5,7 +5,7 @@ namespace Procedures.Api.Tests.Ways;
 /// <summary>What people do to a form before they send it: send it too early, add and remove rows, leave it, skip what is optional.</summary>
 internal sealed class FormProbes(Screen page, Work work, Log log)
 {
-    private const string Optional = "(không bắt buộc)";
+    public const string Optional = "(không bắt buộc)";
 
     /// <summary>Saving the untouched form takes no field away.</summary>
     public async Task TryUnfilledAsync()

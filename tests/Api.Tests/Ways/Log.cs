@@ -1,3 +1,5 @@
+using Procedures.Tests;
+
 namespace Procedures.Api.Tests.Ways;
 
 /// <summary>What the walks of one procedure have seen.</summary>
@@ -27,4 +29,13 @@ internal sealed class Log
 
     /// <summary>Notes a fault, once for each step and rule.</summary>
     public void Fault(string rule, string? seen) => faults.TryAdd($"{Step} {rule}", $"{Step}: {rule}: {seen} [{Way}]");
+
+    /// <summary>Adds a line to a table in artifacts/tests, and fails if there are faults.</summary>
+    public void Report(string table, string line)
+    {
+        var results = Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "tests"));
+        File.AppendAllLines(Path.Combine(results.FullName, $"{table}.tsv"), [line]);
+        if (faults.Count > 0)
+            Assert.Fail(string.Join('\n', Faults.Select(fault => $"* {fault}")));
+    }
 }

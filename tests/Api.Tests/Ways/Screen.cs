@@ -122,6 +122,9 @@ internal sealed class Screen(HttpClient browser, Action<Screen> onLoad)
 
     public string ValueOf(string name) => (Find($"input[name='{name}']") as IHtmlInputElement)?.Value ?? "";
 
+    /// <summary>What the inputs of this name would send.</summary>
+    public IEnumerable<string> ValuesOf(string name) => document.GetElementsByName(name).Select(Sent).OfType<string>();
+
     private static IEnumerable<KeyValuePair<string, string>> Entries(IHtmlFormElement form) =>
         from input in form.QuerySelectorAll("[name]:not([disabled])")
         let value = Sent(input)

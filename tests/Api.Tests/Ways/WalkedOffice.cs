@@ -25,7 +25,7 @@ namespace Procedures.Api.Tests.Ways;
 /// The real program for walks. It can return to an earlier moment, so that every outcome of a step is tried from the same state.
 /// Nothing runs in its background: the walker lets time pass.
 /// </summary>
-public sealed class WalkedOffice : AHost
+public class WalkedOffice : AHost
 {
     private readonly TemporaryFolder folder = new();
     private readonly CommandCounter commands = new();
@@ -47,7 +47,9 @@ public sealed class WalkedOffice : AHost
     /// <summary>How many commands the program has given to its database so far.</summary>
     internal int Commands => commands.Count;
 
-    private string DatabaseFile => folder.File("walked.db");
+    protected virtual string Password => "demo";
+
+    protected string DatabaseFile => folder.File("walked.db");
 
     protected override IReadOnlyDictionary<string, string?> Settings =>
         new Dictionary<string, string?> { ["Database:Sqlite"] = DatabaseFile };
@@ -62,19 +64,28 @@ public sealed class WalkedOffice : AHost
     {
         await base.DisposeAsync();
         folder.Dispose();
+        GC.SuppressFinalize(this);
     }
 
     /// <summary>Begins anew with the register of a ground, and with the procedure switched on.</summary>
     internal async Task BeginAsync(Ground ground, Definition procedure)
     {
-        var blank = folder.File("blank.db");
-        await PreparedDatabases.FillAsync(new Dictionary<string, string?> { ["Database:Sqlite"] = blank });
-        using var beginning = new Moment(Open(blank), MorningOf(ground.Seed.Today), browsers.Clear());
-        await ReturnToAsync(beginning);
+        await BeginWithAsync(
+            file => PreparedDatabases.FillAsync(new Dictionary<string, string?> { ["Database:Sqlite"] = file }),
+            ground.Seed.Today
+        );
         await Get<BulkRegister>().WriteAsync(ground.Seed);
         await Get<PersonNumbers>().LoadAsync();
         if (procedure.Start.ByOrder)
             await SwitchOnAsync(ground.Seed.Positions.First(post => post.Role == Roles.Administrator).Person);
+    }
+
+    protected async Task BeginWithAsync(Func<string, Task> writeDatabase, DateOnly day)
+    {
+        var file = folder.File("beginning.db");
+        await writeDatabase(file);
+        using var beginning = new Moment(Open(file), MorningOf(day), browsers.Clear());
+        await ReturnToAsync(beginning);
     }
 
     private async Task SwitchOnAsync(PersonId administrator)
@@ -123,13 +134,17 @@ public sealed class WalkedOffice : AHost
 
     internal async Task<HttpClient> BrowserOfAsync(PersonId person)
     {
-        if (!browsers.ContainsKey(person))
-            browsers = browsers.Add(person, (await PortalSession.SignInAsync(this, Ground.UserName(person))).Client);
-        return browsers[person];
+        if (browsers.TryGetValue(person, out var browser))
+            return browser;
+        var account = await Get<AccountStore>().OfAsync(person);
+        var session = await PortalSession.OpenAsync(this, "/sign-in");
+        await session.SignInAsync(account!.UserName, Password);
+        browsers = browsers.Add(person, session.Client);
+        return session.Client;
     }
 
     internal async Task<bool> HasAccountAsync(PersonId person) =>
-        await Get<AccountStore>().FindAsync(Ground.UserName(person)) is { Enabled: true };
+        await Get<AccountStore>().OfAsync(person) is { Enabled: true };
 
     internal async Task WaitUntilAsync(DateOnly day)
     {
@@ -165,7 +180,7 @@ public sealed class WalkedOffice : AHost
         ];
     }
 
-    private T Get<T>()
+    protected T Get<T>()
         where T : notnull => Factory.Services.GetRequiredService<T>();
 
     private static Instant MorningOf(DateOnly day) => Instant.StartOf(day) + TimeSpan.FromHours(8);

@@ -1,7 +1,6 @@
-using System.Globalization;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using Procedures.Api.Storage.WorkItems;
+using Procedures.Api.Tests.RealOffices;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -13,7 +12,7 @@ namespace Procedures.Api.Tests.Ways;
 /// Carries cases through the HTML pages, as the people who get the work. It reads the stored case only to know whose turn it is,
 /// and to judge what the pages say.
 /// </summary>
-internal sealed partial class Walker(WalkedOffice office, Log log)
+internal sealed class Walker(WalkedOffice office, Log log)
 {
     private const int MostMoves = 150;
 
@@ -23,36 +22,51 @@ internal sealed partial class Walker(WalkedOffice office, Log log)
     /// <summary>A step that comes again and again is left by another outcome after so many visits.</summary>
     private const int MostRounds = 4;
 
+    private const int MostCorrections = 8;
+
+    private const string Applicant = "Người Mẫu Một";
     private const string Reason = "Vì việc chung";
 
     /// <summary>Is shown every form before the walker fills it in.</summary>
     public Action<Work, Screen?> OnArrival { get; set; } = (_, _) => { };
 
+    /// <summary>False: a <see cref="Newcomer"/> fills in the forms, and takes only the straight way.</summary>
+    public bool HasExamples { get; init; } = true;
+
+    /// <summary>Is chosen where a start page offers it. Null: the running period.</summary>
+    public string? Period { get; init; }
+
+    public Task<CaseId?> StartAsync(Definition procedure, Ground ground, string applicant = Applicant) =>
+        StartAsync(procedure, ground.Organisation, ground.Member, applicant);
+
     /// <summary>Starts a case from the start list, as the first person who is offered it. Null: nobody can.</summary>
-    public async Task<CaseId?> StartAsync(Definition procedure, Ground ground, string applicant = "Người Mẫu Một")
+    public async Task<CaseId?> StartAsync(
+        Definition procedure,
+        OrganisationId organisation,
+        PersonId? member,
+        string applicant = Applicant
+    )
     {
         log.Step = "start";
 
         var address = $"/cases/start/{procedure.Id}";
-        foreach (var starter in HoldersOf(procedure.Start.Who, ground.Organisation))
+        foreach (var starter in HoldersOf(procedure.Start.Who, organisation))
         {
             var page = await OpenAsync(starter, "/cases/start");
             if (page.Find($"a[href='{address}']") is null)
                 continue;
             await page.OpenAsync(
                 address
-                    + (
-                        procedure.SubjectKind == Subject.Member
-                            ? $"?member={ground.Member}"
-                            : $"?organisation={ground.Organisation}"
-                    )
+                    + (procedure.SubjectKind == Subject.Member ? $"?member={member}" : $"?organisation={organisation}")
             );
+            if (page.Find($"a[href$='period={Period}']") is { } period)
+                await page.OpenAsync(period.GetAttribute("href")!);
             if (
                 page.Find("[name=_handler][value=start]")?.Closest("form")?.QuerySelector("button.main")
                 is not { } start
             )
                 continue;
-            if (procedure.SubjectKind != Subject.Member && !page.Type("organisation", $"{ground.Organisation}"))
+            if (procedure.SubjectKind != Subject.Member && !page.Type("organisation", $"{organisation}"))
                 continue;
             page.Type("name", applicant);
             page.Type("birthDate", "17/05/1990");
@@ -158,14 +172,12 @@ internal sealed partial class Walker(WalkedOffice office, Log log)
         if (turn == Turn.Straight && await ClearObstacleAsync(page) is { } cleared)
             return cleared;
         var wasWarned = page.Find(".obstacle") is not null;
-        if (log.Probed.Add(work.Form))
-            await ProbeAsync(page, work);
-        await FillAsync(page, work, turn);
-        if (await SendAsync(page) is { } errors)
+        var errors = HasExamples ? await SendExampleAsync(page, work, turn) : await SendAsNewcomerAsync(page, work);
+        if (errors is not null)
         {
             log.Refusals[$"{work.Item.Step}:{turn.Name}"] = errors;
             if (turn == Turn.Straight && !wasWarned)
-                log.Fault("the example is refused", errors);
+                log.Fault("the form is refused", errors);
             return false;
         }
         log.Sent++;
@@ -178,14 +190,34 @@ internal sealed partial class Walker(WalkedOffice office, Log log)
     {
         if (page.Find(".obstacle a") is { } link)
             return await MoveAsync(CaseAt(link.GetAttribute("href")!));
-        var days = Day()
-            .Matches(page.TextOf(".obstacle") ?? "")
-            .Select(day => DateOnly.ParseExact(day.Value, "dd/MM/yyyy", CultureInfo.InvariantCulture));
-        var last = days.DefaultIfEmpty().Max();
+        var last = PageDays.In(page.TextOf(".obstacle")).DefaultIfEmpty().Max();
         if (last < office.Today)
             return null;
         await office.WaitUntilAsync(last == office.Today ? last.AddDays(1) : last);
         return true;
+    }
+
+    private async Task<string?> SendExampleAsync(Screen page, Work work, Turn turn)
+    {
+        if (log.Probed.Add(work.Form))
+            await ProbeAsync(page, work);
+        await FillAsync(page, work, turn);
+        return await SendAsync(page);
+    }
+
+    private async Task<string?> SendAsNewcomerAsync(Screen page, Work work)
+    {
+        var newcomer = new Newcomer(page, office.Today);
+        ChooseOutcome(page, work, Turn.Straight);
+        await newcomer.FillAsync();
+        for (var corrections = 0; ; corrections++)
+        {
+            ChooseOutcome(page, work, Turn.Straight);
+            var errors = await SendAsync(page);
+            if (errors is null || corrections == MostCorrections)
+                return errors;
+            await newcomer.CorrectAsync();
+        }
     }
 
     private async Task ProbeAsync(Screen page, Work work)
@@ -319,7 +351,4 @@ internal sealed partial class Walker(WalkedOffice office, Log log)
         var id = address.Split('/', '?')[2];
         return WorkItemKey.TryParse(id, out var key) ? key.Case : new CaseId(Guid.Parse(id));
     }
-
-    [GeneratedRegex(@"\d\d/\d\d/\d{4}")]
-    private static partial Regex Day();
 }

@@ -10,7 +10,7 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
     private const int MostFieldsOfAdmission = 40;
 
     /// <summary>The four procedures that the customer asked for.</summary>
-    private static readonly string[] OfTheCustomer =
+    internal static readonly string[] OfTheCustomer =
     [
         "admission",
         "branch-congress",
@@ -50,7 +50,7 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
             log.Fault("no way on", log.Refusals.Values.LastOrDefault());
 
         CheckWeight(id, pages, log);
-        Report("main-ways", $"{id}\t{log.Sent}\t{log.Pages}", log);
+        log.Report("main-ways", $"{id}\t{log.Sent}\t{log.Pages}");
     }
 
     [Theory, MemberData(nameof(Shipped)), Trait("part", "outcomes")]
@@ -71,10 +71,9 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
                 log.Refusals.GetValueOrDefault($"{outcome} as told") ?? log.Refusals.GetValueOrDefault(outcome)
             );
         }
-        Report(
+        log.Report(
             "all-ways",
-            $"{id}\t{log.Sent}\t{log.Pages}\t{procedure.Outcomes.Count()}\t{procedure.Outcomes.Except(log.Taken).Count()}",
-            log
+            $"{id}\t{log.Sent}\t{log.Pages}\t{procedure.Outcomes.Count()}\t{procedure.Outcomes.Except(log.Taken).Count()}"
         );
     }
 
@@ -108,13 +107,5 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
         var shown = ofSecretary.Sum(page => page.Fields);
         if (procedure == "admission" && shown > MostFieldsOfAdmission)
             log.Fault("the secretary sees too many fields", $"{shown}");
-    }
-
-    private static void Report(string table, string counts, Log log)
-    {
-        var results = Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "tests"));
-        File.AppendAllLines(Path.Combine(results.FullName, $"{table}.tsv"), [counts]);
-        if (log.Faults.Any())
-            Assert.Fail(string.Join('\n', log.Faults.Select(fault => $"* {fault}")));
     }
 }

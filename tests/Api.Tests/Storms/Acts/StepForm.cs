@@ -1,8 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Running;
+using Procedures.Simulation;
 using Procedures.Steps;
 
 namespace Procedures.Api.Tests.Storms;
@@ -75,6 +77,8 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
         if (!reply.IsDone)
             return null;
         var form = new StepForm(turn, item, holder, reply.Json);
+        if (turn.Office.IsReal)
+            await form.BorrowExamplesAsync();
         form.AddItemsOfSitting();
         // the example has today's date, which is outside a period that is entered later
         if (
@@ -94,7 +98,7 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
         var data = new JsonObject();
         foreach (var field in form.Items("fields").Where(field => !field.GetProperty("readOnly").GetBoolean()))
         {
-            var example = JsonNode.Parse(field.GetProperty("example").GetRawText());
+            var example = field.TryGetProperty("example", out var shown) ? JsonNode.Parse(shown.GetRawText()) : null;
             if ((example ?? JsonNode.Parse(field.GetProperty("value").GetRawText())) is { } value)
                 data[field.Text("id")] = value;
         }
@@ -133,6 +137,22 @@ internal sealed class StepForm(Turn turn, WorkItem item, PersonId holder, JsonEl
         if (view.GetProperty("mine").GetBoolean() && !SaysWhyNothingIsOffered && !Announced.Contains(reply.Code))
             turn.ShouldAccept(reply, "sending one's work");
         return reply;
+    }
+
+    /// <summary>Only a demo shows examples. With guesses alone, the storm would get past few steps.</summary>
+    private async Task BorrowExamplesAsync()
+    {
+        if (item.Assignees.FirstOrDefault(assignee => assignee.Person == holder) is not { } assigned)
+            return;
+        var offer = await turn
+            .Office.Get<CaseDryRun>()
+            .OfferAsync(turn.Case, item.Id, SimulatedProvince.ActorOf(assigned));
+        var typed = Fields.Where(field => !field.GetProperty("readOnly").GetBoolean());
+        foreach (var id in typed.Select(field => field.Text("id")))
+        {
+            if (offer.Examples.TryGetProperty(id, out var example))
+                Data[id] = JsonNode.Parse(example.GetRawText());
+        }
     }
 
     /// <summary>A sitting keeps its agenda, and takes all items together.</summary>

@@ -1,0 +1,32 @@
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Tests.Ways;
+
+namespace Procedures.Api.Tests.RealOffices;
+
+/// <summary>A copy of the <see cref="RealOffice"/> for walks.</summary>
+public sealed class WalkedRealOffice : WalkedOffice
+{
+    protected override string Password => RealOffice.Password;
+
+    protected override IReadOnlyDictionary<string, string?> Settings => RealOffice.Settings(DatabaseFile);
+
+    protected override Task PrepareDatabaseAsync(IReadOnlyDictionary<string, string?> settings) =>
+        RealOffice.CopyToAsync(DatabaseFile);
+
+    protected override void AddServices(IServiceCollection services) => RealOffice.UseMovableClock(services);
+
+    /// <summary>Returns to the morning of the first day.</summary>
+    internal Task BeginAsync() => BeginWithAsync(RealOffice.CopyToAsync, RealOffice.FirstDay);
+
+    /// <summary>Finds an organisation, or a member with their cell, by the name in the office's lists.</summary>
+    internal async Task<(OrganisationId Organisation, PersonId? Member)> FindAsync(string name)
+    {
+        if (Reference.Directory.All.FirstOrDefault(organisation => organisation.Name == name) is { } found)
+            return (found.Id, null);
+        var everybody = await Get<MemberStore>()
+            .ListAsync(ReadScope.ForSystem with { UnitPaths = ["/"] }, new MemberFilter(Size: 200));
+        var person = everybody.Items.Single(member => member.Name == name).Person;
+        return ((await Get<MemberStore>().FindAsync(ReadScope.ForSystem, person, Today))!.Record.Cell, person);
+    }
+}
