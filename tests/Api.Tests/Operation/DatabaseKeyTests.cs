@@ -54,6 +54,10 @@ public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
         printed.ShouldContain($"Database:Key {key}");
         printed.ShouldContain($"Backup:Key {settings["Backup:Key"]}");
 
+        var stored = await File.ReadAllTextAsync(file);
+        (await Bash.RunAsync($"sh tools/package/make-keys '{file}'")).ShouldNotContain(":Key");
+        (await File.ReadAllTextAsync(file)).ShouldBe(stored);
+
         var office = Sqlite("new.db");
         await office.RunAsync(key, "create-administrator", "--user-name", "quantri", "--name", "Trần Thị Bình");
         await office.ShouldNotStartAsync("", "Database:Key is missing");

@@ -24,6 +24,7 @@ public sealed class InstalledTests : IDisposable
         var said = await Bash.RunAsync("trap 'kill $(jobs -p)' EXIT\n" + script, folder.Path);
 
         said.ShouldContain("Backup:Key");
+        said.ShouldMatch("(?s)ok +backup.*ok +verification");
         said.ShouldContain("quantri");
         File.Exists(folder.File("office/first.backup")).ShouldBeTrue();
     }

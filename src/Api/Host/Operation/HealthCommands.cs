@@ -12,13 +12,14 @@ internal static class HealthCommands
     public static async Task<int> PrintChecksAsync(this IServiceProvider services, TextWriter said)
     {
         var checks = await services.GetRequiredService<Doctor>().CheckAsync();
+        var site = services.GetRequiredService<IConfiguration>()["Public:Url"]?.TrimEnd('/');
         foreach (var check in checks)
         {
             await said.WriteLineAsync($"{MarkOf(check.Urgency), -5} {check.Id}: {check.State.Vi} / {check.State.En}");
             if (check.IsBad)
                 await said.WriteLineAsync($"      {check.Remedy.Vi}\n      {check.Remedy.En}");
             if (check is { IsBad: true, Page: { } page })
-                await said.WriteLineAsync($"      → {page}");
+                await said.WriteLineAsync($"      {site}{page}");
         }
         return checks.Any(check => check.Urgency == Urgency.Now) ? 1 : 0;
     }
@@ -50,8 +51,8 @@ internal static class HealthCommands
         {
             await wrong.WriteLineAsync(
                 StartFaults.Both(
-                    "Máy này không nối được cơ sở dữ liệu đang dùng, nên lần kiểm tra này không được ghi lại.",
-                    "This machine cannot reach the live database, so this verification is not noted."
+                    "Máy này không nối được cơ sở dữ liệu đang dùng, nên lần kiểm tra này không được ghi lại. Nếu dữ liệu ở máy này, thêm --data THƯ-MỤC.",
+                    "This machine cannot reach the live database, so this verification is not noted. If the data is on this machine, add --data FOLDER."
                 )
             );
         }
