@@ -107,6 +107,7 @@ try
     app.MapImports();
     app.MapUsers();
     app.MapPosts();
+    app.MapContacts();
     app.MapSetup();
     app.MapRollout();
     app.MapGaps();

@@ -183,6 +183,7 @@ public static class StorageRegistration
         services.AddSingleton<DutyStore>();
         services.AddSingleton<UrgedWorkStore>();
         services.AddSingleton<MailChoiceStore>();
+        services.AddSingleton<ContactStore>();
         services.AddSingleton<CalendarFeedStore>();
         services.AddSingleton<WebhookOutbox>();
         services.AddSingleton<ServiceAccountStore>();

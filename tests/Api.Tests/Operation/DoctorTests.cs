@@ -308,7 +308,9 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
     {
         var administrator = await host.AccountAsync("quantri");
         await host.Get<AccountStore>().SaveAsync(administrator with { Email = "quantri@example.org" });
-        await host.Get<MailChoiceStore>().SetAsync(administrator.Person, new(MailChoice.Daily, "+84900000001"));
+        await (await host.AsAsync("quantri"))
+            .PutAsJsonAsync($"/api/users/{administrator.Person}/contact", new { phone = "0900000001" })
+            .JsonAsync();
         return administrator;
     }
 }

@@ -51,6 +51,10 @@ internal sealed class WaysIn(HttpClient administrator, int self, int insider, in
             ["an insider's password"] = ResetPassword,
             ["a link to his provider account"] = () =>
                 Post($"/api/users/{insider}/subject", new { issuer = "https://sign-in.example", sub = "ban" }),
+            ["an insider's email address"] = () =>
+                administrator.PutAsJsonAsync($"/api/users/{insider}/contact", new { email = "ban@example.org" }),
+            ["the phone of a member without an account"] = () =>
+                Post("/api/users/contacts", new { rows = new[] { new { person = 18, phone = "0900000018" } } }),
             ["an account for a member"] = () => Post("/api/users", new { person = 18 }),
             ["an inspection post for a friend"] = () => GivePost(friend, "inspection-officer"),
             ["a post and an account in bulk"] = () => HandOut(19, "inspection-officer"),

@@ -34,11 +34,13 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await ImportAsync("Đảng viên", "members.xlsx", "Ghi 40 dòng vào sổ");
 
         await page.GotoAsync("/administration/begin");
-        await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Giao chức danh, tài khoản" }));
-        await GiveAsync("Bí thư đảng ủy", "Võ Văn Mẫu 0013");
-        await GiveAsync("Cán bộ tổ chức", "Lê Thị Mẫu 0014");
-        await ClickAsync(page.GetByLabel("Chọn cả"));
-        await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Tạo tài khoản" }));
+        await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Chức danh, tài khoản", Exact = true }));
+        await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Đảng bộ xã Mẫu 201" }));
+        await NameAsync("Bí thư đảng ủy", "Võ Văn Mẫu 0013");
+        await NameAsync("Cán bộ tổ chức", "le thi mau 0014");
+        await page.GetByLabel("giữ chức danh từ ngày").FillAsync("1/7/2025");
+        await LookAsync("posts");
+        await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Giao chức danh, tài khoản" }));
         await page.GetByRole(AriaRole.Heading, new() { Name = "Đã giao tài khoản" }).WaitForAsync();
         await LookAsync("slips");
         var slips = await page.Locator(".slip")
@@ -150,19 +152,11 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
             await LookAsync("rollout");
         }
 
-        async Task GiveAsync(string post, string person)
-        {
-            await ClickAsync(
-                page.Locator("tr")
-                    .Filter(new() { HasText = post })
-                    .Filter(new() { HasText = "Đảng bộ xã Mẫu 201" })
-                    .Filter(new() { HasNotText = "khu Trung tâm" })
-                    .GetByRole(AriaRole.Link, new() { Name = "Chọn người" })
-            );
-            await ClickAsync(page.GetByLabel(person));
-            await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Giao chức danh từ hôm nay" }));
-            await Assertions.Expect(page).ToHaveURLAsync(new Regex("done=post$"));
-        }
+        // the commune's own posts come first
+        Task NameAsync(string post, string person) =>
+            page.GetByRole(AriaRole.Group, new() { Name = post, Exact = true })
+                .First.GetByLabel("Họ và tên")
+                .FillAsync(person);
     }
 
     /// <summary>The steps before the certificate, each by whoever has it.</summary>

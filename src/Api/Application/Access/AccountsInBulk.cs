@@ -43,11 +43,13 @@ public sealed class AccountsInBulk(
             ),
         ];
 
+    /// <param name="keepsAnApprover">refuses a request that concerns all its approvers, instead of leaving it to the operator</param>
     public async Task<HandingOutResult> HandOutAsync(
         ActingUser by,
         string way,
         IReadOnlyCollection<PostHolder> rows,
-        Idempotency? idempotency = null
+        Idempotency? idempotency = null,
+        bool keepsAnApprover = false
     )
     {
         if (!by.Administrator)
@@ -75,6 +77,8 @@ public sealed class AccountsInBulk(
                     )
                 )
             );
+        if (rows.SelectMany(row => new ContactChange(row.Person, row.Email).Faults()).ToRefusal() is { } wrong)
+            return HandingOutResult.No(wrong);
         // Create the passwords before taking the lock, so that nobody has to wait for them.
         var passwords =
             way is Ways.Slip
@@ -83,7 +87,7 @@ public sealed class AccountsInBulk(
         var hashes = passwords.ToDictionary(pair => pair.Key, pair => OneTimePasswords.Hash(pair.Value));
         var result = await rule.GuardAsync(by, guard =>
             users.RunAsync(
-                changes => WriteAsync(changes, guard, way, rows, passwords, hashes, idempotency),
+                changes => WriteAsync(changes, guard, way, rows, passwords, hashes, idempotency, keepsAnApprover),
                 guard.BeginAsync
             )
         );
@@ -101,7 +105,8 @@ public sealed class AccountsInBulk(
         IReadOnlyCollection<PostHolder> rows,
         Dictionary<PersonId, string> passwords,
         Dictionary<PersonId, string> hashes,
-        Idempotency? idempotency
+        Idempotency? idempotency,
+        bool keepsAnApprover
     )
     {
         var end = OneTimePasswords.EndOf(referenceData, clock);
@@ -111,13 +116,18 @@ public sealed class AccountsInBulk(
                 ? new HandingOutResult(null, way, [], [], clock.Today, last, Repeated: true)
                 : HandingOutResult.No(Idempotency.KeyReused);
         var known = await changes.FindAsync(rows.Select(row => row.Person));
-        var plan = new HandingOutPlan(way, known, changes, guard, hashes, end);
+        var emails = rows.Where(row => !string.IsNullOrWhiteSpace(row.Email))
+            .DistinctBy(row => row.Person)
+            .ToDictionary(row => row.Person, row => ContactChange.ReadEmail(row.Email!));
+        var plan = new HandingOutPlan(way, known, emails, changes, guard, hashes, end);
         var approved = guard.By.Approval?.Change;
         if (await plan.MakeAsync(approved is null ? rows : Unchanged(rows, approved, plan)) is { } refusal)
             return HandingOutResult.No(refusal);
         if (plan.Given.Any(given => guard.IsOwnGrant(given.Post)))
             return HandingOutResult.No(Refusal.OwnGrant);
-        var change = UserAccess.ChangeOf(way, new HandOuts(plan.Given, plan.Done), guard);
+        var change = UserAccess.ChangeOf(way, new HandOuts(plan.Given, plan.Done, plan.Addressed), guard);
+        if (keepsAnApprover && guard.CheckApproverIsLeft(change) is { } unanswerable)
+            return HandingOutResult.No(unanswerable);
         if (approved is null && guard.Check(new GuardedAct.HandOut(way, [.. rows]), change) is { } held)
             return HandingOutResult.No(held);
         foreach (var account in plan.ToMail)

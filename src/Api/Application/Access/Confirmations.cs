@@ -4,15 +4,28 @@ using System.Text;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
-using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Users;
+using Procedures.Guarding;
+using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
 /// <param name="Code">null: the owner must choose a new password first</param>
 /// <param name="Confirmers">whom he should call, with their posts</param>
-public sealed record ConfirmationView(string? Code, IReadOnlyList<string> Confirmers);
+/// <param name="Nearer">people nearer by, who can confirm once their own accounts are confirmed</param>
+public sealed record ConfirmationView(string? Code, IReadOnlyList<string> Confirmers, IReadOnlyList<string> Nearer);
+
+/// <param name="HasPassword">the owner has chosen a password, and so can have a code</param>
+/// <param name="Confirms">the owner will confirm others</param>
+public sealed record UnconfirmedView(
+    int Person,
+    string Name,
+    string UserName,
+    string Post,
+    bool HasPassword,
+    bool Confirms
+);
 
 /// <summary>
 /// Unlocks restricted content for an unconfirmed account. The owner reads a code from his screen to a further person, who types it in.
@@ -20,7 +33,7 @@ public sealed record ConfirmationView(string? Code, IReadOnlyList<string> Confir
 /// </summary>
 public sealed class Confirmations(
     AccountStore accounts,
-    MemberStore members,
+    ContactStore people,
     UserCommands acts,
     TwoPersonRule rule,
     Views views
@@ -35,24 +48,77 @@ public sealed class Confirmations(
         if (await accounts.FindAsync(viewer.Account) is not { Unconfirmed: { } unconfirmed } account)
             return null;
         var context = views.Context(viewer, language);
-        var member = await members.FindAsync(ReadScope.ForSystem, viewer.Person, viewer.Today);
-        var confirmers = await rule.ConfirmersAsync(account, member?.Record.Cell ?? context.Organisations.Root);
+        var cell = (await people.OfAsync([viewer.Person]))[viewer.Person].Cell;
+        var confirmers = await rule.ConfirmersAsync(account, cell);
+        var nearer = viewer.Approves ? [] : await NearerAsync(account, cell, confirmers, context);
         // a password that this session did not choose may have been chosen by the person who saw the slip
         var choseHere = unconfirmed.ChosenAt is { } chosenAt && viewer.Session?.BeganAt <= chosenAt + SameVisit;
         return new(
             choseHere || account.PasswordHash is null ? CodeOf(account) : null,
-            [
-                .. confirmers.Select(post =>
-                    $"{post.Name}, {context.RoleWithin(post.Role)}, {context.Organisation(post.Organisation).Name}"
-                ),
-            ]
+            [.. confirmers.Select(post => $"{post.Name}, {PostWords(post, context)}")],
+            [.. nearer.Select(post => $"{post.Name}, {PostWords(post, context)}")]
         );
+    }
+
+    public static bool MayConfirm(Viewer viewer) => viewer.Posts.Any(post => Approvers.Confirms(post.Role));
+
+    /// <summary>The accounts that the viewer may confirm. Those who will confirm others come first.</summary>
+    public async Task<IReadOnlyList<UnconfirmedView>> WaitingAsync(Viewer viewer, Language language)
+    {
+        var context = views.Context(viewer, language);
+        var approvers = new Approvers(context.Organisations, viewer.Today);
+        var unconfirmed = await accounts.UnconfirmedAsync();
+        var owners = await people.OfAsync(unconfirmed.Select(account => account.Person));
+        return
+        [
+            .. unconfirmed
+                .Where(IsForViewer)
+                .Select(ViewOf)
+                .OrderByDescending(owner => (owner.HasPassword, owner.Confirms)),
+        ];
+
+        bool IsForViewer(Account account) =>
+            approvers.Confirming(account, owners[account.Person].Cell).Any(post => post.Person == viewer.Person);
+
+        UnconfirmedView ViewOf(Account account)
+        {
+            Position[] posts = [.. context.Organisations.PostsOf(account.Person, viewer.Today)];
+            return new(
+                account.Person.Value,
+                account.Name,
+                account.UserName,
+                Post: string.Join("; ", posts.Select(post => PostWords(post, context))),
+                HasPassword: !account.OneTime,
+                Confirms: posts.Any(post => GuardedPosts.Approves(post.Role))
+            );
+        }
     }
 
     public async Task<Refusal?> ConfirmAsync(ActingUser by, string? userName, string? code) =>
         await accounts.FindAsync(userName ?? "") is { } account
             ? (await acts.DoAsync(by, new ConfirmAccount(account.Person, code ?? ""))).Refusal
             : ConfirmAccount.WrongCode;
+
+    private async Task<Position[]> NearerAsync(
+        Account account,
+        OrganisationId cell,
+        Position[] able,
+        ViewContext context
+    )
+    {
+        var nearer = new Approvers(context.Organisations, context.Today)
+            .Confirming(account, cell)
+            .TakeWhile(post => post.Organisation != able.FirstOrDefault()?.Organisation)
+            .Where(post => GuardedPosts.Approves(post.Role))
+            .ToArray();
+        var theirs = await accounts.OfAsync([.. nearer.Select(post => post.Person)]);
+        return Array.FindAll(nearer, post =>
+            theirs.GetValueOrDefault(post.Person) is { Enabled: true, Unconfirmed: not null }
+        );
+    }
+
+    private static string PostWords(Position post, ViewContext context) =>
+        $"{context.RoleWithin(post.Role)}, {context.Organisation(post.Organisation).Name}";
 
     /// <summary>Six digits that change with the password.</summary>
     internal static string CodeOf(Account account)

@@ -1,3 +1,4 @@
+using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
@@ -20,8 +21,25 @@ public static class Ways
     public static ImmutableArray<string> All { get; } = [Slip, Mail, Provider, Paper];
 }
 
-/// <summary>A person and a post. If the person does not hold the post yet, he gets it from today.</summary>
-public sealed record PostHolder(PersonId Person, string Role, OrganisationId Organisation);
+/// <summary>A person and a post. A person who does not hold the post yet gets it.</summary>
+/// <param name="Email">the person's new address; null keeps the present one</param>
+/// <param name="From">the first day of a post that began earlier; null: today</param>
+public sealed record PostHolder(
+    PersonId Person,
+    string Role,
+    OrganisationId Organisation,
+    string? Email = null,
+    DateOnly? From = null
+)
+{
+    /// <summary>One day is entered for many posts, and no post is older than its organisation.</summary>
+    internal DateOnly FirstDay(OrganisationDirectory directory, DateOnly today)
+    {
+        var wanted = From ?? today;
+        var founded = directory.Find(Organisation)?.Founded;
+        return founded > wanted && founded <= today ? founded.Value : wanted;
+    }
+}
 
 /// <summary>An account that was handed out.</summary>
 /// <param name="Password">shown only once; null if there is no password, or if it was sent by mail</param>

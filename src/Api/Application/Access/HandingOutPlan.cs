@@ -7,13 +7,19 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Access;
 
-/// <summary>The posts and the accounts that people get.</summary>
-internal sealed record HandOuts(List<(PostHolder Post, string Name)> Given, List<HandedOut> Done);
+/// <summary>The posts, accounts and email addresses that people get.</summary>
+internal sealed record HandOuts(
+    List<(PostHolder Post, string Name)> Given,
+    List<HandedOut> Done,
+    List<(PostHolder Post, string Name)> Addressed
+);
 
 /// <summary>Checks whether posts and accounts may be given to many people, and collects the changes to write.</summary>
+/// <param name="emails">the addresses that come with the rows</param>
 internal sealed class HandingOutPlan(
     string way,
     UsersFound known,
+    Dictionary<PersonId, string?> emails,
     UserChanges changes,
     AccessGuard guard,
     IReadOnlyDictionary<PersonId, string> hashes,
@@ -29,6 +35,7 @@ internal sealed class HandingOutPlan(
 
     public List<HandedOut> Done { get; } = [];
     public List<(PostHolder Post, string Name)> Given { get; } = [];
+    public List<(PostHolder Post, string Name)> Addressed { get; } = [];
     public List<string> Kept { get; } = [];
 
     /// <summary>The accounts whose passwords go by mail.</summary>
@@ -41,13 +48,14 @@ internal sealed class HandingOutPlan(
             return false;
         var newPosts = rows.Where(row => !IsHeld(row)).ToList();
         var getsAccount = !IsLeftAlone(rows.Key);
-        if (newPosts.Any(row => PostRules.FaultOf(directory, row, person.Name, person.State, today) is not null))
+        if (newPosts.Any(row => FaultOf(row) is not null))
             return false;
-        if (getsAccount && way == Ways.Mail && person.Email is null)
+        if (getsAccount && way == Ways.Mail && EmailOf(rows.Key) is null)
             return false;
         var his = new HandOuts(
             newPosts.ConvertAll(row => (row, person.Name)),
-            getsAccount ? [HandedOutTo(rows.First(), userName: null)] : []
+            getsAccount ? [HandedOutTo(rows.First(), userName: null)] : [],
+            NewAddressOf(rows.First())
         );
         return UserAccess.ChangeOf(way, his, guard)?.Lines.All(approved.Contains) ?? true;
     }
@@ -60,7 +68,7 @@ internal sealed class HandingOutPlan(
             way == Ways.Mail
             && rows.Select(row => row.Person)
                 .Distinct()
-                .Count(person => !IsLeftAlone(person) && known.People[person].Email is null)
+                .Count(person => !IsLeftAlone(person) && EmailOf(person) is null)
                 is > 0
                     and var without
         )
@@ -71,13 +79,17 @@ internal sealed class HandingOutPlan(
                     ? "One person has no e-mail address; choose a slip for him."
                     : $"{without} people have no e-mail address; choose slips for them."
             );
-        foreach (var row in rows.Distinct())
+        foreach (var row in rows.DistinctBy(row => (row.Person, row.Role, row.Organisation)))
         {
             if (await GiveAsync(row) is { } refusal)
                 return refusal;
-            if (seen.Add(row.Person))
-                HandOut(row);
+            if (!seen.Add(row.Person))
+                continue;
+            Addressed.AddRange(NewAddressOf(row));
+            HandOut(row);
         }
+        foreach (var (post, name) in Addressed)
+            new ContactChange(post.Person, post.Email).WriteTo(changes, name);
         Follow();
         return null;
     }
@@ -87,6 +99,15 @@ internal sealed class HandingOutPlan(
         known.Accounts.TryGetValue(person, out var account)
         && (!account.OneTime || !account.Enabled && !WorksOnPaper(person));
 
+    private string? EmailOf(PersonId person) => emails.GetValueOrDefault(person) ?? known.People[person].Email;
+
+    private List<(PostHolder Post, string Name)> NewAddressOf(PostHolder row)
+    {
+        var person = known.People[row.Person];
+        var email = EmailOf(row.Person);
+        return email == person.Email ? [] : [(row with { Email = email }, person.Name)];
+    }
+
     private bool WorksOnPaper(PersonId person) => directory.AllPostsOf(person).Any(post => post.OnPaper);
 
     private bool IsHeld(PostHolder row) =>
@@ -94,7 +115,7 @@ internal sealed class HandingOutPlan(
 
     private HandedOut HandedOutTo(PostHolder row, string? userName)
     {
-        var (name, _, email) = known.People[row.Person];
+        var name = known.People[row.Person].Name;
         return new(
             row.Person,
             name,
@@ -102,19 +123,33 @@ internal sealed class HandingOutPlan(
             row.Organisation,
             userName,
             Password: null,
-            way == Ways.Mail ? email : null
+            way == Ways.Mail ? EmailOf(row.Person) : null
         );
+    }
+
+    private Refusal? FaultOf(PostHolder row)
+    {
+        if (row.From > today)
+            return Refusal.At(
+                "from",
+                "invalid",
+                new("Đề nghị ghi hôm nay hoặc một ngày đã qua.", "Enter today or an earlier day.")
+            );
+        var (name, state, _) = known.People[row.Person];
+        return PostRules.FaultOf(directory, row, name, state, today)
+            ?? PostRules.FaultOf(directory, row, name, state, row.FirstDay(directory, today));
     }
 
     private async Task<Refusal?> GiveAsync(PostHolder row)
     {
         if (IsHeld(row))
             return null;
-        var (name, state, _) = known.People[row.Person];
-        if (PostRules.FaultOf(directory, row, name, state, today) is { } fault)
+        if (FaultOf(row) is { } fault)
             return fault;
+        var name = known.People[row.Person].Name;
+        var from = row.FirstDay(directory, today);
         Given.Add((row, name));
-        await changes.GiveAsync(row.Person, name, row.Role, row.Organisation, today);
+        await changes.GiveAsync(row.Person, name, row.Role, row.Organisation, from);
         changes.Log(
             PostGiven,
             new(
@@ -123,7 +158,7 @@ internal sealed class HandingOutPlan(
                 known.Accounts.GetValueOrDefault(row.Person)?.UserName,
                 row.Role,
                 row.Organisation,
-                today
+                from
             )
         );
         return null;

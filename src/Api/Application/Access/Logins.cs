@@ -52,6 +52,7 @@ public sealed class Logins(
             Now = clock.Now,
             Session = session,
             IsUnconfirmed = account.Unconfirmed is not null,
+            HasEmail = account.Email is not null,
             HasRecoveryAddress = account.RecoveryAddress is not null,
             LacksSecondFactor = byPasswordAlone && options.Value.RequiresSecondFactorOf(viewer),
         };

@@ -12,6 +12,7 @@ namespace Procedures.Api.Application.Access;
 /// <param name="Person">null: nobody yet</param>
 /// <param name="Offered">an imported member list names this person for the post; he gets the post together with his account</param>
 /// <param name="Account">none, one-time (has not chosen a password yet), enabled, disabled or paper</param>
+/// <param name="Unconfirmed">the holder has chosen a password, and waits for somebody to confirm the account</param>
 public sealed record PostRowView(
     OrganisationReference Organisation,
     string OrganisationWords,
@@ -23,10 +24,11 @@ public sealed record PostRowView(
     bool Offered,
     string? UserName,
     string Account,
-    string AccountWords
+    string AccountWords,
+    bool Unconfirmed
 );
 
-/// <param name="State">open (no holder, or no account) or one-time (not signed in yet); null: all</param>
+/// <param name="State">open (no holder, or no account), one-time (not signed in yet) or unconfirmed; null: all</param>
 public sealed record PostQuery(int? Organisation = null, string? State = null, string? Cursor = null);
 
 /// <param name="Total">rows of the filter, on all pages</param>
@@ -44,7 +46,8 @@ public sealed record PostPageView(
     int Waiting,
     int All,
     int CellsWithoutSecretary,
-    IReadOnlyList<string> Ways
+    IReadOnlyList<string> Ways,
+    int Unconfirmed
 );
 
 /// <summary>Posts with their holders and accounts, for administrators.</summary>
@@ -57,7 +60,8 @@ public sealed class PostQueries(
 )
 {
     public const string Open = "open",
-        Waiting = "one-time";
+        Waiting = "one-time",
+        Unconfirmed = "unconfirmed";
     private const int PageSize = 100;
 
     /// <summary>A cell or committee cannot work without these posts. Other posts are shown only where somebody holds them.</summary>
@@ -94,7 +98,8 @@ public sealed class PostQueries(
             Narrow(all, Waiting).Select(row => row.Person).Distinct().Count(),
             all.Count,
             all.Count(row => row is { Role: Roles.CellSecretary, Person: null }),
-            bulk.WaysHere
+            bulk.WaysHere,
+            Narrow(all, Unconfirmed).Select(row => row.Person).Distinct().Count()
         );
     }
 
@@ -126,17 +131,20 @@ public sealed class PostQueries(
     public static bool IsWanting(PostRowView row) =>
         row.Person is not null && (row.Offered || row.Account is "none" or "one-time" or "paper");
 
+    internal static bool IsOpen(PostRowView row) => row.Person is null || row.Offered || row.Account == "none";
+
     private static IEnumerable<PostRowView> Wanting(IEnumerable<PostRowView> rows) => rows.Where(IsWanting);
 
     private static IEnumerable<PostRowView> Narrow(IEnumerable<PostRowView> rows, string? state) =>
         state switch
         {
-            Open => rows.Where(row => row.Person is null || row.Offered || row.Account == "none"),
+            Open => rows.Where(IsOpen),
+            Unconfirmed => rows.Where(row => row.Unconfirmed),
             Waiting => rows.Where(row => row is { Account: "one-time", Offered: false }),
             _ => rows,
         };
 
-    private async Task<List<PostRowView>> RowsAsync(int? within, ViewContext context)
+    internal async Task<List<PostRowView>> RowsAsync(int? within, ViewContext context)
     {
         var (directory, today) = (context.Organisations, context.Today);
         var byPerson = (await accounts.AllAsync())
@@ -194,6 +202,8 @@ public sealed class PostQueries(
                             { OneTime: true } => "one-time",
                             _ => "enabled",
                         };
+                    var isUnconfirmed = state == "enabled" && account!.Unconfirmed is not null;
+                    var words = AccountWords(isUnconfirmed ? Unconfirmed : state, context);
                     return new(
                         context.Organisation(place),
                         context.OrganisationWords(place),
@@ -205,7 +215,8 @@ public sealed class PostQueries(
                         isOffer,
                         account?.UserName,
                         state,
-                        person is null ? "" : AccountWords(state, context)
+                        person is null ? "" : words,
+                        isUnconfirmed
                     );
                 }
             }
@@ -227,6 +238,7 @@ public sealed class PostQueries(
         state switch
         {
             "none" => context.Say("Chưa có tài khoản", "No account"),
+            Unconfirmed => context.Say("Chưa xác nhận", "Unconfirmed"),
             "paper" => context.Say("Không dùng máy", "On paper"),
             "disabled" => context.Say("Đã khóa", "Disabled"),
             "one-time" => context.Say("Chưa đặt mật khẩu", "Password not chosen yet"),

@@ -56,8 +56,8 @@ internal sealed record ConfirmAccount(PersonId Person, string Code) : UserAct(Pe
 
     private static readonly Refusal NotYours = new(
         Refusal.NotAllowed.Code,
-        "Người xác nhận phải là bí thư hoặc chủ nhiệm ủy ban kiểm tra cấp ủy quản lý, và chưa từng thấy mật khẩu của tài khoản này.",
-        "The secretary or inspection head of a committee above confirms it, and never the one who has seen its password."
+        "Đồng chí đã thấy mật khẩu hoặc không phụ trách tài khoản này, nên không xác nhận được. Màn hình của chủ tài khoản ghi tên người xác nhận.",
+        "You have seen this account's password, or are not in charge of it. Its owner's screen says who can confirm it."
     );
 
     public override string Name => Confirmed;

@@ -29,7 +29,8 @@ public sealed record UserView(
     string? Issuer,
     string? Sub,
     IReadOnlyList<UserPostView> Posts,
-    IReadOnlyList<AbsenceView> Absences
+    IReadOnlyList<AbsenceView> Absences,
+    bool Unconfirmed
 );
 
 /// <summary><c>State</c>: held, coming or over.</summary>
@@ -241,7 +242,8 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
                             : absence.From > today ? "coming"
                             : "over"
                     )),
-            ]
+            ],
+            Unconfirmed: state == "enabled" && row.IsUnconfirmed
         );
     }
 
@@ -475,6 +477,7 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
                 ?? SeatWords.Sentence(row, context)
                 ?? Procedures.Api.Application.Papers.Books.PaperWords.Sentence(row, context)
                 ?? ClosingWords.Sentence(row, context)
+                ?? ContactWords.Sentence(row, context)
                 ?? SignInWords.Sentence(row, context)
                 ?? row.Act,
         };

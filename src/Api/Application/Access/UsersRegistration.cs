@@ -36,6 +36,7 @@ internal static class UsersRegistration
             it.GetRequiredService<TwoPersonRule>(),
             configuration.NamesIdentityProvider()
         ));
+        services.AddSingleton<ContactQueries>().AddSingleton<ContactCommands>();
         services.AddSingleton<PostQueries>();
         services.AddSingleton<VacancyQueries>();
         return services;

@@ -53,7 +53,7 @@ internal sealed class OfficeChecks(
                 "Bí thư và chủ nhiệm ủy ban kiểm tra của tỉnh đều cần có tài khoản, tự đặt mật khẩu và được xác nhận.",
                 "The province's secretary and inspection head each need an account that has its own password and is confirmed."
             ),
-            Page = $"/administration/posts?organisation={referenceData.Current.Directory.Root}",
+            Page = "/administration/approvers",
         };
     }
 

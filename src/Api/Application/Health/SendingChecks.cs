@@ -1,15 +1,18 @@
+using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Mail.Gateway;
 using Procedures.Api.Storage.Health;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Systems;
+using Procedures.Api.Storage.Users;
 
 namespace Procedures.Api.Application.Health;
 
 /// <summary>Mails, short messages and webhooks leave.</summary>
 internal sealed class SendingChecks(
     HealthStore store,
+    ContactStore contacts,
     MailServerStore mailServer,
     IMailTransport transport,
     GatewayClient gateway,
@@ -18,6 +21,7 @@ internal sealed class SendingChecks(
 ) : IChecks
 {
     private const string Mail = "mail";
+    private const string Addresses = "addresses";
     private const string Gateway = "gateway";
     private const string Webhooks = "webhooks";
     private const string WaitingPage = "/administration/outbox?state=queued";
@@ -25,9 +29,57 @@ internal sealed class SendingChecks(
     /// <summary>A province's morning mails may take this long to leave.</summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromHours(2);
 
-    public async Task<Check[]> RunAsync() => [await OfMailAsync(), await OfGatewayAsync(), await OfWebhooksAsync()];
+    public async Task<Check[]> RunAsync()
+    {
+        var unaddressed = await store.CountUnaddressedAsync(clock.Now + TimeSpan.FromDays(-NewAddresses.RecentDays));
+        return
+        [
+            await OfMailAsync(unaddressed.ToUsers),
+            await OfAddressesAsync(unaddressed.All),
+            await OfGatewayAsync(),
+            await OfWebhooksAsync(),
+        ];
+    }
 
-    private async Task<Check> OfMailAsync()
+    private static Check Unaddressed(string id, long emails, string page) =>
+        new(
+            id,
+            Urgency.ThisWeek,
+            new(
+                $"{emails} thư không gửi được vì người nhận chưa có địa chỉ",
+                $"Emails not sent for lack of an address: {emails}"
+            )
+        )
+        {
+            Remedy = new(
+                "Ghi địa chỉ thư của người nhận. Thư nào còn cần sẽ tự gửi tiếp.",
+                "Enter the recipients' addresses. The emails that still matter are then sent."
+            ),
+            Page = page,
+        };
+
+    /// <summary>No morning email is even written for a user without an address, so the outbox alone would not show the gap.</summary>
+    private async Task<Check> OfAddressesAsync(long unaddressed)
+    {
+        var users = (await contacts.UsersWithoutEmailAsync()).Count;
+        if (users > 0)
+        {
+            var state = new Text($"{users} người dùng chưa có địa chỉ thư", $"Users without an email address: {users}");
+            return new(Addresses, Urgency.ThisWeek, state)
+            {
+                Remedy = new(
+                    "Các đồng chí này không nhận được thư nhắc việc. Ghi địa chỉ, hoặc nhắc từng người tự ghi ở Tài khoản của tôi.",
+                    "They get no reminders. Enter their addresses, or ask them to do so under My account."
+                ),
+                Page = ContactQueries.MissingPage,
+            };
+        }
+        return unaddressed > 0 && transport.IsConfigured
+            ? Unaddressed(Addresses, unaddressed, "/administration/outbox?state=no-address")
+            : Check.Fine(Addresses, "Người dùng nào cũng có địa chỉ thư", "Every user has an email address");
+    }
+
+    private async Task<Check> OfMailAsync(long unaddressed)
     {
         if (!transport.IsConfigured)
         {
@@ -42,6 +94,8 @@ internal sealed class SendingChecks(
         // one mail that waits for a full mailbox is no fault of the server
         var isRefusing = (await mailServer.ReadAsync()).Fault is not null;
         var stuck = await store.CountStuckAsync(messages: false, clock.Now + -LongestWait, orRefused: isRefusing);
+        if (stuck == 0 && unaddressed > 0)
+            return Unaddressed(Mail, unaddressed, ContactQueries.MissingPage);
         if (stuck == 0)
             return Check.Fine(Mail, "Thư gửi đi bình thường", "Mails leave");
         return new(

@@ -1,8 +1,10 @@
 using Microsoft.Extensions.Options;
+using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Mail.Gateway;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Users;
 using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Running;
@@ -22,6 +24,7 @@ public sealed record MailChoiceView(
 /// <summary>Each person's own choice of mails and short messages.</summary>
 public sealed class MailChoices(
     MailChoiceStore store,
+    UserTransactions users,
     DigestStore digests,
     ReferenceDataCache referenceData,
     IOptions<GatewayOptions> gateway
@@ -56,16 +59,16 @@ public sealed class MailChoices(
             return Refusal.At("rhythm", "invalid", new("Đề nghị chọn một cách nhận thư.", "Choose one of these."));
         var phone = PhoneNumbers.Read(typedPhone ?? "");
         if (phone is null && !string.IsNullOrWhiteSpace(typedPhone))
-            return Refusal.At(
-                "phone",
-                "invalid",
-                new(
-                    "Đề nghị ghi số di động có 10 chữ số, bắt đầu bằng 0.",
-                    "Give a mobile number of 10 digits that begins with 0."
-                )
-            );
-        await store.SetAsync(viewer.Person, new(rhythm, phone));
-        return null;
+            return Refusal.At("phone", "invalid", ContactWords.WrongPhone);
+        return await users.RunAsync<Refusal?>(async changes =>
+        {
+            var stored = (await changes.ContactsAsync([viewer.Person]))[viewer.Person];
+            var change = new ContactChange(viewer.Person, Phone: phone ?? "").Against(stored);
+            change?.WriteTo(changes, stored.Name);
+            changes.SetMailChoice(viewer.Person, new(rhythm, phone));
+            await changes.CommitAsync(viewer.Person, viewer.Name);
+            return null;
+        });
     }
 
     /// <summary>A choice that the office no longer allows counts as daily.</summary>

@@ -122,6 +122,7 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
             ReminderMail reminder => About(reminder.Of, reminder.Due, about => ReminderContent.Of(reminder, about)),
             NoticeMail notice => About(notice.Step, null, about => NoticeContent.Of(notice, about)),
             QuestionMail question => About(question.Step ?? "", null, about => QuestionContent.Of(question, about)),
+            InvitationMail late when mail.HasWaitedForAddress && late.Called.On < mail.QueuedAt.Day => null,
             InvitationMail invitation => About(invitation.Called.Step, invitation.Called.On, about =>
                 InvitationContent.Of(invitation, about)
             ),

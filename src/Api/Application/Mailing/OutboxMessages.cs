@@ -69,8 +69,9 @@ public sealed class OutboxMessages(
             mail.Kind == MailKinds.Password
                 ? await writer.WritePasswordAsync(mail)
                 : writer.Write(mail, source, heads, Spoken, open);
+        var mayBeOutdated = mail.Kind is MailKinds.Morning or MailKinds.Password || mail.HasWaitedForAddress;
         if (content is null)
-            return (null, mail.Kind is MailKinds.Morning or MailKinds.Password ? null : "Hồ sơ của thư này không còn.");
+            return (null, mayBeOutdated ? null : "Hồ sơ của thư này không còn.");
         return (
             new MailMessage
             {

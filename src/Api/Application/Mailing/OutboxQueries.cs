@@ -18,7 +18,8 @@ public sealed record EnvelopeView(
     DateTimeOffset QueuedAt,
     DateTimeOffset NextAt,
     DateTimeOffset? SentAt,
-    string? Answer
+    string? Answer,
+    int Person
 );
 
 /// <param name="Fault">why the mail server takes no mail, in its own words; null when nothing is known to be wrong</param>
@@ -58,7 +59,8 @@ public sealed class OutboxQueries(Outbox outbox, MailServerStore server, IMailTr
                     mail.QueuedAt.InVietnam,
                     mail.DueAt.InVietnam,
                     mail.SentAt?.InVietnam,
-                    mail.LastAnswer
+                    mail.LastAnswer,
+                    mail.Person.Value
                 )),
             ],
             page.Next

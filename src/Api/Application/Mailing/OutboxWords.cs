@@ -5,7 +5,9 @@ namespace Procedures.Api.Application.Mailing;
 /// <summary>The words of a mail's states and kinds.</summary>
 public static class OutboxWords
 {
-    public static readonly string[] States = ["queued", "accepted", "bounced", "given-up"];
+    public const string NoAddress = "no-address";
+
+    public static readonly string[] States = ["queued", "accepted", "bounced", "given-up", NoAddress];
 
     public static string? Known(string? state) => States.Contains(state) ? state : null;
 
@@ -42,7 +44,7 @@ public static class OutboxWords
             "gathering" => new("Chờ thư sáng", "Waits for the morning's mail"),
             "gathered" => new("Đã gộp vào thư sáng", "Told in a morning's mail"),
             "outdated" => new("Không còn đúng, không gửi", "No longer true, not sent"),
-            "no-address" => new("Chưa có địa chỉ thư", "No address"),
+            NoAddress => new("Chưa có địa chỉ thư", "No address"),
             _ => new(state),
         };
 
@@ -50,8 +52,8 @@ public static class OutboxWords
         state switch
         {
             "accepted" or "gathered" => "done",
-            "bounced" or "given-up" => "late",
-            "not-configured" or "outdated" or "no-address" => "paused",
+            "bounced" or "given-up" or NoAddress => "late",
+            "not-configured" or "outdated" => "paused",
             _ => "soon",
         };
 

@@ -2,11 +2,13 @@ using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Users;
 
 namespace Procedures.Api.Application.Setup;
 
 /// <summary>The steps of the first day in which people get their accounts.</summary>
-public sealed class AccountSteps(PostQueries posts, TwoPersonRule rule)
+public sealed class AccountSteps(PostQueries posts, TwoPersonRule rule, ContactStore contacts, AccountStore accounts)
 {
     /// <summary>They come before all other accounts, because each later account needs one of them.</summary>
     internal async Task<SetupStepView> ApproversAsync(ViewContext context)
@@ -24,7 +26,7 @@ public sealed class AccountSteps(PostQueries posts, TwoPersonRule rule)
                     "The province's secretary and inspection head: give both an account at once, and let each choose a password"
                 ),
             isDone,
-            $"/administration/posts?organisation={context.Organisations.Root}",
+            "/administration/approvers",
             context.Say("Cấp tài khoản cho hai đồng chí", "Give both an account"),
             "5"
         );
@@ -47,9 +49,50 @@ public sealed class AccountSteps(PostQueries posts, TwoPersonRule rule)
                     $"{ready} of {all} posts have a holder and an account"
                 ),
             hasMembers && held.Open == 0,
-            "/administration/posts?state=open",
+            "/administration/posts/unit",
             context.Say("Giao chức danh, tài khoản", "Give posts and accounts"),
             "8–60"
         );
     }
+
+    /// <summary>What the accounts still lack. These steps are listed only while they are open.</summary>
+    internal async Task<List<SetupStepView>> FollowUpsAsync(ViewContext context)
+    {
+        var steps = new List<SetupStepView>();
+        var withoutEmail = (await contacts.UsersWithoutEmailAsync()).Count;
+        if (withoutEmail > 0)
+            steps.Add(AddressStep(withoutEmail, context));
+        var unconfirmed = (await accounts.UnconfirmedAsync()).Count(account => !account.OneTime);
+        if (unconfirmed > 0)
+            steps.Add(ConfirmationStep(unconfirmed, context));
+        return steps;
+    }
+
+    private static SetupStepView AddressStep(int people, ViewContext context) =>
+        new(
+            "addresses",
+            context.Say("Thư điện tử của cán bộ", "Officials' email addresses"),
+            context.Say(
+                $"{people} người dùng chưa có địa chỉ nhận thư nhắc việc",
+                $"Users without an address for reminders: {people}"
+            ),
+            Done: false,
+            ContactQueries.MissingPage,
+            context.Say("Ghi địa chỉ thư", "Enter the addresses"),
+            "1–10"
+        );
+
+    private static SetupStepView ConfirmationStep(int people, ViewContext context) =>
+        new(
+            "confirmations",
+            context.Say("Xác nhận tài khoản", "Confirming accounts"),
+            context.Say(
+                $"{people} người chưa mở được hồ sơ hạn chế",
+                $"People who cannot open restricted cases yet: {people}"
+            ),
+            Done: false,
+            $"/administration/posts?state={PostQueries.Unconfirmed}",
+            context.Say("Xem ai chưa được xác nhận", "See who is unconfirmed"),
+            "5"
+        );
 }

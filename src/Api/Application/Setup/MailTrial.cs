@@ -10,7 +10,12 @@ namespace Procedures.Api.Application.Setup;
 public sealed record MailTrialView(string Address, bool Sent, string Answer);
 
 /// <summary>One mail to the administrator's own address, to see whether mails go out.</summary>
-public sealed class MailTrial(AccessMails mails, IMailTransport transport, AccountStore accounts)
+public sealed class MailTrial(
+    AccessMails mails,
+    IMailTransport transport,
+    AccountStore accounts,
+    ContactCommands contacts
+)
 {
     public bool IsConfigured => transport.IsConfigured;
 
@@ -47,8 +52,8 @@ public sealed class MailTrial(AccessMails mails, IMailTransport transport, Accou
                     )
                 )
             );
-        if (to != account.Email)
-            await accounts.SaveAsync(account with { Email = to });
+        if (await contacts.SetAsync(viewer, new ContactChange(viewer.Person, to)) is { } refusal)
+            return (null, Refusal.At("address", refusal.Code, refusal.Sentence));
         var answer = await mails.TryAsync(to!, viewer.Name, language);
         return (
             new MailTrialView(

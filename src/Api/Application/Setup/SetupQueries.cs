@@ -137,6 +137,7 @@ public sealed class SetupQueries(
                 "3"
             ),
             await ProceduresAsync(viewer, context),
+            .. await accountSteps.FollowUpsAsync(context),
         ];
         if (lines.All(line => line.Done) && await LeadsAsync())
             await settings.SetAsync(Setting, Finished);

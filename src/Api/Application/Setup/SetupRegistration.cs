@@ -7,6 +7,8 @@ public static class SetupRegistration
         services
             .AddSingleton<SetupQueries>()
             .AddSingleton<AccountSteps>()
+            .AddSingleton<StaffingQueries>()
+            .AddSingleton<StaffingCommands>()
             .AddSingleton<FirstDayCommands>()
             .AddSingleton<SwitchCommands>()
             .AddSingleton<RolloutQueries>()

@@ -51,6 +51,25 @@ internal sealed class AccessGuard(
         return asked.Length > 0 ? TwoPersonRule.Waits : TwoPersonRule.WaitsForNobody;
     }
 
+    /// <summary>Refuses a request for several people that nobody could answer, because its approvers are among them.</summary>
+    public Refusal? CheckApproverIsLeft(AccessChange? change)
+    {
+        if (!Applies || change is not { Concerned.Length: > 1 })
+            return null;
+        var approvers = new Approvers(Directory, today)
+            .At(change.Place)
+            .Where(post => post.Person != by.Person && able.Contains(post.Person))
+            .ToArray();
+        if (approvers.Length == 0 || approvers.Any(post => !change.Concerned.Contains(post.Person)))
+            return null;
+        var name = approvers[0].Name;
+        return new(
+            "concerns-all-approvers",
+            $"Người duyệt không tự duyệt cho mình được. Đề nghị bỏ phần của đồng chí {name} ra, rồi gửi riêng sau.",
+            $"Approvers cannot approve what concerns them. Leave out {name}, and send that part separately."
+        );
+    }
+
     /// <summary>
     /// Gives an account a one-time password. Once the rule is in force, a password for somebody else locks restricted content.
     /// </summary>

@@ -8,15 +8,8 @@ namespace Procedures.Api.Application.TwoPeople;
 internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
 {
     /// <summary>The approvers of an organisation and of those above it, the nearest first.</summary>
-    public IEnumerable<Position> At(OrganisationId organisation)
-    {
-        var place = directory.Find(organisation)?.Id ?? directory.Root;
-        return directory
-            .AncestorsAt(place, today)
-            .Prepend(place)
-            .SelectMany(directory.AllPostsAt)
-            .Where(post => GuardedPosts.Approves(post.Role) && post.Covers(today));
-    }
+    public IEnumerable<Position> At(OrganisationId organisation) =>
+        PostsFrom(organisation).Where(post => GuardedPosts.Approves(post.Role));
 
     /// <summary>The posts whose holders may answer a request.</summary>
     public IEnumerable<Position> Of(PersonId asker, AccessChange change) =>
@@ -33,12 +26,44 @@ internal sealed class Approvers(OrganisationDirectory directory, DateOnly today)
         return Array.FindAll(present, post => post.Organisation == present[0].Organisation);
     }
 
-    /// <summary>The posts whose holders may confirm an account: all approvers above its owner, except the one who saw its password.</summary>
-    public IEnumerable<Position> Confirming(Account account, OrganisationId cell) =>
-        directory
-            .PostsOf(account.Person, today)
-            .Select(post => post.Organisation)
-            .DefaultIfEmpty(cell)
+    /// <summary>Whether the post confirms any accounts.</summary>
+    public static bool Confirms(string role) => GuardedPosts.Approves(role) || Assists(role);
+
+    /// <summary>The posts whose holders may confirm an account, the nearest first. Whoever saw its password may not.</summary>
+    public IEnumerable<Position> Confirming(Account account, OrganisationId cell)
+    {
+        Position[] held = [.. directory.PostsOf(account.Person, today)];
+        OrganisationId[] places = [.. held.Select(post => post.Organisation).DefaultIfEmpty(cell)];
+        var seenBy = account.Unconfirmed?.SeenBy;
+        // A secretary who printed the slips needs a colleague in the commune. That colleague never confirms a password
+        // that went by email, because organisation officers enter the addresses.
+        var isAssisted = seenBy is not null && !held.Any(post => NeedsApprover(post.Role));
+        return places
             .SelectMany(At)
-            .Where(post => post.Person != account.Person && post.Person != account.Unconfirmed?.SeenBy);
+            .Concat(isAssisted ? AssistantsAbove(places) : [])
+            .Where(post => post.Person != account.Person && post.Person != seenBy)
+            .OrderByDescending(post => directory.AncestorsAt(post.Organisation, today).Count);
+    }
+
+    private static bool Assists(string role) =>
+        role is Roles.StandingDeputySecretary or Roles.OrganisationHead or Roles.OrganisationOfficer;
+
+    private bool NeedsApprover(string role) =>
+        GuardedPosts.Approves(role) || directory.Roles.IsInspection(role) || role == Roles.Administrator;
+
+    private IEnumerable<Position> AssistantsAbove(OrganisationId[] places) =>
+        PostsFrom(places[0])
+            .Where(post => Assists(post.Role))
+            .Where(post => places.All(place => directory.IsWithin(place, post.Organisation, today)));
+
+    /// <summary>Today's posts at an organisation and above it.</summary>
+    private IEnumerable<Position> PostsFrom(OrganisationId organisation)
+    {
+        var place = directory.Find(organisation)?.Id ?? directory.Root;
+        return directory
+            .AncestorsAt(place, today)
+            .Prepend(place)
+            .SelectMany(directory.AllPostsAt)
+            .Where(post => post.Covers(today));
+    }
 }

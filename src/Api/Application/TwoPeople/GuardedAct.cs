@@ -24,6 +24,7 @@ public sealed record ApprovalResult(Refusal? Refusal, HandingOutResult? Accounts
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(OnUser), "user")]
 [JsonDerivedType(typeof(HandOut), "hand-out")]
+[JsonDerivedType(typeof(SetContacts), "contacts")]
 [JsonDerivedType(typeof(Publish), "publish")]
 [JsonDerivedType(typeof(UndoPublication), "undo-publication")]
 [JsonDerivedType(typeof(Override), "override")]
@@ -65,6 +66,12 @@ internal abstract record GuardedAct
             var result = await services.GetRequiredService<AccountsInBulk>().HandOutAsync(ActingUser.Of(by), Way, Rows);
             return new(result.Refusal, result);
         }
+    }
+
+    internal sealed record SetContacts(ImmutableArray<ContactChange> Changes) : GuardedAct
+    {
+        public override async Task<ApprovalResult> RunAsync(Viewer by, IServiceProvider services) =>
+            new(await services.GetRequiredService<ContactCommands>().SetAsync(by, [.. Changes]));
     }
 
     internal sealed record Publish(

@@ -122,18 +122,19 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
         if (change.Concerned.Length < 2)
             return [];
         var (directory, today) = (context.Organisations, context.Today);
+        var workplaces = change.Workplaces ?? change.Concerned.Select(PlaceOf);
         return
         [
-            .. change
-                .Concerned.CountBy(CommuneOf)
+            .. workplaces
+                .CountBy(CommuneOf)
                 .OrderBy(share => directory.Get(share.Key).Code, StringComparer.Ordinal)
                 .Select(share => new RequestShareView(context.Organisation(share.Key).Name, share.Value)),
         ];
 
-        OrganisationId CommuneOf(PersonId person)
-        {
-            var place = directory.PostsOf(person, today).FirstOrDefault()?.Organisation ?? change.Place;
-            return directory.AncestorsAt(place, today) is [.., var commune, _] ? commune : place;
-        }
+        OrganisationId PlaceOf(PersonId person) =>
+            directory.PostsOf(person, today).FirstOrDefault()?.Organisation ?? change.Place;
+
+        OrganisationId CommuneOf(OrganisationId place) =>
+            directory.AncestorsAt(place, today) is [.., var commune, _] ? commune : place;
     }
 }

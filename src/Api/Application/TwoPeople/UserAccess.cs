@@ -120,10 +120,13 @@ internal static class UserAccess
         var accounts = plan
             .Done.Where(account => way != Ways.Paper || MayInherit(guard, account.Organisation))
             .ToArray();
-        PersonId[] people =
-        [
-            .. posts.Select(given => given.Post.Person).Union(accounts.Select(account => account.Person)),
-        ];
+        var workplaces = posts
+            .Concat(plan.Addressed)
+            .Select(row => (row.Post.Person, row.Post.Organisation))
+            .Concat(accounts.Select(account => (account.Person, account.Organisation)))
+            .DistinctBy(row => row.Person)
+            .ToArray();
+        var people = Array.ConvertAll(workplaces, row => row.Person);
         if (people.Length == 0)
             return null;
 
@@ -134,12 +137,23 @@ internal static class UserAccess
                 $"Give posts and accounts to {people.Length} people"
             ),
             [
-                .. posts.Select(given => NewPost(given.Name, given.Post.Role, given.Post.Organisation, guard)),
+                .. posts.Select(given => OfPost(given.Post, given.Name)),
                 .. accounts.Select(OfAccount),
+                .. plan.Addressed.SelectMany(row => ContactWords.Lines(new(row.Post.Person, row.Post.Email), row.Name)),
             ],
             guard.Above(places),
             [.. people]
-        );
+        )
+        {
+            Workplaces = [.. workplaces.Select(row => row.Organisation)],
+        };
+
+        Text OfPost(PostHolder post, string name)
+        {
+            var line = NewPost(name, post.Role, post.Organisation, guard);
+            var from = From(post.FirstDay(guard.Directory, guard.Today));
+            return post.From is null ? line : new($"{line.Vi}. {from.Vi}", $"{line.En}. {from.En}");
+        }
 
         Text OfAccount(HandedOut account)
         {

@@ -54,6 +54,8 @@ public sealed record Viewer(
     /// <summary>Somebody else may know the password. The viewer reads nothing restricted, and takes no part in the two-person rule.</summary>
     public bool IsUnconfirmed { get; init; }
 
+    public bool HasEmail { get; init; }
+
     public bool HasRecoveryAddress { get; init; }
 
     /// <summary>Set while a second person's approval runs an act in this viewer's name.</summary>

@@ -19,7 +19,7 @@ internal static class HealthCommands
             if (check.IsBad)
                 await said.WriteLineAsync($"      {check.Remedy.Vi}\n      {check.Remedy.En}");
             if (check is { IsBad: true, Page: { } page })
-                await said.WriteLineAsync($"      {site}{page}");
+                await said.WriteLineAsync($"      → {site}{page}");
         }
         return checks.Any(check => check.Urgency == Urgency.Now) ? 1 : 0;
     }

@@ -134,5 +134,11 @@ public sealed record UserActWords(string Name, Text Title, Text Consequence, Tex
 
     public static UserActWords? Named(string name) => All.FirstOrDefault(act => act.Name == name);
 
-    public static Text? DoneWords(string? name) => name is null ? null : Named(name)?.Done;
+    public static Text? DoneWords(string? name) =>
+        name switch
+        {
+            null => null,
+            "contact" => new Text("Đã lưu thư điện tử, số di động.", "The contact details are saved."),
+            _ => Named(name)?.Done,
+        };
 }

@@ -17,6 +17,9 @@ public sealed record AccessChange(
     /// <summary>A hash of content that the lines only sum up, such as a drawing.</summary>
     public string? Fingerprint { get; init; }
 
+    /// <summary>Where each person concerned will work. Null if their present posts say so.</summary>
+    public IReadOnlyList<OrganisationId>? Workplaces { get; init; }
+
     public string ToJson() => JsonSerializer.Serialize(this, CaseJson.Options);
 }
 

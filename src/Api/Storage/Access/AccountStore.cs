@@ -72,6 +72,9 @@ public sealed class AccountStore(IDatabase database)
         $"select {Columns} where a.person in ($keys:int) order by a.enabled desc, a.user_name"
     );
     private static readonly Statement All = new($"select {Columns} order by a.enabled desc, a.user_name");
+    private static readonly Statement AllUnconfirmed = new(
+        $"select {Columns} where a.enabled and a.unconfirmed is not null order by p.sorted"
+    );
     private static readonly Statement ReadVersion = new(
         "select (select coalesce(max(number), 0) from administration_acts), (select count(*) from accounts where one_time)"
     );
@@ -145,6 +148,8 @@ public sealed class AccountStore(IDatabase database)
         await database.ReadAsync(cancel, ReadingAll(all.Add));
         return all;
     }
+
+    public Task<List<Account>> UnconfirmedAsync() => database.ListAsync(AllUnconfirmed.With(), Read);
 
     /// <summary>The accounts of the demo, in the order in which a visitor wants them.</summary>
     public async Task<ImmutableArray<Account>> DemoAsync(int limit = 200, CancellationToken cancel = default) =>

@@ -23,6 +23,21 @@ public sealed class HealthStore(IDatabase database, SettingStore settings, TimeP
         """
     );
 
+    // This runs every minute and no index serves it, so it reads only the newest rows.
+    private static readonly Statement CountUnaddressed = new(
+        $"""
+        select count(case when person in (select person from accounts where enabled) then 1 end), count(*) from outbox
+        where id between (select max(id) - 50000 from outbox) and (select max(id) from outbox)
+        and state = 'no-address' and queued_at >= $1:long and {ByClass.Open}
+        """
+    );
+
+    /// <summary>Counts the emails that found no address: those to people who can sign in, and all.</summary>
+    public Task<(long ToUsers, long All)> CountUnaddressedAsync(Instant since) =>
+        database.SingleAsync(CountUnaddressed.With(since), row => (row.Long(0), row.Long(1)));
+
+    internal static Call ForgettingBadChecks() => SettingStore.Setting(BadChecks, "");
+
     public Task NoteAsync(string @event) => settings.SetAsync(@event, $"{time.GetUtcNow().ToUnixTimeMilliseconds()}");
 
     /// <summary>Null if it has never happened.</summary>

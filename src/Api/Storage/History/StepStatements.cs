@@ -193,7 +193,8 @@ internal static class StepStatements
                 or not exists (select 1 from mail_choices where person = $5 and phone is not null)) then 'no-address'
             when $2 in ('invitation', 'question') then 'queued' else 'gathering' end
         from (select 1) one left join persons p on p.id = $5 where true
-        on conflict (key) do update set state = excluded.state, due_at = excluded.due_at where outbox.state = 'outdated'
+        on conflict (key) do update set state = excluded.state, address = excluded.address, due_at = excluded.due_at
+        where outbox.state = 'outdated'
         """
     );
 
@@ -201,7 +202,7 @@ internal static class StepStatements
     public static readonly Statement OutdateMails = new(
         """
         update outbox set state = 'outdated' where case_id = $1:case and entry >= $2:int and entry < $3:int
-        and kind not in ('reminder', 'question') and state in ('gathering', 'queued', 'bounced', 'given-up')
+        and kind not in ('reminder', 'question') and state in ('gathering', 'queued', 'bounced', 'given-up', 'no-address')
         """
     );
 

@@ -1,5 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Register;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
@@ -56,6 +57,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
                 moved.Add(row.Person);
             written++;
         }
+        await NewAddresses.FollowAsync(session, clock);
         var ended = Ended(import, directory, moved);
         await session.WriteAsync([.. ended.Select(post => ImportStatements.SetPostEnd.With(post.Id, post.To))]);
         var after =
@@ -107,6 +109,7 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
             ]);
             back++;
         }
+        await NewAddresses.FollowAsync(session, clock);
         // restore the posts that ended because somebody moved, unless they were changed since
         var posts = import.Outcome!.Posts.IsDefaultOrEmpty
             ? []

@@ -28,8 +28,7 @@ public sealed class MailChoiceStore(IDatabase database)
     public async Task<MailChoice> OfAsync(PersonId person) =>
         (await database.ListAsync(ReadOne.With(person), Read)).SingleOrDefault(MailChoice.Default);
 
-    public Task SetAsync(PersonId person, MailChoice choice) =>
-        database.WriteAsync([Put.With(person, choice.Rhythm, choice.Phone)]);
+    internal static Call Setting(PersonId person, MailChoice choice) => Put.With(person, choice.Rhythm, choice.Phone);
 
     private static MailChoice Read(Row row) => new(row.Text(0), row.TextOrNull(1));
 }

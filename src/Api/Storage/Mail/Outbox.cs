@@ -26,7 +26,10 @@ public sealed record OutboxMail(
     string? MessageId,
     string State,
     string? LastAnswer
-);
+)
+{
+    public bool HasWaitedForAddress => LastAnswer == NewAddresses.HasWaited;
+}
 
 /// <summary>The envelope of a mail, for an administrator: receiver, times and result, but no content.</summary>
 public sealed record OutboxEnvelope(
@@ -41,7 +44,8 @@ public sealed record OutboxEnvelope(
     Instant QueuedAt,
     Instant DueAt,
     Instant? SentAt,
-    string? LastAnswer
+    string? LastAnswer,
+    PersonId Person
 );
 
 /// <param name="Receiver">parts of a name, or a whole address</param>
@@ -275,7 +279,8 @@ public sealed class Outbox
                 row.QueuedAt,
                 row.DueAt,
                 row.SentAt,
-                row.LastAnswer
+                row.LastAnswer,
+                row.Person
             ))
             .ToListAsync(cancel);
         return new([.. page.Take(size)], page.Count > size ? Cursor.Write(page[size - 1].Id) : null);

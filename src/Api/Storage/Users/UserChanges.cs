@@ -3,6 +3,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
@@ -68,6 +69,7 @@ public sealed class UserChanges
     private readonly ITransaction session;
     private readonly CaseClock clock;
     private readonly List<Call> calls = [];
+    private readonly List<Call> emails = [];
     private readonly List<(string Act, AuditLogEntry Says)> entries = [];
     private readonly List<RoutingChange> presences = [];
     private readonly List<Position> given = [];
@@ -169,6 +171,19 @@ public sealed class UserChanges
                 current.Rules.At(rule, on, current.Province).Duration.Duration.Amount
             );
     }
+
+    public async Task<Dictionary<PersonId, Contact>> ContactsAsync(IEnumerable<PersonId> people)
+    {
+        var found = new Dictionary<PersonId, Contact>();
+        await session.ReadAsync(ContactStore.Reading(people, found));
+        return found;
+    }
+
+    public void SetEmail(PersonId person, string? email) => emails.Add(ContactStore.SettingEmail(person, email));
+
+    public void SetPhone(PersonId person, string? phone) => calls.Add(ContactStore.SettingPhone(person, phone));
+
+    public void SetMailChoice(PersonId person, MailChoice choice) => calls.Add(MailChoiceStore.Setting(person, choice));
 
     public void Put(Account account) => calls.Add(AccountStore.Putting(account));
 
@@ -283,6 +298,11 @@ public sealed class UserChanges
     /// <param name="by">null: the server itself</param>
     public async Task CommitAsync(PersonId? by, string byName, Idempotency? idempotency = null)
     {
+        if (emails.Count > 0)
+        {
+            await session.WriteAsync(emails);
+            await NewAddresses.FollowAsync(session, clock);
+        }
         var number = await AuditLog.NextAsync(session, entries.Count);
         var after = After();
         if (seats.Count > 0)

@@ -31,7 +31,8 @@ public sealed record UserRow(
     bool Enabled,
     bool OneTime,
     string? Issuer,
-    string? Sub
+    string? Sub,
+    bool IsUnconfirmed
 );
 
 public sealed record UserListing(ImmutableArray<UserRow> Items, string? Next);
@@ -301,7 +302,8 @@ public sealed class UserStore
             account?.Enabled ?? false,
             account?.OneTime ?? false,
             account?.Issuer,
-            account?.Sub
+            account?.Sub,
+            account?.Unconfirmed is not null
         );
 
     private sealed class Found

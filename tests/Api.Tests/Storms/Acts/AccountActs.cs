@@ -17,6 +17,8 @@ internal static class AccountActs
         ),
         new("enable-account", 1, EnableAsync),
         new("confirm-account", 2, ConfirmAsync),
+        new("own-contact", 1, SetOwnContactAsync),
+        new("others-contacts", 1, SetContactsAsync),
         new("go-away", 3, turn => GoAwayAsync(turn, turn.Anybody, "/api/account")),
         new("note-absence", 1, turn => GoAwayAsync(turn, turn.Staff.Administrator, $"/api/users/{turn.Anybody}")),
         new("come-back", 1, turn => ComeBackAsync(turn, byHimself: true)),
@@ -91,6 +93,22 @@ internal static class AccountActs
             new { userName = account?.UserName, code = account is null ? "" : Confirmations.CodeOf(account) }
         );
     }
+
+    private static Task<Reply> SetOwnContactAsync(Turn turn)
+    {
+        var owner = turn.Anybody;
+        var contact = new { email = AnyEmail(turn), phone = turn.Dice.OneOf("", "0900 000 001") };
+        return turn.SendAsync(owner, HttpMethod.Put, $"/api/users/{owner}/contact", contact);
+    }
+
+    private static Task<Reply> SetContactsAsync(Turn turn)
+    {
+        PersonId[] people = [AnyPost(turn).Person, AnyPost(turn).Person];
+        var rows = Array.ConvertAll(people, person => new { person = person.Value, email = AnyEmail(turn) });
+        return turn.AdministerAsync("/api/users/contacts", new { rows });
+    }
+
+    private static string AnyEmail(Turn turn) => turn.Dice.OneOf("", "mot@example.org", "hai@example.org");
 
     private static Task<Reply> GoAwayAsync(Turn turn, PersonId by, string account)
     {

@@ -10,11 +10,18 @@ namespace Procedures.Api.Host.Endpoints.Access;
 internal static class PostEndpoints
 {
     /// <summary>A person for a post of an organisation.</summary>
-    public sealed record RowRequest(int? Person, string? Role, int? Organisation);
+    /// <param name="Email">the person's new address; if missing, the present one stays</param>
+    public sealed record RowRequest(int? Person, string? Role, int? Organisation, string? Email = null);
 
     /// <param name="Way">slip, mail, provider or paper</param>
     /// <param name="Rows">the people; if missing, everybody in <paramref name="All"/> who needs an account</param>
-    public sealed record HandOutRequest(string? Way, IReadOnlyList<RowRequest>? Rows, PostQuery? All);
+    /// <param name="From">the first day of the new posts, if they began before today</param>
+    public sealed record HandOutRequest(
+        string? Way,
+        IReadOnlyList<RowRequest>? Rows,
+        PostQuery? All,
+        DateOnly? From = null
+    );
 
     /// <param name="Password">shown this once</param>
     /// <param name="Fault">always null: mails leave in the background, and the outbox says what became of each</param>
@@ -65,13 +72,14 @@ internal static class PostEndpoints
                 .. (request.Rows ?? []).Select(row => new PostHolder(
                     new(row.Person ?? 0),
                     row.Role ?? "",
-                    new(row.Organisation ?? 0)
+                    new(row.Organisation ?? 0),
+                    row.Email
                 )),
             ];
         var result = await bulk.HandOutAsync(
             ActingUser.Of(asking.Viewer),
             request.Way ?? "",
-            rows,
+            [.. rows.Select(row => row with { From = request.From })],
             asking.Idempotency()
         );
         if (result.Refusal is { } refusal)

@@ -1,0 +1,118 @@
+using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Users;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Access;
+
+/// <summary>
+/// Changes where emails and short messages go. No code for signing in goes there. But a one-time password may, and so does
+/// the warning that somebody has asked for one. So another person's address needs a second person.
+/// </summary>
+public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
+{
+    private const int Most = 20_000;
+
+    private static readonly Refusal WrongRows = Refusal.At(
+        "rows",
+        "invalid",
+        new($"Mỗi người một dòng, nhiều nhất {Most} dòng.", $"Send one row for each person, and {Most} rows at most.")
+    );
+
+    private static readonly Text ConfirmFirst = new(
+        "Tài khoản chưa được xác nhận nên chưa tự đổi được địa chỉ thư đã có. Đồng chí chọn Mở nội dung hạn chế ở Tài khoản của tôi, hoặc báo người quản trị.",
+        "An unconfirmed account cannot replace its email address. Choose Unlock restricted content under My account, or ask the administrator."
+    );
+
+    /// <summary>Saves all changes or none.</summary>
+    public async Task<Refusal?> SetAsync(Viewer viewer, params ContactChange[] typed)
+    {
+        if (typed.Length == 0)
+            return null;
+        if (typed.Length > Most || typed.DistinctBy(change => change.Person).Count() < typed.Length)
+            return WrongRows;
+        if (typed.SelectMany(change => change.Faults()).ToRefusal() is { } wrong)
+            return wrong;
+        return await rule.GuardAsync(ActingUser.Of(viewer), guard =>
+            users.RunAsync(changes => WriteAsync(viewer, typed, changes, guard), guard.BeginAsync)
+        );
+    }
+
+    /// <summary>Whether the viewer may read and change a contact.</summary>
+    internal static bool MayKeep(Viewer viewer, Contact contact, OrganisationDirectory directory) =>
+        viewer.Person == contact.Person || viewer.Administrator || KeepsRegisterOf(viewer, contact, directory);
+
+    /// <summary>As in an import, an organisation officer keeps the addresses of members without an account alone.</summary>
+    internal static bool IsGuarded(Viewer viewer, Contact contact, OrganisationDirectory directory) =>
+        viewer.Person != contact.Person && (contact.HasAccount || !KeepsRegisterOf(viewer, contact, directory));
+
+    private static bool KeepsRegisterOf(Viewer viewer, Contact contact, OrganisationDirectory directory) =>
+        RegisterRights.MayEditMembersOf(contact.Cell, viewer.Person, directory, viewer.Today);
+
+    private static async Task<Refusal?> WriteAsync(
+        Viewer viewer,
+        ContactChange[] typed,
+        UserChanges changes,
+        AccessGuard guard
+    )
+    {
+        var stored = await changes.ContactsAsync(typed.Select(change => change.Person));
+        if (stored.Values.Count(contact => MayKeep(viewer, contact, changes.Directory)) < typed.Length)
+            return Refusals.NotFound;
+        ContactChange[] changed =
+        [
+            .. typed.Select(change => change.Against(stored[change.Person])).OfType<ContactChange>(),
+        ];
+
+        // whoever has seen the password must not turn the owner's emails away
+        var setsOwnEmail = changed.Any(change => change.Person == viewer.Person && change.Email is not null);
+        if (viewer.IsUnconfirmed && setsOwnEmail && stored[viewer.Person].Email is not null)
+            return Refusal.At(ContactChange.EmailPath(viewer.Person), Refusals.Unconfirmed.Code, ConfirmFirst);
+
+        // An approved act holds only values that the approver has read, so it cannot be out of date.
+        var isGuarded = changed.Any(change => IsGuarded(viewer, stored[change.Person], changes.Directory));
+        if (isGuarded && viewer.Approval is null)
+        {
+            var request = RequestFor(changed, stored, guard);
+            var held = guard.CheckApproverIsLeft(request)
+                ?? guard.Check(new GuardedAct.SetContacts([.. changed]), request);
+            if (held is not null)
+                return held;
+        }
+        foreach (var change in changed)
+            change.WriteTo(changes, stored[change.Person].Name);
+        await changes.CommitAsync(viewer.Person, viewer.Name);
+        return null;
+    }
+
+    private static AccessChange RequestFor(
+        ContactChange[] changed,
+        Dictionary<PersonId, Contact> stored,
+        AccessGuard guard
+    )
+    {
+        var people = Array.ConvertAll(changed, change => stored[change.Person]);
+        Text title = people is [var only]
+            ? new($"Ghi thư điện tử, số di động của đồng chí {only.Name}", $"Change the contact details of {only.Name}")
+            : new(
+                $"Ghi thư điện tử, số di động của {people.Length} đồng chí",
+                $"Change the contact details of {people.Length} people"
+            );
+        var lines = changed.SelectMany(change => ContactWords.Lines(change, stored[change.Person].Name));
+        return new(
+            title,
+            [.. lines],
+            guard.Above(people.SelectMany(PlacesOf)),
+            [.. people.Select(contact => contact.Person)]
+        )
+        {
+            Workplaces = [.. people.Select(contact => PlacesOf(contact).First())],
+        };
+
+        IEnumerable<OrganisationId> PlacesOf(Contact contact) =>
+            guard.PlacesOf(contact.Person).DefaultIfEmpty(contact.Cell);
+    }
+}

@@ -1,0 +1,85 @@
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Users;
+
+namespace Procedures.Api.Application.Access;
+
+/// <param name="Post">the person's first post, or else their cell</param>
+/// <param name="NeedsApproval">a change by the viewer would wait for a second person</param>
+public sealed record ContactView(
+    int Person,
+    string Name,
+    string Post,
+    string? Email,
+    string? Phone,
+    bool NeedsApproval
+);
+
+/// <summary>Shows email addresses and phone numbers to those who may change them.</summary>
+public sealed class ContactQueries(ContactStore store, TwoPersonRule rule, MemberReads reads, Views views)
+{
+    public const string Missing = "missing";
+    public const string MissingPage = $"/administration/contacts?state={Missing}";
+
+    private const int PageSize = 100;
+
+    public async Task<ContactView?> OfAsync(Viewer viewer, PersonId person, Language language)
+    {
+        var context = views.Context(viewer, language);
+        var contact = (await store.OfAsync([person])).GetValueOrDefault(person);
+        if (contact is null || !ContactCommands.MayKeep(viewer, contact, context.Organisations))
+            return null;
+        if (person != viewer.Person)
+            await reads.NoteAsync(viewer, person.Value);
+        return View(contact, await rule.IsInForceAsync(), context);
+    }
+
+    /// <summary>For administrators: the officials who use the system, and other users who have no address.</summary>
+    /// <param name="after">the last person of the page before</param>
+    public async Task<Page<ContactView>> ListAsync(
+        Viewer viewer,
+        int? organisation,
+        bool onlyMissing,
+        int? after,
+        Language language
+    )
+    {
+        var context = views.Context(viewer, language);
+        var directory = context.Organisations;
+        var unit = directory.Find(new(organisation ?? 0))?.Id ?? directory.Root;
+        var places = directory.WithinAt(unit, viewer.Today).ToHashSet();
+        var officials = places
+            .SelectMany(directory.AllPostsAt)
+            .Where(post => post.Covers(viewer.Today) && !post.OnPaper)
+            .Select(post => post.Person)
+            .ToHashSet();
+        var contacts = await store.OfAsync(officials.Union(await store.UsersWithoutEmailAsync()));
+        var following = contacts
+            .Values.Where(contact => officials.Contains(contact.Person) || places.Contains(contact.Cell))
+            .Where(contact => !onlyMissing || contact.Email is null)
+            .Where(contact => contact.Person.Value > (after ?? 0))
+            .OrderBy(contact => contact.Person)
+            .ToArray();
+        var isRuleInForce = await rule.IsInForceAsync();
+        return new(
+            [.. following.Take(PageSize).Select(contact => View(contact, isRuleInForce, context))],
+            following.Length > PageSize ? $"{following[PageSize - 1].Person}" : null
+        );
+    }
+
+    private static ContactView View(Contact contact, bool isRuleInForce, ViewContext context)
+    {
+        var post = context.Organisations.PostsOf(contact.Person, context.Today).FirstOrDefault();
+        var place = context.OrganisationWords(post?.Organisation ?? contact.Cell);
+        return new(
+            contact.Person.Value,
+            contact.Name,
+            Post: post is null ? place : $"{context.Role(post.Role)}, {place}",
+            contact.Email,
+            ContactWords.Dialled(contact.Phone),
+            NeedsApproval: isRuleInForce && ContactCommands.IsGuarded(context.Viewer, contact, context.Organisations)
+        );
+    }
+}

@@ -1,0 +1,65 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Host.Endpoints.Access;
+
+/// <summary>Email addresses and phone numbers, for their owners, organisation officers and administrators.</summary>
+internal static class ContactEndpoints
+{
+    /// <summary>A missing field keeps its value, and an empty text removes it.</summary>
+    public sealed record ContactRequest(string? Email, string? Phone);
+
+    public sealed record ContactRowRequest(int? Person, string? Email, string? Phone);
+
+    public sealed record ContactsRequest(IReadOnlyList<ContactRowRequest?>? Rows);
+
+    public static void MapContacts(this IEndpointRouteBuilder routes)
+    {
+        var users = routes.MapGroup("/api/users").RequireAuthorization(Policies.SignedIn).WithTags("Users");
+        users.MapGet("{person:int}/contact", Get).Describe("GetContact", "A person's email address and phone number");
+        users.MapPut("{person:int}/contact", Set).Describe("SetContact", "Change an email address or a phone number");
+        users.MapPost("contacts", SetMany).Describe("SetContacts", "Change the addresses and numbers of many people");
+    }
+
+    private static async Task<Results<Ok<ContactView>, ProblemHttpResult>> Get(
+        int person,
+        Asking asking,
+        ContactQueries contacts
+    ) =>
+        await contacts.OfAsync(asking.Viewer, new(person), asking.Language) is { } contact
+            ? TypedResults.Ok(contact)
+            : asking.Refuse(Refusals.NotFound);
+
+    private static async Task<Results<Ok<ContactView>, ProblemHttpResult>> Set(
+        int person,
+        ContactRequest request,
+        Asking asking,
+        ContactCommands commands,
+        ContactQueries contacts
+    )
+    {
+        var change = new ContactChange(new(person), request.Email, request.Phone);
+        if (await commands.SetAsync(asking.Viewer, change) is { } refusal)
+            return asking.Refuse(refusal);
+        return await Get(person, asking, contacts);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> SetMany(
+        ContactsRequest request,
+        Asking asking,
+        ContactCommands commands
+    )
+    {
+        var changes = (request.Rows ?? []).Select(row => new ContactChange(
+            new(row?.Person ?? 0),
+            row?.Email,
+            row?.Phone
+        ));
+        return await commands.SetAsync(asking.Viewer, [.. changes]) is { } refusal
+            ? asking.Refuse(refusal)
+            : TypedResults.NoContent();
+    }
+}
