@@ -1,6 +1,9 @@
 using Ical.Net;
+using Procedures.Api.Application.Mailing;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Users;
 using Procedures.Api.Tests.Timers;
 using Procedures.Running;
 using Procedures.Steps;
@@ -43,11 +46,35 @@ public sealed class InvitationTests
         );
         var moved = await CalendarAsync(host, server, "Hoãn họp đến thứ Ba 10/02/2026");
         (moved.Method, moved.On).ShouldBe(("REQUEST", new DateOnly(2026, 2, 10)));
+        // of the two invitations only the latest is sent late, and only until the day of the meeting
+        (await SendAfterNewAddressAsync(host, on: moved.On)).Sent.ShouldBe(1);
+        (await SendAfterNewAddressAsync(host, on: moved.On.AddDays(1))).ShouldBe(OutboxRun.Nothing);
         await host.CompleteAsync(meeting, "meeting", Meeting.NotHeld, new { }, "Cả chi bộ đi chống lũ");
         var calledOff = await CalendarAsync(host, server, "Không họp thứ Ba 10/02/2026");
         (calledOff.Method, calledOff.On).ShouldBe(("CANCEL", new DateOnly(2026, 2, 10)));
         // a calendar drops what is not newer than what it has
         (invited.Sequence < moved.Sequence && moved.Sequence < calledOff.Sequence).ShouldBeTrue();
+    }
+
+    /// <summary>Treats one person's invitations as having found no address, and enters one on that day.</summary>
+    private static async Task<OutboxRun> SendAfterNewAddressAsync(TimersHost host, DateOnly on)
+    {
+        var person = host.ViewerOf(TimersHost.Secretary).Person;
+        var unaddress = new Statement(
+            "update outbox set state = 'no-address' where kind = 'invitation' and person = $1:int"
+        );
+        (await host.Get<IDatabase>().WriteAsync([unaddress.With(person)]))[0].ShouldBe(2);
+        var now = host.Clock.Now;
+        host.Clock.LiveAt(Instant.StartOf(on));
+        await host.Get<UserTransactions>()
+            .RunAsync(async changes =>
+            {
+                changes.SetEmail(person, "moi@example.org");
+                await changes.CommitAsync(person, "");
+                return true;
+            });
+        host.Clock.LiveAt(now);
+        return await host.Sender.SendDueAsync();
     }
 
     private static async Task<CaseState> MeetingAsync(TimersHost host) =>

@@ -7,8 +7,14 @@ using Procedures.Api.Storage.Users;
 
 namespace Procedures.Api.Application.Setup;
 
-/// <summary>The steps of the first day in which people get their accounts.</summary>
-public sealed class AccountSteps(PostQueries posts, TwoPersonRule rule, ContactStore contacts, AccountStore accounts)
+/// <summary>The steps of the first day in which people get their posts, seats and accounts.</summary>
+public sealed class AccountSteps(
+    PostQueries posts,
+    TwoPersonRule rule,
+    ContactStore contacts,
+    AccountStore accounts,
+    GapQueries gaps
+)
 {
     /// <summary>They come before all other accounts, because each later account needs one of them.</summary>
     internal async Task<SetupStepView> ApproversAsync(ViewContext context)
@@ -52,6 +58,22 @@ public sealed class AccountSteps(PostQueries posts, TwoPersonRule rule, ContactS
             "/administration/posts/unit",
             context.Say("Giao chức danh, tài khoản", "Give posts and accounts"),
             "8–60"
+        );
+    }
+
+    internal async Task<SetupStepView> GapsAsync(ViewContext context, bool hasMembers)
+    {
+        var blocking = (await gaps.TodayAsync()).Count(gap => gap.Kind.Blocks);
+        return new(
+            "gaps",
+            context.Say("Cấp ủy viên, những gì còn thiếu", "Committee members and other gaps"),
+            blocking > 0
+                ? context.Say($"{blocking} chỗ thiếu sẽ làm hồ sơ dừng lại", $"Gaps that would stop a case: {blocking}")
+                : context.Say("Những gì quy trình cần ở từng đơn vị", "What the procedures need in each unit"),
+            Done: hasMembers && blocking == 0,
+            "/administration/gaps",
+            context.Say("Xem những gì còn thiếu", "See what is missing"),
+            "5–30"
         );
     }
 

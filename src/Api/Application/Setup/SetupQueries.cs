@@ -137,6 +137,7 @@ public sealed class SetupQueries(
                 "3"
             ),
             await ProceduresAsync(viewer, context),
+            await accountSteps.GapsAsync(context, hasMembers: counted > 0),
             .. await accountSteps.FollowUpsAsync(context),
         ];
         if (lines.All(line => line.Done) && await LeadsAsync())
