@@ -205,10 +205,15 @@ public sealed record SeatsSet(
     {
         ImmutableArray<Elected> roster = Rows.IsDefault ? [] : [.. Rows.DistinctBy(seat => seat.Member)];
         var open = look.Directory.SeatsAt(Place).Where(seat => seat.Body == Body && seat.IsOpenAt(From)).ToArray();
+        // a seat that was entered with the last day of its term goes on if its holder is elected again
+        var renewed = open.Where(seat =>
+            seat.Covers(From) && seat.To >= look.Today && roster.Any(elected => elected.Member == seat.Person)
+        );
         return new(
             [],
             [],
             [
+                .. renewed.Select(seat => seat with { To = null }),
                 .. open.Where(seat => roster.All(elected => elected.Member != seat.Person) || seat.From > From)
                     .Select(seat => seat.EndedBefore(From)),
                 .. roster
