@@ -135,6 +135,7 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
         found switch
         {
             1 => null,
+            0 when name is "" => new("invalid", "Thiếu tên.", "The name is missing."),
             0 => new(
                 "invalid",
                 $"Không thấy “{name}” trong phạm vi của đồng chí. Đề nghị xem lại tên, ngày sinh hoặc mã.",
