@@ -20,7 +20,7 @@ internal static class SeatAccess
         var lines = gained
             .GroupBy(seat => (seat.Organisation, seat.Body, seat.From, seat.To))
             .Select(seats => LineOf([.. seats], guard.Directory));
-        var concerned = gained.Where(seat => !IsOfApprover(seat, guard)).Select(seat => seat.Person);
+        var concerned = gained.Where(seat => !IsOfApprover(seat, guard)).DistinctBy(seat => seat.Person).ToArray();
         return new(
             new(
                 $"Ghi {people} đồng chí vào danh sách ủy viên",
@@ -28,8 +28,11 @@ internal static class SeatAccess
             ),
             [.. reason is null ? lines : lines.Append(UserAccess.Because(reason))],
             guard.Above(gained.Select(seat => seat.Organisation)),
-            [.. concerned.Distinct()]
-        );
+            [.. concerned.Select(seat => seat.Person)]
+        )
+        {
+            Workplaces = [.. concerned.Select(seat => seat.Organisation)],
+        };
     }
 
     /// <summary>
