@@ -16,7 +16,7 @@ internal static partial class Counting
             return "0";
         if (question.Input.Closest(".tellers tr") is { } candidate)
         {
-            var seats = int.Parse(Seats().Match(Screen.Words(page.Main)).Groups[1].Value);
+            var seats = int.Parse(Seats().Match(FormText(page)).Groups[1].Value);
             return page.All(".tellers tbody tr").Take(seats).Contains(candidate) ? Voters(page) : "0";
         }
         if (question.Input.Closest(".tellers, .counts") is not null)
@@ -37,10 +37,13 @@ internal static partial class Counting
             .QuerySelectorAll("[data-grade][name]")
             .Any(box => page.ValueOf(box.GetAttribute("name")!) is not ("" or "0"));
 
-    private static string Voters(Screen page) => Base().Match(Screen.Words(page.Main)).Groups["all"].Value;
+    /// <summary>The rest of the page has the numbers of earlier meetings.</summary>
+    private static string FormText(Screen page) => page.TextOf(".one-job > form")!;
+
+    private static string Voters(Screen page) => Base().Match(FormText(page)).Groups["all"].Value;
 
     [GeneratedRegex(
-        @"Có mặt (?<all>\d+) người|Cần (có mặt|tán thành) ?\d+ ?/ ?(?<all>\d+)|(Được tính:?|được triệu tập) ?(?<all>\d+)"
+        @"Có mặt (?<all>\d+) người|Cần (có mặt|tán thành) ?\d+ ?/ ?(?<all>\d+)|(Được tính:?|được triệu tập|Cả) ?(?<all>\d+)"
     )]
     private static partial Regex Base();
 
