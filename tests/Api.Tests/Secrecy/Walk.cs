@@ -160,6 +160,9 @@ internal sealed partial class Walk
         ],
         ["/api/closings/preview"] = ["?reason=lapsed&idleDays=0", "?reason=opened-by-mistake&idleDays=0"],
         ["/closings/preview"] = ["?reason=lapsed&idleDays=0"],
+        ["/api/seats"] = [$"?organisation={DemoProvince.MainCommittee}"],
+        ["/api/earlier-records/{kind}"] = ["?subject={member}"],
+        ["/organisations/{id}/bodies/seat"] = [QueryOfSeat()],
         ["/members/choose"] = ["?situation=death"],
         ["/campaigns"] = ["?all=true"],
         ["/api/designer/procedures/{id}/versions/{versionid}/changes"] = [$"?since={CircleProcedure.Id}-1"],
@@ -323,6 +326,8 @@ internal sealed partial class Walk
                     ("activity-executions", "id") => $"{scene.CaseOf(names)}.{scene.SecretToken}.0",
                     ("files", "id") => office.SecretFile,
                     ("members", "id") or ("users", "person") => Number(office.Somebody),
+                    ("earlier-records", "kind") => "rating-of-member",
+                    ("organisations", "id") when step.EndsWith("/bodies/seat") => $"{DemoProvince.MainCommittee}",
                     ("units", "id") when names != Names.Known => $"{DemoProvince.Commune}",
                     ("organisations" or "paper-books" or "units", "id" or "organisation") => Number(office.Host.Cell),
                     (
@@ -367,7 +372,14 @@ internal sealed partial class Walk
                 + office.Host.Factory.Services.GetRequiredService<SealedWords>().Seal(step.Query[SealedQuery.Length..]);
         return string.Join('/', parts)
             + step.Query.Replace("{case}", scene.CaseOf(names).ToString(), StringComparison.Ordinal)
+                .Replace("{member}", Number(office.Somebody), StringComparison.Ordinal)
                 .Replace("{campaign}", office.Campaign, StringComparison.Ordinal);
+    }
+
+    private static string QueryOfSeat()
+    {
+        var seat = DemoProvince.Small().BodyMembers.First(held => held.Organisation == DemoProvince.MainCommittee);
+        return $"?body={seat.Body}&person={seat.Person}&since={seat.From:O}";
     }
 
     private static string Number(int number) => number.ToString(CultureInfo.InvariantCulture);
