@@ -112,7 +112,9 @@ public sealed class MemberQueries(
                             : Cause(row.Cause, about.Items, context.English),
                         MemberStates.NameOf(MemberStates.ToldAs(row.Record.State, visibility), context.English),
                         context.Organisations.NameOf(row.Cell, context.English)
-                    )),
+                    ))
+                    // rows that differ only in what the page does not show, such as the helper
+                    .Distinct(),
             ],
             about.Items
         );

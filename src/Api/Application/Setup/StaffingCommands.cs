@@ -89,8 +89,8 @@ public sealed class StaffingCommands(ChoiceQueries search, UserCommands users, A
         name.Length == 0
             ? new("Đề nghị ghi họ tên người có địa chỉ thư này.", "Enter the name of the person with this address.")
             : new(
-                $"Không có đảng viên nào tên “{name}”. Đề nghị sửa lại, hoặc để trống.",
-                $"No member is called “{name}”. Correct the name, or leave it empty."
+                $"Không có đảng viên nào tên “{name}”. Đề nghị sửa lại, để trống, hoặc thêm người này ở mục Đảng viên trước.",
+                $"No member is called “{name}”. Correct the name, leave it empty, or first add the person under Members."
             );
 
     /// <summary>Accents are optional, but those that were typed must be right: Hùng is not Hưng.</summary>

@@ -65,8 +65,13 @@ internal static class KeyFacts
                 round.Vote is { } vote ? $"{context.Say(outcome.Label)} {vote.For}/{vote.Base}"
                     : outcome.Computed && round.Explanation is { } found ? Short(context.Say(found))
                     : context.Say(outcome.Label),
-                context.Day(round.Entry.At.Day)
+                context.Day(DayOf(round))
             );
+
+    /// <summary>The day of the meeting or paper, which may be long before it was entered.</summary>
+    private static DateOnly DayOf(Round round) =>
+        round.Entry.Events.OfType<WorkItemCompleted>().LastOrDefault(done => done.Step == round.Step)?.On
+        ?? round.Entry.At.Day;
 
     /// <summary>
     /// Cuts off the calculation and its source, which are in brackets. What remains is like "Trúng cử 3/3: Nguyễn Văn An 16, …".

@@ -61,7 +61,7 @@ internal sealed record Saying(
                     yield return new(
                         step,
                         round.Entry,
-                        Author(round.Entry, context),
+                        SpeakerOf(field, round, context),
                         verdict,
                         round.Straight,
                         said,
@@ -151,6 +151,15 @@ internal sealed record Saying(
             said.Length > 0 ? said : null,
             false
         );
+    }
+
+    /// <summary>At a hearing, an official writes down what somebody else says. The field's label tells whose words they are.</summary>
+    private static string SpeakerOf(Field field, Round round, ViewContext context)
+    {
+        var author = Author(round.Entry, context);
+        return round.Node is Hearing
+            ? context.Say($"{field.Label.Vi} (người ghi: {author})", $"{field.Label.En} (recorded by {author})")
+            : author;
     }
 
     private static string Author(CaseEntry entry, ViewContext context) =>
