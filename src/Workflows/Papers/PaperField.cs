@@ -5,6 +5,9 @@ namespace Procedures.Papers;
 /// <param name="Group">the step that it comes from, or another heading</param>
 public sealed record PaperField(string Path, Text Label, Text Group)
 {
+    /// <summary>The field of a step from which its paper prints the native place of the subject.</summary>
+    public const string NativePlace = "nativePlace";
+
     /// <summary>True for a flag. A template uses it in conditions and never prints it.</summary>
     public bool IsAsked { get; init; }
 

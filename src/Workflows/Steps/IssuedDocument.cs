@@ -1,4 +1,5 @@
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Papers;
 using Procedures.Running;
 
@@ -69,12 +70,22 @@ public sealed record IssuedDocument(
                     : Array.Empty<Field>(),
             ];
 
-    private PaperBook BookOf(StepContext context, DateOnly on) =>
-        context.Facts.BookOn(
-            (Issuer == Handler ? context.By.Organisation : context.Place(Issuer)) ?? context.Case.Organisation,
-            Series,
-            on
-        );
+    private PaperBook BookOf(StepContext context, DateOnly on)
+    {
+        var issuer = (Issuer == Handler ? context.By.Organisation : context.Place(Issuer)) ?? context.Case.Organisation;
+        return context.Facts.BookOn(issuer, SeriesAt(issuer, context.Case), on);
+    }
+
+    /// <summary>A drawing cannot know which body will decide. An inspection commission numbers its decisions in its own book.</summary>
+    private string SeriesAt(OrganisationId issuer, CaseState @case)
+    {
+        if (Issuer != Places.Decider || Series.Split('/') is not [var kind, "ĐU"])
+            return Series;
+        var lastVote = @case
+            .Visits.Values.Where(visit => visit.Body?.Organisation == issuer)
+            .MaxBy(visit => visit.Number);
+        return lastVote?.Body?.Body == Bodies.InspectionCommission ? $"{kind}/UBKT" : Series;
+    }
 
     /// <summary>The next number of the paper's book as it is written: 05-QĐ/ĐU.</summary>
     internal string NumberAfter(StepContext context, DateOnly on)

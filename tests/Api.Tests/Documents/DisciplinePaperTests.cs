@@ -1,3 +1,6 @@
+using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Papers;
+
 namespace Procedures.Api.Tests.Documents;
 
 /// <summary>Who is competent in discipline depends on the person and on the ballots; the papers follow the case.</summary>
@@ -63,6 +66,44 @@ public sealed class DisciplinePaperTests
         minutes.ShouldContain($"Phải đạt</th><td>{needed}</td>");
         minutes.ShouldContain($"Tỷ lệ phải đạt: {share}");
         minutes.ShouldContain("theo Quy định số 21-QĐ/TW");
+    }
+
+    [Fact]
+    public void A_decision_of_the_inspection_commission_has_its_letterhead_and_a_number_of_its_book()
+    {
+        var papers = ToldPapers.Of(
+            "member-discipline",
+            """ "clock": "2026-09-07", "subject": { "official": 5 } """,
+            """
+            { "do": "open" }, { "do": "go", "to": "cell-vote", "with": { "open-discipline": { "duty": "assigned-above" } } },
+            { "do": "complete", "step": "cell-vote", "grades": { "warning": 20, "of": 20 } },
+            { "do": "go", "to": "announce" }
+            """
+        );
+
+        var decision = papers.Single(paper => paper.Code == "KL-8");
+        decision.Number.ShouldBe("02-QĐ/UBKT");
+        decision.Html.ShouldMatch("(?s)ỦY BAN KIỂM TRA.*02-QĐ/UBKT.*T/M ỦY BAN KIỂM TRA");
+    }
+
+    [Fact]
+    public void A_secretary_who_is_replaced_on_the_day_of_their_own_paper_stays_its_signer()
+    {
+        var province = ToldPapers.After("member-discipline/scenarios/01-added-up-to-a-warning.json");
+        var @case = province.Cases.First();
+        var paper = SimulatedPapers
+            .Of(province, ToldPapers.Citations)
+            .First(printed => printed.Paper.Drawn.Code == "KL-8")
+            .Paper;
+        var made = @case.Entries.Single(entry => entry.Number == paper.Entry);
+        var before = province.Organisations;
+        var post = before.PostsOf(made.Person!.Value, paper.Date).First();
+        var successor = post with { Id = int.MaxValue, Person = new(int.MaxValue), From = paper.Date };
+
+        var after = before.Replacing([], [post.EndedBefore(paper.Date), successor]);
+
+        new PaperSigner(paper, @case.State, before).WasReplacedAfter(made).ShouldBeFalse();
+        new PaperSigner(paper, @case.State, after).WasReplacedAfter(made).ShouldBeTrue();
     }
 
     [Theory]

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Own;
 using Procedures.Api.Tests.Records;
@@ -83,7 +82,7 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
         var correction = new { data = new { place = "Nhà văn hóa mới" }, reason = "Ghi nhầm" };
         await host.DoAsync(SecretaryOf(24), $"/api/cases/{meeting}/correct/meeting", correction);
 
-        var page = await ScreenAsync(SecretaryOf(24), $"/cases/{meeting}/papers/meeting-1");
+        var page = await host.ScreenAsync(SecretaryOf(24), $"/cases/{meeting}/papers/meeting-1");
         page.All("p.free-note").Select(Screen.Words).ShouldBe([Words, "Dòng hai."]);
         (await host.WordAsync(meeting, "meeting-1")).ShouldContain("Dòng hai.");
         await host.ShouldVerifyAsync();
@@ -113,7 +112,7 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
     {
         var paper = await host.NoticeAsync(text: null);
         var step = $"/work-items/{paper.Item}";
-        var page = await ScreenAsync(TheOffice.Clerk, step);
+        var page = await host.ScreenAsync(TheOffice.Clerk, step);
         page.Type("f.text", "Họp lúc 7 giờ");
         await page.ActAsync("preview");
         page.TextOf(".paper")!.ShouldContain("Họp lúc 7 giờ");
@@ -174,6 +173,25 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
             (await host.CaseAsync(id, host.Secretary)).Items("openWorkItems")[0].Items("assignees")[0].Text("userName");
     }
 
+    [Fact]
+    public async Task The_unfinished_minutes_of_a_committee_have_its_letterhead_and_not_the_cells()
+    {
+        var id = (await host.OpenAdmissionAsync("Người xin vào Đảng 702")).Text("id");
+        var vote = (await new Robot.Robot(host).DriveAsync(id, until: "grassroots-vote"))
+            .Items("openWorkItems")
+            .Single();
+
+        var preview = await host.GetAsync(
+            vote.Items("assignees")[0].Text("userName"),
+            $"/api/work-items/{vote.Text("id")}/preview"
+        );
+
+        preview.GetProperty("ready").GetBoolean().ShouldBeFalse();
+        var minutes = PrintedText(preview.Items("papers")[0]);
+        minutes.ShouldContain("ĐẢNG ỦY KHU TRUNG TÂM", Case.Sensitive);
+        minutes.ShouldNotContain("CHI BỘ THÔN 1", Case.Sensitive);
+    }
+
     private async Task<(string Case, string Item)> MeetingAsync(int cell)
     {
         var meeting = await host.MeetingAsync(cell);
@@ -182,13 +200,6 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
 
     private async Task SaveAsync(int cell, string item, object draft) =>
         await (await host.AsAsync(SecretaryOf(cell))).PutAsJsonAsync($"{item}/draft", draft).JsonAsync();
-
-    private async Task<Screen> ScreenAsync(string user, string address)
-    {
-        var screen = new Screen((await PortalSession.SignInAsync(host, user)).Client, _ => { });
-        await screen.OpenAsync(address);
-        return screen;
-    }
 
     private static JsonObject Passage(string id, string words) => new() { [id] = words };
 

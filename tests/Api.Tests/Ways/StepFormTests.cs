@@ -92,6 +92,20 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
         page.TextOf(".said a[href*='/papers/']").ShouldStartWith("In: Biên bản", customMessage: page.Errors);
     }
 
+    [Fact]
+    public async Task A_ballot_keeps_the_grades_for_which_no_votes_were_entered()
+    {
+        var page = await OpenAsync(await BeginAsync("member-discipline"), "cell-vote");
+        await page.ActAsync("example");
+        page.TypeAll("[data-grade][value='0']", "");
+
+        await page.ActAsync("send");
+
+        page.Errors.ShouldBeNull();
+        await page.OpenAsync(page.Address.Replace("/check", "/preview", StringComparison.Ordinal));
+        Screen.Words(page.Main).ShouldMatch("(?i)Phiếu biểu quyết.*cảnh cáo.*khiển trách.*không kỷ luật.*Đánh dấu X");
+    }
+
     private async Task<CaseId> BeginAsync(string id)
     {
         procedure = new ShippedProcedure(id, office.Reference);

@@ -106,14 +106,17 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                         )
                             AddCorrection(entry, null, new(minutes, corrected.Reason, corrected, null));
                         break;
-                    case PaperIssued { Paper: var paper }
+                    case PaperIssued { Paper: var paper, Series: var series }
                         when definition.Papers.FirstOrDefault(otherPaper =>
                             otherPaper.Code == paper.Code && otherPaper.IsOf(paper.Step, DocumentStep.Issued)
                         )
                             is { } drawn:
                         Add(
                             entry,
-                            drawn,
+                            drawn with
+                            {
+                                Series = series,
+                            },
                             paper.Number,
                             paper.Date,
                             paper.Issuer,

@@ -16,6 +16,17 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             .Holders(Role, paper.Issuer, paper.Date)
             .FirstOrDefault(holder => holder.How != Holder.OnBehalf && holder.Organisation == paper.Issuer);
 
+    /// <summary>
+    /// Whether the holder of the post made the paper on its day, and the register has since ended that post before the day. A congress
+    /// that is entered later does this. The paper keeps its author as its signer.
+    /// </summary>
+    public bool WasReplacedAfter(CaseEntry made) =>
+        made is { Person: { } author }
+        && made.At.Day == paper.Date
+        && made.Role == (Holder?.Role ?? Role)
+        && made.Organisation == paper.Issuer
+        && organisations.LostPostsOf(author, paper.Date).Contains((made.Role, paper.Issuer));
+
     public string Post =>
         (Holder?.Role ?? Role) switch
         {

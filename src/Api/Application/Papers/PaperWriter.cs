@@ -243,6 +243,8 @@ public sealed class PaperWriter(
     private PaperSignature SignatureByPosts()
     {
         var signer = new PaperSigner(paper, state, vietnamese.Organisations);
+        if (signer.WasReplacedAfter(entry))
+            return new(signer.Post, PersonNames.Written(entry.PersonName));
         return new(signer.Post, signer.Holder is { } holder ? Name(holder.Person) : null);
     }
 
@@ -291,7 +293,7 @@ public sealed class PaperWriter(
             ("name", PersonNames.Written(state.Subject.Name)),
             ("birthDate", facts.Born?.ToString()),
             // the register has no native place, so a step may ask for it
-            ("nativePlace", Typed(paper.Step, "nativePlace")),
+            ("nativePlace", Typed(paper.Step, PaperField.NativePlace)),
             ("joinDate", facts.Joined?.ToString()),
             ("probationEnd", Day(facts.ProbationEnd)),
             ("officialDate", Day(facts.OfficialDate)),

@@ -4,6 +4,7 @@ using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -28,6 +29,9 @@ public sealed class UnfinishedForms(MemberStore members)
         var chosen = step.Outcome(request.Outcome ?? "")?.Id;
         var finishesPart = chosen is null && partsLeft.Count > 1;
         var outcome = finishesPart ? partsLeft[0].Id : chosen ?? step.Outcomes.FirstOrDefault()?.Id;
+        // without these two, a higher level's paper would get the letterhead of the case's own cell
+        var seat = WaitingVote.SeatWhenOpened(open.Item, step);
+        var holder = open.Item.Assignees.FirstOrDefault(assignee => assignee.How != Holder.OnBehalf);
         return new(
             WorkItem: open.Item.Id,
             Step: step.Id,
@@ -44,6 +48,8 @@ public sealed class UnfinishedForms(MemberStore members)
         )
         {
             Next = finishesPart ? partsLeft[1].Id : null,
+            Seat = seat,
+            Handler = seat?.Organisation ?? holder?.Organisation,
             Passages = StandingPassages.Sorted(request.Passages) ?? StandingPassages.Of(open),
         };
     }

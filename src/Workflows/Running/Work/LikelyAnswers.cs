@@ -1,4 +1,5 @@
 using Procedures.Definitions;
+using Procedures.Papers;
 using Procedures.Steps;
 using static Procedures.Steps.VoteSheetFields;
 
@@ -15,7 +16,9 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
     {
         var firstOutcome = offer.FindsOutcome ? null : offer.Outcomes.FirstOrDefault()?.Outcome.Id;
         var values = Values(Step, context.Typed, firstOutcome);
-        var required = Step.Fields.Where(field => field.RequiredWhen?.Holds(values) == true).Select(field => field.Id);
+        var required = Step
+            .Fields.Where(field => field.RequiredWhen?.Holds(values) == true || IsPrintedOfSubject(field))
+            .Select(field => field.Id);
         var notNeeded = Step.Dossier.Where(line => Definition.DossierLine(line.Code)?.When?.Holds(values) == false);
         var lastMeeting = StepContext.Try(AsLastMeeting, out _) ?? [];
         return offer with
@@ -26,6 +29,9 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
             AsLastMeeting = JsonSerializer.SerializeToElement(lastMeeting),
         };
     }
+
+    /// <summary>The register has no native place, so the paper would have a gap if its field were folded away.</summary>
+    private bool IsPrintedOfSubject(Field field) => Step.Issues is not null && field.Id == PaperField.NativePlace;
 
     private ImmutableSortedDictionary<string, ImmutableArray<DateOnly>> DaysOfFields(IValues values) =>
         Step.Fields.Where(IsNearToday).ToImmutableSortedDictionary(field => field.Id, field => DaysOf(field, values));

@@ -183,6 +183,26 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             ]
             : context.Step.Fields;
 
+    /// <summary>A case's own ballot paper is printed from these rows, so a grade that was left empty keeps its row, with no votes.</summary>
+    private JsonArray RowsOf(JsonObject byGrade, StepContext context)
+    {
+        var counted = byGrade
+            .Where(vote => !Value.At(context.Typed, $"{GradedFields.Votes}.{vote.Key}").IsEmpty)
+            .ToDictionary();
+        var ballot =
+            IsList || counted.Count == 0 ? null : StepContext.Try(() => new GradedBallot(this, context), out _);
+        var onPaper = ballot?.Open.Select(open => open.Grade.Id) ?? [];
+        return new JsonArray([
+            .. onPaper
+                .Union(counted.Keys)
+                .Select(grade => new JsonObject
+                {
+                    [GradedFields.Grade] = grade,
+                    [GradedFields.Count] = counted.GetValueOrDefault(grade)?.DeepClone() ?? 0,
+                }),
+        ]);
+    }
+
     internal override JsonObject Prefill(StepContext context)
     {
         if (StepContext.Try(() => new GradedBallot(this, context), out _) is not { } ballot)
@@ -225,15 +245,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             before = count;
         }
         if (typed[GradedFields.Votes] is JsonObject byGrade)
-            typed[GradedFields.Votes] = new JsonArray([
-                .. byGrade
-                    .Where(vote => !Value.At(context.Typed, $"{GradedFields.Votes}.{vote.Key}").IsEmpty)
-                    .Select(vote => new JsonObject
-                    {
-                        [GradedFields.Grade] = vote.Key,
-                        [GradedFields.Count] = vote.Value?.DeepClone(),
-                    }),
-            ]);
+            typed[GradedFields.Votes] = RowsOf(byGrade, context);
         if (Value.At(context.Typed, GradedFields.Votes).IsEmpty)
             typed[GradedFields.Votes] = StepContext.Try(() => new GradedBallot(this, context), out _)?.NoVotes;
         if (context.Concerned is not { } concerned)

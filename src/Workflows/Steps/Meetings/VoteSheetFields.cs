@@ -139,6 +139,7 @@ public static partial class VoteSheetFields
             new Field(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Where the minutes are kept")),
             new Field(SecondPerson, FieldType.Member, new("Người xác nhận thứ hai", "Second person who confirms"))
             {
+                Help = new("Biên bản ghi là người kiểm phiếu.", "The minutes name this person as the teller."),
                 Required = true,
                 OptionsFrom = members,
             },
