@@ -63,7 +63,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
             FromNextPeriod = false,
             RestOff = true,
         };
-        var (preview, _) = await Create<RolloutPreviews>(host).OfAsync(change, Language.English);
+        var (preview, _) = await Previews(host).OfAsync(change, Language.English);
         var counted = preview!.Starts!.Opens.Sum(opening => opening.Cases);
         counted.ShouldBeGreaterThan(0);
 
@@ -73,8 +73,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
         (await host.MoveToAsync("2026-01-07T05:59")).Opened.ShouldBe(0);
         (await host.MoveToAsync("2026-01-07T06:00")).Opened.ShouldBe(counted);
         (await LateAsync(host)).ShouldBeEmpty();
-        var (off, _) = await Create<RolloutPreviews>(host)
-            .OfAsync(InCommune("meetings", RolloutStates.Off), Language.English);
+        var (off, _) = await Previews(host).OfAsync(InCommune("meetings", RolloutStates.Off), Language.English);
         off!.Stops!.Running.ShouldBe(counted);
     }
 
@@ -127,7 +126,10 @@ public sealed class RolloutDaysTests(PostgresServer server)
 
     private static RolloutChange InCommune(string group, string to) => new([new(group, [Commune.Value])], to);
 
-    private static T Create<T>(TimersHost host) => ActivatorUtilities.CreateInstance<T>(host.Get<IServiceProvider>());
+    private static T Create<T>(TimersHost host, params object[] given) =>
+        ActivatorUtilities.CreateInstance<T>(host.Get<IServiceProvider>(), given);
+
+    private static RolloutPreviews Previews(TimersHost host) => Create<RolloutPreviews>(host, Create<GapQueries>(host));
 
     private static async Task ChangeAsync(TimersHost host, RolloutChange change)
     {
