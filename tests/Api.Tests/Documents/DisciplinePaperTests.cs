@@ -82,8 +82,8 @@ public sealed class DisciplinePaperTests
         );
 
         var decision = papers.Single(paper => paper.Code == "KL-8");
-        decision.Number.ShouldBe("02-QĐ/UBKT");
-        decision.Html.ShouldMatch("(?s)ỦY BAN KIỂM TRA.*02-QĐ/UBKT.*T/M ỦY BAN KIỂM TRA");
+        decision.Number.ShouldBe("01-QĐ/UBKT");
+        decision.Html.ShouldMatch("(?s)ỦY BAN KIỂM TRA.*01-QĐ/UBKT.*T/M ỦY BAN KIỂM TRA");
     }
 
     [Fact]
