@@ -183,24 +183,26 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             ]
             : context.Step.Fields;
 
-    /// <summary>A case's own ballot paper is printed from these rows, so a grade that was left empty keeps its row, with no votes.</summary>
+    /// <summary>
+    /// A case's own ballot paper is printed from these rows, so a grade that was left empty keeps a row, with no votes.
+    /// Votes that do not fit the paper stay as typed, because a refusal names a row by its position.
+    /// </summary>
     private JsonArray RowsOf(JsonObject byGrade, StepContext context)
     {
-        var counted = byGrade
-            .Where(vote => !Value.At(context.Typed, $"{GradedFields.Votes}.{vote.Key}").IsEmpty)
-            .ToDictionary();
-        var ballot =
-            IsList || counted.Count == 0 ? null : StepContext.Try(() => new GradedBallot(this, context), out _);
-        var onPaper = ballot?.Open.Select(open => open.Grade.Id) ?? [];
-        return new JsonArray([
-            .. onPaper
-                .Union(counted.Keys)
-                .Select(grade => new JsonObject
-                {
-                    [GradedFields.Grade] = grade,
-                    [GradedFields.Count] = counted.GetValueOrDefault(grade)?.DeepClone() ?? 0,
-                }),
-        ]);
+        var counted = byGrade.Select(vote => vote.Key).Where(grade => !VotesFor(grade).IsEmpty).ToArray();
+        var ballot = IsList || counted is [] ? null : StepContext.Try(() => new GradedBallot(this, context), out _);
+        var onPaper = ballot?.Open.Select(open => open.Grade.Id).ToArray() ?? [];
+        var fitsPaper = counted.All(grade => onPaper.Contains(grade) && VotesFor(grade).Whole >= 0);
+        return new JsonArray([.. (fitsPaper ? onPaper : counted).Select(RowOf)]);
+
+        Value VotesFor(string grade) => Value.At(context.Typed, $"{GradedFields.Votes}.{grade}");
+
+        JsonObject RowOf(string grade) =>
+            new()
+            {
+                [GradedFields.Grade] = grade,
+                [GradedFields.Count] = counted.Contains(grade) ? byGrade[grade]?.DeepClone() : 0,
+            };
     }
 
     internal override JsonObject Prefill(StepContext context)
