@@ -327,6 +327,23 @@ public sealed class LineMap
     /// <summary>Whether the drawn lines alone, without returns, lead from one node to the other.</summary>
     public bool Leads(string node, string target) => forward.Leads(node, target);
 
+    /// <summary>Whether lines lead from the first node to the target, and all of them pass the step.</summary>
+    internal bool MustPass(string first, string step, string target)
+    {
+        if (step == target || !Leads(first, target))
+            return false;
+        HashSet<string> reached = [step];
+        var open = new Stack<string>([first]);
+        while (open.TryPop(out var node))
+        {
+            if (!reached.Add(node))
+                continue;
+            foreach (var following in onward[node])
+                open.Push(following);
+        }
+        return !reached.Contains(target);
+    }
+
     /// <summary>Returns the target of each line that leaves the node, except the overdue lines.</summary>
     public IEnumerable<string> Onward(string node) => onward[node];
 

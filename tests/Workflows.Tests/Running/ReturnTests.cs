@@ -24,6 +24,27 @@ public sealed class ReturnTests
         $$"""{"outcomes":[{"id":"{{straight}}"},{"id":"return","commentRequired":true,"returnsTo":["a1","ask"]},{"id":"void","returnsTo":["a1"],"lapse":["1-KNĐ"]}]}""";
 
     [Fact]
+    public void A_step_before_the_target_of_a_return_stays_done_although_a_later_loop_leads_to_it()
+    {
+        var @case = ACase.Of(
+            new Drawn()
+                .Task("plan")
+                .Task("write")
+                .Task("check", """{"outcomes":[{"id":"done"},{"id":"return","returnsTo":["write"]}]}""")
+                .Task("meet", """{"outcomes":[{"id":"held"},{"id":"postponed"}]}""")
+                .Finish("done")
+                .Lines("plan > write, write > check, check.done > meet, meet.held > done, meet.postponed > plan")
+        );
+        @case.Completes("plan");
+        @case.Completes("write");
+
+        @case.Completes("check", "return", comment: "Thiếu báo cáo", returnTo: "write");
+
+        @case.State.Visits["write"].Lapsed.ShouldBeTrue();
+        @case.State.Visits["plan"].Lapsed.ShouldBeFalse();
+    }
+
+    [Fact]
     public void A_return_inside_a_branch_leaves_the_other_branch_alone()
     {
         var @case = ACase.Of(Procedure);

@@ -186,7 +186,8 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         foreach (var token in closing)
             if (State.Tokens.ContainsKey(token.Id))
                 Run.Close(token, interrupt.Name.Vi);
-        ImmutableArray<string> steps = [.. Run.VisitedFrom(target)];
+        var goesBack = State.Visits.ContainsKey(target);
+        ImmutableArray<string> steps = [.. goesBack ? Run.RepeatedFrom(target) : Run.VisitedFrom(target)];
         Run.Lapse(interrupt.Lapse, steps, interrupt.Name.Vi);
         Run.Place(target, scope, null, interrupt.Id);
     }

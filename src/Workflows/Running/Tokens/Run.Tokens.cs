@@ -174,6 +174,10 @@ internal sealed partial class Run
             )
             .Select(visit => visit.Key);
 
+    /// <summary>The steps to do again after a return. Those before the target stay done, even if a loop could lead back to them.</summary>
+    internal IEnumerable<string> RepeatedFrom(string target) =>
+        VisitedFrom(target).Where(step => !definition.Map.MustPass(definition.First, step, target));
+
     /// <summary>
     /// Marks papers and steps as lapsed. A deadline of those steps that waits for a supplement ends, so the step gets a new one.
     /// </summary>

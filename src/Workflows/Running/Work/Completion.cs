@@ -217,15 +217,11 @@ internal sealed class Completion(Run run) : RunPart(run)
 
     private void Lapse(Outcome outcome, string? target, Token token)
     {
-        var to = target
-            ?? (
-                outcome.Lapse.IsEmpty ? null
-                : Definition.Map.From(token.Node, outcome.Id) is [{ To: var next }] ? next
-                : null
-            );
-        ImmutableArray<string> steps = to is null
-            ? []
-            : [.. Run.VisitedFrom(to).Where(step => step != token.Node || target is not null)];
+        ImmutableArray<string> steps = [];
+        if (target is not null)
+            steps = [.. Run.RepeatedFrom(target)];
+        else if (!outcome.Lapse.IsEmpty && Definition.Map.From(token.Node, outcome.Id) is [{ To: var next }])
+            steps = [.. Run.VisitedFrom(next).Where(step => step != token.Node)];
         Run.Lapse(outcome.Lapse, steps, outcome.Label.Vi);
     }
 
