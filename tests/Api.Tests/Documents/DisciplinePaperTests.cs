@@ -66,6 +66,8 @@ public sealed class DisciplinePaperTests
         minutes.ShouldContain($"Phải đạt</th><td>{needed}</td>");
         minutes.ShouldContain($"Tỷ lệ phải đạt: {share}");
         minutes.ShouldContain("theo Quy định số 21-QĐ/TW");
+        var ofMeeting = papers.Single(paper => paper.Template == "discipline-minutes").Html;
+        ofMeeting.ShouldContain("phải kỷ luật: 21 tán thành, 0 không tán thành");
     }
 
     [Fact]
@@ -90,7 +92,7 @@ public sealed class DisciplinePaperTests
     public void A_secretary_who_is_replaced_on_the_day_of_their_own_paper_stays_its_signer()
     {
         var province = ToldPapers.After("member-discipline/scenarios/01-added-up-to-a-warning.json");
-        var @case = province.Cases.First();
+        var @case = province.Cases[0];
         var paper = SimulatedPapers
             .Of(province, ToldPapers.Citations)
             .First(printed => printed.Paper.Drawn.Code == "KL-8")
