@@ -106,6 +106,25 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
         Screen.Words(page.Main).ShouldMatch("(?i)Phiếu biểu quyết.*cảnh cáo.*khiển trách.*không kỷ luật.*Đánh dấu X");
     }
 
+    [Fact]
+    public async Task A_returned_step_shows_the_defects_that_were_listed()
+    {
+        var id = await BeginAsync("branch-congress");
+        var appraisal = await OpenAsync(id, "appraisal");
+        if (appraisal.Find("[name='f.defects[0].kind']") is null)
+            await appraisal.ActAsync("add-row:defects");
+        appraisal.Type("f.defects[0].kind", "missing");
+        appraisal.Type("f.defects[0].note", "Báo cáo chưa có chữ ký");
+        appraisal.Type("comment.return", "Đề nghị bổ sung");
+        appraisal.Type("returnTo.return", "submission");
+        await appraisal.PressAsync(appraisal.Find("button[name=outcome][value=return]")!);
+        appraisal.Errors.ShouldBeNull();
+
+        var returned = await OpenAsync(id, "submission");
+
+        returned.TextOf(".background[open]").ShouldNotBeNull().ShouldContain("Báo cáo chưa có chữ ký");
+    }
+
     private async Task<CaseId> BeginAsync(string id)
     {
         procedure = new ShippedProcedure(id, office.Reference);

@@ -105,7 +105,14 @@ internal sealed class ContentViews(
     }
 
     private IReadOnlyList<ContentStepView> KeyStepViews(string at) =>
-        [.. KeySteps(at).Select(step => Describe(step, brief: true)).Where(step => !step.Lapsed)];
+        [.. ReturnsTo(at), .. KeySteps(at).Select(step => Describe(step, brief: true)).Where(step => !step.Lapsed)];
+
+    /// <summary>A step that returned the case counts as not done. Its form is still shown, because it says what to put right.</summary>
+    private IEnumerable<ContentStepView> ReturnsTo(string at) =>
+        StepsBefore(at)
+            .Where(step => step.Last.ReturnTo == at)
+            .Select(step => Describe(step, brief: true))
+            .Where(step => step is { Lapsed: true, Fields.Count: > 0 });
 
     /// <summary>
     /// Returns the steps on which the decision is based: those that the drawing marks as key, or that have a key field. If the drawing
