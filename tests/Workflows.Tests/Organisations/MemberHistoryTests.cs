@@ -151,6 +151,19 @@ public class MemberHistoryTests
     }
 
     [Fact]
+    public void A_late_recognition_does_not_count_a_member_in_the_cell_before_their_first_known_day()
+    {
+        var probationer = Someone with { State = MemberStates.Probationary };
+        var rows = new List<MemberRow> { new(probationer, new(2027, 2, 14), null, At(2027, 2, 14), "import") };
+        var now = At(2027, 3, 17);
+
+        Add(rows, new BecameOfficial(new(2026, 12, 20), new(2027, 3, 17), "05-QĐ/ĐU"), now);
+
+        MemberHistory.AsOf(rows, new(2027, 2, 13), now).ShouldBeNull();
+        MemberHistory.AsOf(rows, new(2027, 2, 14), now)!.OfficialDate.ShouldBe(new DateOnly(2026, 12, 20));
+    }
+
+    [Fact]
     public void A_change_that_cannot_happen_from_the_state_is_refused_with_a_sentence()
     {
         var official = Someone with { State = MemberStates.Official };

@@ -89,17 +89,10 @@ public static class MemberHistory
             var changed = firstBefore is null ? effect.Apply(record) : effect.CarryInto(record, firstBefore);
             firstBefore ??= record;
             // A new state may start before the first known day (the person applied earlier). A change of a detail, such as the helper, does
-            // not extend the state backwards.
-            Add(
-                added,
-                new MemberRow(
-                    changed,
-                    begins == start && changed.State != record.State ? from : begins,
-                    ends,
-                    recordedAt,
-                    cause
-                )
-            );
+            // not extend the state backwards. Nor does a recognition: nothing says that this cell counted the member then.
+            var staysMember = record.IsMember && changed.IsMember;
+            var startsEarlier = begins == start && changed.State != record.State && !staysMember;
+            Add(added, new MemberRow(changed, startsEarlier ? from : begins, ends, recordedAt, cause));
         }
         return added.Count > 0
             ? added.ToImmutable()
