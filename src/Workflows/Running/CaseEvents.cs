@@ -418,6 +418,14 @@ public sealed record Reminded(
     Instant? Next
 ) : CaseEvent
 {
+    /// <summary>The office's own sentence, with its fields filled in; null: the reminder has none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Text? Note { get; init; }
+
+    /// <summary>Whether the reminder is a row of the step or span itself, and not of a preset rule.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsDesigned { get; init; }
+
     public override CaseState ApplyTo(CaseState @case)
     {
         var deadline = @case.Deadlines[Deadline];
