@@ -47,6 +47,12 @@ internal sealed class OutboxRow
     public string? MessageId { get; init; }
     public Instant? SentAt { get; init; }
 
+    /// <summary>For a gathered reminder or notice: the key of the morning email that contains it.</summary>
+    public string? IncludedIn { get; init; }
+
+    /// <summary>Why a reminder or notice still waits, or was not sent.</summary>
+    public string? Reason { get; init; }
+
     internal sealed class Table : IEntityTypeConfiguration<OutboxRow>
     {
         public void Configure(EntityTypeBuilder<OutboxRow> builder)
@@ -57,6 +63,7 @@ internal sealed class OutboxRow
             builder.HasIndex(row => row.DueAt).HasFilter("state = 'queued'");
             builder.HasIndex(row => row.Person).HasFilter("state = 'gathering'");
             builder.HasIndex(row => row.CaseId);
+            builder.HasIndex(row => row.IncludedIn).HasFilter("included_in is not null");
             builder.HasIndex(row => new { row.Person, row.QueuedAt }).HasFilter("kind = 'invitation'");
         }
     }

@@ -17,6 +17,9 @@ internal sealed class UrgingRow
 
     public required string Message { get; init; }
 
+    /// <summary>The figures that it is about, as a JSON list. Null if it is about overdue work only.</summary>
+    public string? Figures { get; init; }
+
     public string? Answer { get; init; }
 
     public DateOnly? PromisedDay { get; init; }

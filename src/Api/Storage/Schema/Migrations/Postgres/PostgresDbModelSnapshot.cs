@@ -2322,6 +2322,11 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasColumnType("integer")
                         .HasColumnName("entry");
 
+                    b.Property<string>("IncludedIn")
+                        .HasColumnType("text")
+                        .HasColumnName("included_in")
+                        .UseCollation("C");
+
                     b.Property<string>("Key")
                         .IsRequired()
                         .HasColumnType("text")
@@ -2363,6 +2368,11 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .HasColumnType("bigint")
                         .HasColumnName("queued_at");
 
+                    b.Property<string>("Reason")
+                        .HasColumnType("text")
+                        .HasColumnName("reason")
+                        .UseCollation("C");
+
                     b.Property<long?>("SentAt")
                         .HasColumnType("bigint")
                         .HasColumnName("sent_at");
@@ -2382,6 +2392,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                     b.HasIndex("DueAt")
                         .HasDatabaseName("ix_outbox_due_at")
                         .HasFilter("state = 'queued'");
+
+                    b.HasIndex("IncludedIn")
+                        .HasDatabaseName("ix_outbox_included_in")
+                        .HasFilter("included_in is not null");
 
                     b.HasIndex("Key")
                         .IsUnique()
@@ -3829,6 +3843,11 @@ namespace Procedures.Api.Storage.Schema.Migrations.Postgres
                         .IsRequired()
                         .HasColumnType("text")
                         .HasColumnName("asks")
+                        .UseCollation("C");
+
+                    b.Property<string>("Figures")
+                        .HasColumnType("text")
+                        .HasColumnName("figures")
                         .UseCollation("C");
 
                     b.Property<string>("LeaderName")

@@ -2157,6 +2157,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("entry");
 
+                    b.Property<string>("IncludedIn")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("included_in");
+
                     b.Property<string>("Key")
                         .IsRequired()
                         .HasColumnType("TEXT")
@@ -2192,6 +2196,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("queued_at");
 
+                    b.Property<string>("Reason")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("reason");
+
                     b.Property<long?>("SentAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("sent_at");
@@ -2210,6 +2218,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                     b.HasIndex("DueAt")
                         .HasDatabaseName("ix_outbox_due_at")
                         .HasFilter("state = 'queued'");
+
+                    b.HasIndex("IncludedIn")
+                        .HasDatabaseName("ix_outbox_included_in")
+                        .HasFilter("included_in is not null");
 
                     b.HasIndex("Key")
                         .IsUnique()
@@ -3549,6 +3561,10 @@ namespace Procedures.Api.Storage.Schema.Migrations.Sqlite
                         .IsRequired()
                         .HasColumnType("TEXT")
                         .HasColumnName("asks");
+
+                    b.Property<string>("Figures")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("figures");
 
                     b.Property<string>("LeaderName")
                         .IsRequired()
