@@ -223,6 +223,27 @@ public sealed record Span(
 
     /// <summary>A field of the step that ends the span. It is required when that step is completed late.</summary>
     public string? BreachReason { get; init; }
+
+    /// <summary>
+    /// Checks whether the running span limits the work of a step. It limits all work of its case, except on a parallel branch that it does
+    /// not wait for. A span that a secret step has started limits only secret work, because it reveals that step.
+    /// </summary>
+    public bool Covers(string step, Definition definition)
+    {
+        if (ComesByItself || (IsSecret(StartsAt) && !IsSecret(step) && !definition.Class.IsNeedToKnow()))
+            return false;
+        return LeadsToEnd(step) || !definition.Lines.Any(IsBranchBeside);
+
+        bool IsSecret(string? node) =>
+            definition.Nodes.GetValueOrDefault(node ?? "") is HumanStep human && human.Class.IsNeedToKnow();
+
+        bool Leads(string from, string to) => from == to || definition.Map.Leads(from, to);
+
+        bool LeadsToEnd(string node) => Until.Any(end => Leads(node, end.Split('.')[0]));
+
+        bool IsBranchBeside(Line line) =>
+            definition.Forks.Opens(line.From) && LeadsToEnd(line.From) && !LeadsToEnd(line.To) && Leads(line.To, step);
+    }
 }
 
 /// <summary>An action that may happen at any time between two steps. The command supplies its fields "reason" and "on".</summary>

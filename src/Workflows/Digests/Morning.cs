@@ -1,3 +1,4 @@
+using Procedures.Deadlines;
 using Procedures.Organisations;
 
 namespace Procedures.Digests;
@@ -20,6 +21,9 @@ public sealed record OwnWork(
 {
     /// <summary>True if it opened automatically for a month or quarter. It appears beside other news, but never causes a mail.</summary>
     public bool ComesRound { get; init; }
+
+    /// <summary>All limits over it. <see cref="Due"/> is the day of the one that binds.</summary>
+    public WorkLimits Limits { get; init; } = WorkLimits.None;
 
     /// <summary>True if this work is a reason to send a mail.</summary>
     public bool IsNews => !Told && !ComesRound;

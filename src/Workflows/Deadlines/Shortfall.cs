@@ -1,0 +1,44 @@
+using Procedures.Definitions;
+using Procedures.Rules;
+
+namespace Procedures.Deadlines;
+
+/// <summary>The early warning: if each remaining step takes the time that it is allowed, the case misses a statutory limit.</summary>
+/// <param name="DaysLeft">working days until the limit</param>
+/// <param name="DaysNeeded">working days that this step still has, and those of the later steps on the quickest main path</param>
+public sealed record Shortfall(Span Span, DateOnly Due, int DaysLeft, int DaysNeeded)
+{
+    /// <summary>The warning as a sentence.</summary>
+    public Text Words =>
+        new(
+            $"Có thể trễ hạn pháp định “{Span.Name.Vi}” ({Due:dd/MM/yyyy}): việc này và các bước sau thường cần {DaysNeeded} ngày làm việc. Đề nghị làm sớm.",
+            $"The statutory deadline “{Span.Name.En}” ({Due:dd/MM/yyyy}) is at risk: this task and the later steps usually take {DaysNeeded} working days. Please act early."
+        );
+
+    /// <summary>Returns the first statutory span that is at risk. Null if all fit, or if no later step waits for this one.</summary>
+    /// <param name="ruleInForce">returns a rule's value of today, or null</param>
+    public static Shortfall? Find(
+        string step,
+        WorkLimits limits,
+        Definition definition,
+        DateOnly today,
+        WorkingCalendar calendar,
+        Func<string, RuleValue?> ruleInForce
+    )
+    {
+        var own = limits.All.FirstOrDefault(limit => limit.Kind == LimitKind.Step);
+        var daysOfStep = Math.Max(0, own?.DaysLeft(today, calendar) ?? 0);
+        foreach (var limit in limits.All.Where(limit => limit is { Kind: LimitKind.Span, Statutory: true }))
+        {
+            var span = definition.Spans.FirstOrDefault(drawn => drawn.Id == limit.Of);
+            var daysLeft = limit.DaysLeft(today, calendar);
+            if (span is null || daysLeft < 0 || !definition.Nodes.ContainsKey(step))
+                continue;
+            var paths = new SpanPaths(definition, span, rule => (ruleInForce(rule)?.Content as DurationRule)?.Duration);
+            var daysAfter = (int)paths.DaysAfter(step).DefaultIfEmpty().Min();
+            if (daysAfter > 0 && daysOfStep + daysAfter > daysLeft)
+                return new(span, limit.Due, daysLeft, daysOfStep + daysAfter);
+        }
+        return null;
+    }
+}

@@ -1,0 +1,101 @@
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Workflows.Tests.Rules;
+using Procedures.Workflows.Tests.Running;
+using Procedures.Workflows.Tests.Scenarios;
+
+namespace Procedures.Workflows.Tests.Deadlines;
+
+public sealed class WorkLimitsTests
+{
+    private const string Appraisal = "dossier-appraisal";
+
+    private static readonly DateOnly Today = Shelf.Day("02-03-2026");
+    private static readonly Definition Admission = Shipped.Definition("admission");
+
+    [Theory]
+    [InlineData(14, 0, LimitKind.Span)]
+    [InlineData(3, 20, LimitKind.Step)]
+    [InlineData(-4, -1, LimitKind.Step)]
+    [InlineData(5, 5, LimitKind.Span)]
+    public void The_earliest_limit_binds_and_on_one_day_the_statutory_one(int own, int statutory, LimitKind binding) =>
+        LimitsOf(Appraisal, own, statutory).Binding!.Kind.ShouldBe(binding);
+
+    // The submission and the vote share 10 working days, and the decision has 3.
+    [Theory]
+    [InlineData(Appraisal, 15, 28, null)]
+    [InlineData(Appraisal, 15, 27, 28)]
+    [InlineData(Appraisal, -2, 12, 13)]
+    [InlineData(Appraisal, 15, -1, null)]
+    [InlineData("submit-to-body", 10, 13, null)]
+    [InlineData("submit-to-body", 10, 12, 13)]
+    [InlineData("decision", 3, 1, null)]
+    public void A_statutory_limit_is_at_risk_when_the_later_steps_do_not_fit(
+        string step,
+        int own,
+        int statutory,
+        int? needed
+    )
+    {
+        var limits = LimitsOf(step, own, statutory);
+
+        var shortfall = Shortfall.Find(step, limits, Admission, Today, Shelf.Calendar, rule =>
+            Shelf.Book.At(rule, Today)
+        );
+
+        (shortfall?.DaysNeeded).ShouldBe(needed);
+    }
+
+    [Theory]
+    [InlineData("check", true)]
+    [InlineData("decide", true)]
+    [InlineData("archive", false)]
+    public void A_span_does_not_limit_a_parallel_branch_that_it_does_not_wait_for(string step, bool isCovered)
+    {
+        var definition = new Drawn()
+            .Task("ask")
+            .Fork("both", "main", "side")
+            .Task("check")
+            .Task("decide")
+            .Task("archive")
+            .Join("joined")
+            .Finish("done")
+            .Lines("ask > both, check > decide, decide > joined, archive > joined, joined > done")
+            .Line("both", "main", "check")
+            .Line("both", "side", "archive")
+            .With(
+                "spans",
+                """[{"id":"all","vi":"Cả việc","rule":"admission.decide","from":"today","until":"decide","who":[{"role":"cell-secretary","of":"cell"}]}]"""
+            )
+            .Read();
+
+        definition.Spans[0].Covers(step, definition).ShouldBe(isCovered);
+    }
+
+    [Fact]
+    public void A_refusal_is_due_within_the_limit_for_the_decision() =>
+        Admission.Spans[0].Covers("refusal", Admission).ShouldBeTrue();
+
+    [Fact]
+    public void A_day_that_is_only_watched_limits_no_work() =>
+        (Admission.Spans[0] with { Watch = true }).Covers(Appraisal, Admission).ShouldBeFalse();
+
+    [Fact]
+    public void A_span_that_a_secret_step_has_started_does_not_show_on_ordinary_work() =>
+        (Admission.Spans[0] with { StartsAt = "political-review" }).Covers(Appraisal, Admission).ShouldBeFalse();
+
+    private static WorkLimits LimitsOf(string step, int ownDaysLeft, int statutoryDaysLeft)
+    {
+        TimeLimit[] running =
+        [
+            new(LimitKind.Step, step, Shelf.Calendar.AddWorkingDays(Today, ownDaysLeft), Statutory: false),
+            new(
+                LimitKind.Span,
+                "admission.decide",
+                Shelf.Calendar.AddWorkingDays(Today, statutoryDaysLeft),
+                Statutory: true
+            ),
+        ];
+        return WorkLimits.Of(step, running, Admission);
+    }
+}
