@@ -18,7 +18,7 @@ public readonly record struct FigureNumber(
     public static readonly FigureNumber Unknown;
 
     /// <summary>The label shown beside a number that is only partly known.</summary>
-    public static readonly Text Partial = new("chưa đủ", "incomplete");
+    public static readonly Text Partial = new("số liệu một phần", "partial data");
 
     /// <summary>Returns the number of events in a period. If the register began within the period, a count of zero is unknown.</summary>
     /// <param name="begins">the first day that the register knows; null: it knows none</param>

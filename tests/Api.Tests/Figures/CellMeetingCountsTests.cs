@@ -52,7 +52,7 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
         var inNovember = new DateOnly(2026, 11, 20);
         var year = UnitMeetingBook.MonthsUntil(inNovember);
         var book = new UnitMeetingBook(
-            await office.Get<FigureStore>().OwedAsync("/", year),
+            await office.Get<FigureStore>().OwedAsync("/", year, inNovember),
             year,
             office.Get<ReferenceDataCache>().Current,
             inNovember

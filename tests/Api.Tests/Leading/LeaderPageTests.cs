@@ -39,7 +39,9 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
         var card = page.Texts(".target").Single();
         card.ShouldStartWith("Kết nạp năm 2025");
         card.ShouldContain(verdict);
-        page.Text.ShouldNotMatch($"0/{target ?? 1}\\b|so với tiến độ|Kế hoạch đến hôm nay|Kết nạp năm 2026 chậm");
+        card.ShouldContain("(tính từ 01/07/2025)");
+        page.Text.ShouldNotContain("chưa đủ");
+        page.Text.ShouldNotMatch($"0/{target ?? 1}\\b|so với tiến độ|Kế hoạch đến hôm nay|kết nạp năm 2026 chậm");
         page.Texts(".target.behind").ShouldBeEmpty();
         card.ShouldContain("bình quân từ 08/10/2025");
     }
@@ -62,12 +64,64 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
 
         foreach (var page in new[] { board, form })
         {
-            page.Text.ShouldContain("chưa đủ: sổ đảng viên có từ 01/07/2025");
+            page.Text.ShouldContain("số liệu một phần: sổ đảng viên có từ 01/07/2025");
             page.Page.QuerySelectorAll("tbody tr")
                 .First(row => row.TextContent.Contains("Xóa tên"))
                 .QuerySelector("td")!
                 .TextContent.Trim()
                 .ShouldBe("chưa có");
+        }
+    }
+
+    [Fact]
+    public async Task Each_figure_of_the_board_is_on_exactly_one_tab()
+    {
+        var page = await Visitor.AtAsync(host, "bithu.tinh", "/figures");
+        var shown = new List<string>();
+
+        foreach (var tab in page.Values(".tabs a", "href"))
+        {
+            await page.OpenAsync(tab);
+            page.Texts("tbody tr").ShouldNotBeEmpty(tab);
+            shown.AddRange(page.Values("tbody tr[id]", "id"));
+        }
+
+        var lines = (await host.GetAsync("bithu.tinh", "/api/figures")).Items("lines");
+        shown.ShouldBe(lines.Select(line => line.Text("id")!), ignoreOrder: true);
+    }
+
+    [Fact]
+    public async Task A_long_list_of_late_work_is_grouped_and_the_groups_add_up()
+    {
+        var page = await Visitor.AtAsync(host, "bithu.tinh", "/late");
+
+        var inGroups = page.Texts(".part-head a").Sum(count => int.Parse(count.Split(' ')[0]));
+
+        page.Texts("h1").ShouldBe([$"{inGroups} việc quá hạn"]);
+        await page.FollowAsync("Từng việc");
+        page.Texts(".late-work > li").Length.ShouldBe(inGroups);
+    }
+
+    [Fact]
+    public async Task A_cell_is_not_blamed_for_late_work_that_the_reader_holds()
+    {
+        const string Reader = "bithu.trungtam";
+        var name = (await host.GetAsync(Reader, "/api/me")).Text("name")!;
+        var page = await Visitor.AtAsync(host, Reader, $"/late?organisation={DemoProvince.MainCell}&each=true");
+        page.Texts(".held-by").ShouldContain(holder => holder.Contains(name));
+
+        var ofCell = new List<string>();
+        foreach (var address in new[] { "/brief", $"/units/{DemoProvince.MainCommittee}/below" })
+        {
+            await page.OpenAsync(address);
+            ofCell.AddRange(page.Values($"main a[href^='/late?organisation={DemoProvince.MainCell}']", "href"));
+        }
+
+        ofCell.ShouldNotBeEmpty();
+        foreach (var list in ofCell.Distinct())
+        {
+            await page.OpenAsync($"{list}&each=true");
+            page.Texts(".held-by").ShouldNotContain(holder => holder.Contains(name));
         }
     }
 
@@ -84,6 +138,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
                 "/units/1/below",
                 "/units/1/below?sort=late",
                 "/units/1/urgings",
+                "/units/1/urge",
                 "/units/1/lists/paused",
                 "/late?organisation=1",
                 "/statistics?organisation=1",

@@ -37,6 +37,15 @@ public sealed class NeglectTests : IAsyncLifetime
 
         var briefs = await NeglectUntilAsync(new(2026, 4, 13));
 
+        EachShouldSay(
+            briefs,
+            day => day is { Month: 1, Day: 19 },
+            @"tỉnh Mẫu: 26/26 chi bộ quá hạn mà chưa họp tháng 1/2026"
+        );
+        briefs[^1]
+            .Text.ShouldMatch(
+                @"xã Mẫu 01: \d+/19 chi bộ chưa họp từ tháng 1/2026\n.*\n.*\nXem và đôn đốc: \S+/units/2/urge"
+            );
         briefs[^1].Text.ShouldContain("họp thiếu đã 3 tháng liền");
         briefs[^1].Text.ShouldContain("Bỏ lỡ “Sinh hoạt chuyên đề” quý I/2026");
         await ShouldShowTheSameOnThePageAsync(briefs[^1]);
@@ -51,8 +60,12 @@ public sealed class NeglectTests : IAsyncLifetime
         await SentMails.ReportAsync("neglected-year.txt", briefs.Select(brief => $"{brief.Subject}\n{brief.Text}"));
         briefs.Length.ShouldBeGreaterThan(52);
         EachShouldSay(briefs, From(2026, 10, 19), Rating);
-        EachShouldSay(briefs, day => day is { Year: 2027, Month: 1 }, "Kết nạp năm 2026 không đạt chỉ tiêu\nđược 0/36");
-        EachShouldSay(briefs, From(2027, 2, 1), "Chưa ghi chỉ tiêu kết nạp năm 2027\nnăm 2026 được 0/36");
+        EachShouldSay(
+            briefs,
+            day => day is { Year: 2027, Month: 1 },
+            "kết nạp năm 2026 thiếu 36 người so với chỉ tiêu\nđược 0/36"
+        );
+        EachShouldSay(briefs, From(2027, 2, 1), "chưa ghi chỉ tiêu kết nạp năm 2027\nnăm 2026 được 0/36");
         await ShouldShowTheSameOnThePageAsync(briefs[^1]);
     }
 
@@ -69,7 +82,7 @@ public sealed class NeglectTests : IAsyncLifetime
         EachShouldSay(
             briefs,
             day => day is { Year: 2026, Month: > 1 },
-            @"Kết nạp năm 2026 chậm \d+ người.*\nmới được 0/36, chậm đã \d+ tuần"
+            @"kết nạp năm 2026 chậm \d+ người.*\nmới được 0/36, chậm đã \d+ tuần"
         );
         briefs
             .Where(brief => brief.QueuedAt.Day.Month == 1)
@@ -107,7 +120,7 @@ public sealed class NeglectTests : IAsyncLifetime
         {
             var past = lapses.FindAll(lapse => lapse.At < brief.QueuedAt && lapse.At.Day >= DemoProvince.Start);
             foreach (var duty in past.GroupBy(lapse => lapse.Procedure))
-                brief.Text.ShouldContain(
+                brief.Text.ShouldMatch(
                     WordsOf(duty.Key, duty.MaxBy(lapse => lapse.At).Period),
                     customMessage: brief.Subject
                 );
@@ -128,7 +141,7 @@ public sealed class NeglectTests : IAsyncLifetime
         var months = Enumerable.Range(-1, 24).Select(DemoProvince.Start.AddMonths);
         var period = months.Select(every.InCalendar).First(period => period!.Id == periodId)!;
         return every.Unit == Recurrence.Month
-            ? $"đã họp {period.Name.Vi}"
+            ? $"họp (từ )?{period.Name.Vi}"
             : $"Bỏ lỡ “{definition.Name.Vi}” {period.Name.Vi}";
     }
 
@@ -138,6 +151,8 @@ public sealed class NeglectTests : IAsyncLifetime
         var page = await Visitor.AtAsync(host, Secretary, "/");
         page.Texts("main > .news > li > p").Length.ShouldBe(3);
         page.Texts(".news b").ShouldAllBe(lead => brief.Text.Contains(lead));
+        page.Texts(".news b")
+            .ShouldAllBe(lead => Regex.IsMatch(lead, @"^(Đảng|Chi) bộ .+: .*\d"), "a unit and a number");
         page.Texts(".heat .overall polyline").Length.ShouldBe(3, "meetings, admissions and late work have a curve");
 
         var counted = page.Page.QuerySelectorAll(".news a[href*='/lists/']");

@@ -109,7 +109,8 @@ internal sealed partial class NumberChecker(Visitor reader)
         if (lists.TryGetValue(list, out var known))
             return known;
         var rows = new List<string>();
-        for (var address = list; address is not null; address = reader.Values("a[rel=next]", "href").SingleOrDefault())
+        var first = list.StartsWith("/late?", StringComparison.Ordinal) ? $"{list}&each=true" : list;
+        for (var address = first; address is not null; address = reader.Values("a[rel=next]", "href").SingleOrDefault())
         {
             await reader.OpenAsync(address);
             reader.Status.ShouldBe(HttpStatusCode.OK, address);

@@ -27,8 +27,9 @@ public sealed class SituationTests(LivedInHost host) : IClassFixture<LivedInHost
         rows[0].ShouldBe("/units/2", "it has most late work");
         page.Values(".heat td.is-watch .signal", "aria-label").Distinct().ShouldBe(["cần để ý"]);
 
-        await page.FollowAsync("1 đạt");
-        page.Texts(".heat tbody tr:not(.overall) th").ShouldBe(["Đảng bộ xã Mẫu 02"]);
+        await page.FollowAsync("2 ổn");
+        page.Texts(".heat tbody tr:not(.overall) th")
+            .ShouldBe(["Đảng bộ các cơ quan Đảng tỉnh Mẫu", "Đảng bộ xã Mẫu 02"]);
         await page.OpenAsync("/units/1/below?row=2&by=nothing&only=nothing");
         page.Text.ShouldContain("0 đơn vị");
     }

@@ -25,6 +25,7 @@ public abstract class UrgingResultTests(AHost host)
         await host.Factory.Services.SwitchOffAllButAsync();
         var page = await Visitor.AtAsync(host, Leader, "/");
         page.Texts(".urged-sum").ShouldBe(["Đã đôn đốc 1 người, 1 đã trả lời"]);
+        await page.OpenAsync("/units/1/below");
         page.Texts(".heat .follow a").ShouldBe(["Hẹn 09/01", "Đôn đốc"]);
         var silent = (await host.GetAsync("bithu.thon1", "/api/me")).Id("person");
         await page.OpenAsync($"/late/urge?holder={silent}");

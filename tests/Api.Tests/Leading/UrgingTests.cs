@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Portal;
 using Procedures.Api.Tests.Records;
@@ -162,6 +163,61 @@ public abstract class UrgingTests(AHost host)
         await host.TryAsync(teller, $"/api/late/urge?holder={holder}", urging).ProblemAsync(422, "nobody-to-urge");
         await host.TryAsync(teller, $"/api/late/hand-over?holder={holder}", new { to = "tochuc.xa01", reason = "Thử" })
             .ProblemAsync(422, "nothing-to-hand-over");
+    }
+
+    [Fact]
+    public async Task A_figure_is_followed_up_and_answered_although_nothing_is_late()
+    {
+        const string Head = "bithu.congty";
+        var unit = host.Get<ReferenceDataCache>()
+            .Current.Directory.PostsOf(new(await PersonAsync(Head)), DemoProvince.Start)
+            .First()
+            .Organisation;
+        var leader = await Visitor.AtAsync(host, Leader, $"/figures/list/admitted?unit={unit}&period=2025");
+        await leader.FollowAsync("Đôn đốc");
+        var form = leader.Address;
+        var figure = leader.Texts("[name=figures][checked] + label").ShouldHaveSingleItem();
+        (string, string)[] typed =
+        [
+            ("person", leader.Values("[name=person][checked]").Single()),
+            ("message", "Một <b>\r\nHai"),
+            ("asks", "reason"),
+        ];
+        await leader.PostAsync("urge", typed);
+        leader.Text.ShouldContain("chọn ít nhất một nội dung");
+        leader.Texts("textarea").ShouldBe(["Một <b> Hai"]);
+
+        await leader.PostAsync("urge", [.. typed, ("figures", "board/admitted")]);
+
+        leader.Text.ShouldContain("Chờ trả lời");
+        await host.Get<OutboxSender>().SendDueAsync();
+        var mail = (await host.MailsSinceAsync(DemoProvince.Start)).To(Head)[^1];
+        mail.Subject.ShouldEndWith(figure);
+        mail.Text.ShouldContain("Một <b>\nHai");
+        mail.Html.ShouldMatch(@"&lt;b&gt;\s*<br ?/?>\s*Hai");
+
+        var head = await Visitor.AtAsync(host, Head, "/work");
+        await head.FollowAsync("đôn đốc");
+        head.Text.ShouldContain(figure);
+        await head.PostAsync("answer", ("urged-on", "2026-01-05"), ("answer", "Thiếu nguồn"), ("day", "20/1/2026"));
+        await leader.OpenAsync($"/units/{unit}/urgings");
+        leader.Text.ShouldMatch("Thiếu nguồn ?Hẹn 20/01");
+
+        await leader.OpenAsync(form);
+        await leader.PostAsync("urge", [.. typed, ("figures", "board/admitted")]);
+        leader.Text.ShouldContain("Chưa gửi");
+        (await MailsToAsync(await PersonAsync(Head))).ShouldBe(1);
+    }
+
+    [Fact]
+    public async Task Only_a_leader_follows_up_a_figure_and_never_that_of_sanctions()
+    {
+        var preview = await host.GetAsync(Leader, "/api/units/1/urge?figure=board");
+        var offered = preview.Items("figures").Select(figure => figure.Text("id")).ToList();
+
+        offered.ShouldContain("board/admitted");
+        offered.ShouldNotContain("board/disciplined");
+        await host.TryAsync("kiemphieu.xa01", "/api/units/2/urge", new { }).ProblemAsync(404, "not-found");
     }
 
     private async Task<int[]> ReceiversAsync(string preview) =>

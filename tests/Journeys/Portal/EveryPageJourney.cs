@@ -111,6 +111,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             ("/signing", null),
             ("/figures", null),
             ("/figures/list/admitted?period=2025", null),
+            ("/units/4/urge", null),
             ("/digest", null),
             ("/account/contact", null),
             ("/account/sessions", null),

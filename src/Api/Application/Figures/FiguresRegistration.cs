@@ -2,6 +2,7 @@ using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Figures.Forms;
 using Procedures.Api.Application.Figures.Locks;
 using Procedures.Api.Application.Figures.Statistics;
+using Procedures.Api.Application.Leading.FigureUrgings;
 using Procedures.Api.Application.Records;
 
 namespace Procedures.Api.Application.Figures;
@@ -18,6 +19,7 @@ internal static class FiguresRegistration
         services.AddSingleton<FigureLists>();
         services.AddSingleton<HomeQueries>();
         services.AddSingleton<RecordQueries>();
+        services.AddSingleton<FigureChoices>().AddSingleton<FigureUrging>();
         services.AddSingleton<ITakenList, TakenFigures>();
         services.AddSingleton<ITakenList, TakenFigureList>();
         services

@@ -15,14 +15,16 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? before)
 
     private readonly Overview overview = situation.Top;
     private readonly ViewContext context = situation.Top.Context;
-    private readonly LateGroup[] lateUnits = situation.Top.Late.Below(situation.Top.Unit);
+    private readonly LateGroup[] lateUnits = situation.Top.Late.ByHoldingUnit(new(situation.Top.Unit));
     private readonly RunningCampaignView[] campaigns = situation.Top.Campaigns(situation.Campaigns);
 
     /// <summary>What next week's brief compares with.</summary>
     public WeekFigures ToKeep()
     {
         var figures = Figures().Select(figure => (WeekKeys.Of(figure), figure.Number.N!.Value));
-        var units = lateUnits.Select(group => (WeekKeys.OfLateAt(group.Filter.Unit), (long)group.Items.Count));
+        var units = lateUnits
+            .Where(group => !group.Filter.HeldAbove)
+            .Select(group => (WeekKeys.OfLateAt(group.Filter.Unit), (long)group.Items.Count));
         return new(context.Today, figures.Concat(units).ToDictionary());
     }
 
@@ -66,7 +68,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? before)
     private string HeadlineOf(IReadOnlyList<NewsLine> news, ImmutableArray<BriefLine> changes)
     {
         if (news.Count > 0)
-            return string.Join(". ", news.Take(InHeadline).Select(line => line.Lead));
+            return news[0].Lead;
         if (!changes.IsEmpty)
             return string.Join("; ", changes.Take(InHeadline).Select(line => $"{line.Title}: {line.State}"));
         return overview.LateFigure.Number.N is > 0 and var late
@@ -92,21 +94,15 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? before)
     private BriefLine LineOf(LateGroup group)
     {
         var count = Written.Number(group.Items.Count);
-        var holder = group.MostHeld is { } most
-            ? context.Say(
-                $"{most.Holder.Name} giữ {most.Items.Count} việc",
-                $"{most.Holder.Name} holds {most.Items.Count}"
-            )
-            : "";
         var state = context.Say(
             $"{count} việc quá hạn, lâu nhất {group.Days} ngày",
             $"{count} late, the oldest by {group.Days} days"
         );
         return new(
-            context.Organisation(group.Filter.Unit).Name,
-            holder,
+            group.PlaceName(context),
+            LateWords.CauseOf(group, overview.Late, context),
             state,
-            context.Say("Đôn đốc", "Urge"),
+            group.Filter.HeldAbove ? OpenLabel : context.Say("Đôn đốc", "Urge"),
             group.Filter.Address,
             IsPressing: true
         );
@@ -122,6 +118,8 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? before)
             if (change == 0)
                 continue;
             var now = context.Say(figure.Number.Words);
+            if (figure.Id == Figure.Admitted)
+                now += context.Say(" người", " admitted");
             var state = earlier is { } number ? $"{FigureNumber.Written(number)} → {now}" : now;
             var lapsed = figure.Id == UnitFigure.Late ? LapsedSinceLastBrief(overview.Unit) : 0;
             var note = lapsed > 0 ? LapseNote(lapsed) : NoteOf(figure);

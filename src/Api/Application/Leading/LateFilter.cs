@@ -1,13 +1,20 @@
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Leading;
+using Procedures.Api.Storage.Register;
 
 namespace Procedures.Api.Application.Leading;
 
 /// <summary>A part of the late work. A number and the list behind it are made from the same filter.</summary>
 public sealed record LateFilter(OrganisationId Unit)
 {
-    /// <summary>Only the unit's own cases, not those below it.</summary>
+    /// <summary>Only the work that counts in no unit below.</summary>
     public bool Itself { get; init; }
+
+    /// <summary>Work that waits at a higher level counts there, and not in the unit of its case.</summary>
+    public bool WhereHeld { get; init; }
+
+    /// <summary>Only the work that waits at a higher level.</summary>
+    public bool HeldAbove { get; init; }
 
     public PersonId? Holder { get; init; }
 
@@ -25,6 +32,9 @@ public sealed record LateFilter(OrganisationId Unit)
 
     public string Address => AddressOf("/late");
 
+    /// <summary>The list with a row for each task, however long it is.</summary>
+    public string EachAddress => $"{Address}&each=true";
+
     public string UrgeAddress => AddressOf("/late/urge") + (ToHolders ? "&holders=true" : "");
 
     public string HandOverAddress => AddressOf("/late/hand-over");
@@ -32,16 +42,43 @@ public sealed record LateFilter(OrganisationId Unit)
     internal static string StepOf(LateItem item) => $"{item.Procedure}/{item.Of}";
 
     internal bool Keeps(LateItem item) =>
-        (!Itself || item.Case.Organisation == Unit)
+        IsInPlace(item)
         && (Holder is null || item.IsHeldBy(Holder.Value))
         && (Case is null || item.Case.Id == Case || item.Parent == Case)
         && (Step is null || StepOf(item) == Step);
+
+    /// <summary>The path of the case's unit. If every holder is above that unit, the path of the lowest of them.</summary>
+    internal static string HeldAt(LateItem item)
+    {
+        var path = item.UnitPath;
+        return item.Holders.IsEmpty ? path : path[..item.Holders.Max(LengthUpTo)];
+
+        int LengthUpTo(LateHolder holder)
+        {
+            var part = $"/{holder.Organisation}/";
+            var start = path.IndexOf(part, StringComparison.Ordinal);
+            return start < 0 ? path.Length : start + part.Length;
+        }
+    }
+
+    private bool IsInPlace(LateItem item)
+    {
+        if (!WhereHeld && !HeldAbove)
+            return !Itself || item.Case.Organisation == Unit;
+        var path = HeldAt(item);
+        var isWithin = path.Contains($"/{Unit}/", StringComparison.Ordinal);
+        if (HeldAbove)
+            return !isWithin;
+        return Itself ? UnitPaths.Last(path) == Unit : isWithin;
+    }
 
     private string AddressOf(string page) =>
         Addresses.With(
             page,
             ("organisation", $"{Unit}"),
             ("itself", Itself ? "true" : null),
+            ("held", WhereHeld ? "true" : null),
+            ("above", HeldAbove ? "true" : null),
             ("holder", $"{Holder}"),
             ("case", $"{Case}"),
             ("step", Step)

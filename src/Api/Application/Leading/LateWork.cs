@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
@@ -29,6 +30,14 @@ internal sealed record HeldWork(LateHolder Holder, IReadOnlyList<LateItem> Items
 internal sealed record LateGroup(LateFilter Filter, IReadOnlyList<LateItem> Items, int Days)
 {
     public HeldWork? MostHeld => HeldWork.Of(Items).FirstOrDefault();
+
+    public string PlaceName(ViewContext context)
+    {
+        if (Filter.HeldAbove)
+            return context.Say("Đang chờ cấp trên", "Waiting at a higher level");
+        var name = context.Organisation(Filter.Unit).Name;
+        return Filter.Itself ? context.Say($"Cán bộ của {name}", $"Officials of {name}") : name;
+    }
 }
 
 /// <summary>The late work of a unit and of every unit below it, at one moment.</summary>
@@ -38,7 +47,12 @@ internal sealed class LateWork(IEnumerable<LateItem> items, ReferenceData refere
 
     public int Count(LateFilter filter) => Within(filter.Unit).Count(filter.Keeps);
 
-    public LateItem? Oldest(OrganisationId unit) => Within(unit).MinBy(item => item.Due);
+    /// <summary>The late work that a unit answers for. It leaves out what waits at a higher level.</summary>
+    public LateGroup? HeldIn(OrganisationId unit)
+    {
+        var filter = new LateFilter(unit) { WhereHeld = true };
+        return Within(unit).Where(filter.Keeps).ToArray() is [_, ..] held ? GroupOf(filter, held) : null;
+    }
 
     /// <summary>The oldest first.</summary>
     public LateItem[] List(LateFilter filter) => [.. Within(filter.Unit).Where(filter.Keeps).OrderBy(PlaceOf)];
@@ -47,13 +61,39 @@ internal sealed class LateWork(IEnumerable<LateItem> items, ReferenceData refere
     public LateGroup[] Below(OrganisationId unit)
     {
         var top = referenceData.Directory.PathAt(unit, today);
-        var groups =
+        return LargestFirst(
             from item in Within(unit)
             group item by UnitPaths.StepBelow(top, item.UnitPath) into below
-            let filter = new LateFilter(UnitPaths.Last(below.Key)) { Itself = below.Key == top }
-            select new LateGroup(filter, [.. below], DaysLate(below.MinBy(item => item.Due)!));
-        return [.. groups.OrderByDescending(group => (group.Items.Count, group.Days))];
+            select GroupOf(new(UnitPaths.Last(below.Key)) { Itself = below.Key == top }, [.. below])
+        );
     }
+
+    /// <summary>Groups by where the work waits: in a unit directly below, in the unit itself, or above it.</summary>
+    public LateGroup[] ByHoldingUnit(LateFilter filter)
+    {
+        var top = referenceData.Directory.PathAt(filter.Unit, today);
+        return LargestFirst(
+            Within(filter.Unit).Where(filter.Keeps).GroupBy(PartOf).Select(part => GroupOf(part.Key, [.. part]))
+        );
+
+        LateFilter PartOf(LateItem item)
+        {
+            var path = LateFilter.HeldAt(item);
+            if (path.Length < top.Length)
+                return filter with { HeldAbove = true };
+            var unit = UnitPaths.Last(UnitPaths.StepBelow(top, path));
+            return filter with { Unit = unit, Itself = unit == filter.Unit, WhereHeld = true };
+        }
+    }
+
+    public LateGroup[] BySteps(LateGroup group) =>
+        LargestFirst(
+            group
+                .Items.GroupBy(LateFilter.StepOf)
+                .Select(step => GroupOf(group.Filter with { Step = step.Key }, [.. step]))
+        );
+
+    public Text ProcedureName(LateItem item) => referenceData.Definitions.Find(item.Case.DefinitionVersion)!.Name;
 
     /// <summary>In working days. Work that is late only by days off counts as one day late.</summary>
     public int DaysLate(LateItem item) =>
@@ -70,6 +110,12 @@ internal sealed class LateWork(IEnumerable<LateItem> items, ReferenceData refere
     /// <summary>The order of every list of late work.</summary>
     public static (int Day, string Number, int Deadline) PlaceOf(LateItem item) =>
         (item.Due.DayNumber, item.Case.Number, item.Deadline);
+
+    private LateGroup GroupOf(LateFilter filter, LateItem[] kept) =>
+        new(filter, kept, DaysLate(kept.MinBy(item => item.Due)!));
+
+    private static LateGroup[] LargestFirst(IEnumerable<LateGroup> groups) =>
+        [.. groups.OrderByDescending(group => (group.Items.Count, group.Days))];
 
     private IEnumerable<LateItem> Within(OrganisationId unit) => byPath[referenceData.Directory.PathAt(unit, today)];
 }

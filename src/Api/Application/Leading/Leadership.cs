@@ -21,6 +21,15 @@ internal static class Leadership
         LeadingPosts(context.Viewer)
             .Any(post => context.Organisations.IsWithin(unit, post.Organisation, context.Today));
 
+    /// <summary>The leading posts of a unit that are held today, the highest first.</summary>
+    public static IEnumerable<Position> LeadersOf(this ViewContext context, OrganisationId unit)
+    {
+        var tree = context.Organisations;
+        return tree.AllPostsAt(unit)
+            .Where(post => post.Covers(context.Today) && tree.Roles.May(post.Role, PostRight.Lead))
+            .OrderBy(post => tree.Roles.Find(post.Role)!.Order);
+    }
+
     /// <summary>A leader acts on others within the units that they lead, and never in a case about themselves.</summary>
     public static bool MayActOn(this ViewContext context, LateItem item, LateHolder holder) =>
         holder.Person != context.Viewer.Person
@@ -31,6 +40,9 @@ internal static class Leadership
     public static bool AnswersFor(this ViewContext context, LateItem item) =>
         item.IsHeldBy(context.Viewer.Person)
         || item.Subject != context.Viewer.Person && context.Leads(item.Case.Organisation);
+
+    public static bool AnswersFor(this ViewContext context, UrgedFigure figure) =>
+        context.Organisations.Find(new(figure.Unit)) is not null && context.Leads(new(figure.Unit));
 
     /// <summary>The items with only those holders on whom the viewer may act. Items without any are left out.</summary>
     public static IEnumerable<LateItem> ToActOn(

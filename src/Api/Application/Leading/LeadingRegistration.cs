@@ -9,6 +9,7 @@ internal static class LeadingRegistration
     public static IServiceCollection AddLeading(this IServiceCollection services) =>
         services
             .AddSingleton<LateQueries>()
+            .AddSingleton<LateGroups>()
             .AddSingleton<UrgingQueries>()
             .AddSingleton<UrgingCommands>()
             .AddSingleton<LateHandOver>()

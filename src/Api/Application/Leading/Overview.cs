@@ -27,12 +27,22 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
         Children.Get(Tree, Context.Today, Tree.Root)[Unit].Select(child => this with { Unit = child });
 
     public UnitFigure LateFigure =>
-        new(
-            UnitFigure.Late,
-            new("Việc quá hạn", "Late work"),
-            new(Late.Count(new(Unit))),
-            new LateFilter(Unit).Address
-        );
+        new(UnitFigure.Late, new("Việc quá hạn", "Late work"), new(Late.Count(new(Unit))), new LateFilter(Unit).Address)
+        {
+            Note = Late.Count(new(Unit) { HeldAbove = true }) is > 0 and var above
+                ? new Text($"{above} việc đang chờ cấp trên", $"{above} waiting at a higher level")
+                : null,
+        };
+
+    /// <summary>The late work that the unit answers for.</summary>
+    public UnitFigure HeldLateFigure
+    {
+        get
+        {
+            var held = new LateFilter(Unit) { WhereHeld = true };
+            return LateFigure with { Number = new(Late.Count(held)), Address = held.Address, Note = null };
+        }
+    }
 
     public IReadOnlyList<UnitFigure> Figures => [LateFigure, .. Book.Of(Unit)];
 
@@ -118,7 +128,7 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
 
     private IEnumerable<CountLink> Reasons()
     {
-        if (LateFigure is { Number.N: > 0 } late)
+        if (HeldLateFigure is { Number.N: > 0 } late)
             yield return Reason(late);
         if (!Exists)
             yield break;

@@ -99,8 +99,11 @@ internal static class TargetViews
         var missing = FigureNumber.Written(result.Number.Of - result.Number.N ?? 0);
         var verdict = overview.LastYearSignal switch
         {
-            Signal.Fine => overview.Context.Say("Đạt chỉ tiêu", "The target was reached"),
-            >= Signal.Watch => overview.Context.Say(
+            Signal.Fine when result.Number.N >= result.Number.Of => overview.Context.Say(
+                "Đạt chỉ tiêu",
+                "The target was reached"
+            ),
+            >= Signal.Fine => overview.Context.Say(
                 $"Thiếu {missing} người so với chỉ tiêu",
                 $"{missing} short of the target"
             ),

@@ -13,6 +13,9 @@ internal sealed class Thresholds
     public required int MetWatchPercent { get; init; }
     public required int PlanPoorPercent { get; init; }
     public required int PlanWatchPercent { get; init; }
+    public required int SmallGapPercent { get; init; }
+    public required int SmallGapMost { get; init; }
+    public required int WatchLeast { get; init; }
     public required int PlanGraceDays { get; init; }
     public required int YearStartDays { get; init; }
     public required int LateWatch { get; init; }
@@ -30,6 +33,9 @@ internal sealed class Thresholds
             MetWatchPercent = Count("figures.met-watch-percent"),
             PlanPoorPercent = Count("figures.plan-poor-percent"),
             PlanWatchPercent = Count("figures.plan-watch-percent"),
+            SmallGapPercent = Count("figures.small-gap-percent"),
+            SmallGapMost = Count("figures.small-gap-most"),
+            WatchLeast = Count("figures.watch-least"),
             PlanGraceDays = Count("figures.plan-grace-days"),
             YearStartDays = Count("figures.year-start-days"),
             LateWatch = Count("figures.late-watch"),
@@ -45,7 +51,11 @@ internal sealed class Thresholds
 
     public bool IsYearStart(DateOnly today) => today.DayOfYear <= YearStartDays;
 
-    public Signal OfMeetings(FigureNumber met) => OfShare(met, MetPoorPercent, MetWatchPercent);
+    public Signal OfMeetings(FigureNumber met)
+    {
+        var signal = OfShare(met, MetPoorPercent, MetWatchPercent);
+        return signal == Signal.Watch && met.Of - met.N < WatchLeast ? Signal.Fine : signal;
+    }
 
     /// <summary>A unit that has reached the plan of a few days ago is fine, however small its share is.</summary>
     public Signal OfPace(TargetPace pace)
@@ -54,11 +64,11 @@ internal sealed class Thresholds
             return Signal.Unknown;
         var earlier = pace with { Today = pace.Today.AddDays(-PlanGraceDays) };
         var isWithinGrace = earlier.Today.Year < pace.Today.Year || earlier.Behind <= 0;
-        return isWithinGrace ? Signal.Fine : OfShare(new(pace.Done, pace.Planned), PlanPoorPercent, PlanWatchPercent);
+        return isWithinGrace ? Signal.Fine : OfPlan(new(pace.Done, pace.Planned), PlanWatchPercent);
     }
 
-    /// <summary>Judges what should be complete by now. Anything that is missing is worth watching.</summary>
-    public Signal OfResult(FigureNumber result) => OfShare(result, PlanPoorPercent, watchPercent: Hundred);
+    /// <summary>Judges what should be complete by now.</summary>
+    public Signal OfResult(FigureNumber result) => OfPlan(result, watchPercent: Hundred);
 
     /// <param name="days">working days that the oldest item is late</param>
     /// <param name="cells">in the unit. Above a hundred, it takes more late work to be poor</param>
@@ -66,7 +76,18 @@ internal sealed class Thresholds
     {
         if (count * Hundred >= LatePoor * Math.Max(cells, Hundred))
             return Signal.Poor;
+        if (cells > 1 && count < Math.Min(WatchLeast, LateWatch))
+            return Signal.Fine;
         return count >= LateWatch || days >= LateWatchDays ? Signal.Watch : Signal.Fine;
+    }
+
+    /// <summary>About half of all units end a little below any plan. Such a gap does not single a unit out.</summary>
+    private Signal OfPlan(FigureNumber reached, int watchPercent)
+    {
+        var signal = OfShare(reached, PlanPoorPercent, watchPercent);
+        var gap = reached.Of - reached.N;
+        var isSmall = gap <= SmallGapMost && gap * Hundred <= reached.Of * SmallGapPercent;
+        return signal == Signal.Watch && isSmall ? Signal.Fine : signal;
     }
 
     private static Signal OfShare(FigureNumber share, int poorPercent, int watchPercent)

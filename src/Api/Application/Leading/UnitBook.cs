@@ -71,6 +71,7 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
         var begins = Begins(unit);
         var days = period.Until(today);
         var number = FigureNumber.OfEvents(count ?? Admissions(unit, days).Count(), days, begins);
+        var isPartial = number.IsKnown && begins > period.First;
         return new(
             Figure.Admitted,
             Figure.Find(Figure.Admitted)!.Name,
@@ -80,7 +81,8 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
         {
             Direction = 1,
             Period = $"{period.First.Year}",
-            Note = number.IsKnown && begins > period.First ? FigureNumber.Partial : null,
+            IsPartial = isPartial,
+            Note = isPartial ? new Text($"tính từ {begins:dd/MM/yyyy}", $"counted since {begins:dd/MM/yyyy}") : null,
         };
     }
 
@@ -110,6 +112,7 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
     private UnitFigure[] CountAll(OrganisationId unit) =>
         [
             Meetings.Met(unit, Meetings.LastMonth),
+            Meetings.OverdueFigure(unit),
             Meetings.PausedFigure(unit),
             AgainstTarget(unit, ThisYear),
             Ratings.BestOf(unit, Tree.PathAt(unit, today)),
@@ -123,7 +126,13 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
         var year = entries.Year.First.Year;
         var figure = Admitted(unit, entries.Year);
         if (entries.Reported.TryGetValue(unit, out var reported))
-            figure = figure with { Number = new(reported.Number), Note = reported.Source, Address = null };
+            figure = figure with
+            {
+                Number = new(reported.Number),
+                Note = reported.Source,
+                Address = null,
+                IsPartial = false,
+            };
         var target = entries.Targets.GetValueOrDefault(unit);
         return figure with
         {

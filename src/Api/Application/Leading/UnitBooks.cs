@@ -63,7 +63,7 @@ public sealed class UnitBooks(
         };
 
         async Task<UnitMeetingBook> MeetingsAsync(IEnumerable<Period> toRead, UnitMeetingBook? earlier = null) =>
-            new(await figures.OwedAsync(path, toRead), months, current, today) { Earlier = earlier };
+            new(await figures.OwedAsync(path, toRead, today), months, current, today) { Earlier = earlier };
 
         async Task<UnitMeetingBook> RecentMeetingsAsync()
         {

@@ -8,6 +8,7 @@ internal sealed record UnitFigure(string Id, Text Name, FigureNumber Number, str
 {
     public const string Late = "late";
     public const string Met = "met";
+    public const string NotMet = "not-met";
     public const string Paused = "paused";
     public const string OpenProposals = "open-proposals";
     public const string NoSecretary = "no-secretary";
@@ -23,7 +24,8 @@ internal sealed record UnitFigure(string Id, Text Name, FigureNumber Number, str
     /// <summary>Says that it is incomplete, or where it comes from.</summary>
     public Text? Note { get; init; }
 
-    public bool IsPartial => Note == FigureNumber.Partial;
+    /// <summary>The register began within the period, so the number is not judged.</summary>
+    public bool IsPartial { get; init; }
 
     /// <summary>The higher, the better. Null where there is nothing to rank by.</summary>
     public decimal? Score =>

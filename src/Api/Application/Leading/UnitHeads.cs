@@ -52,9 +52,6 @@ internal sealed class UnitHeads(OrganisationId urgedUnit, ViewContext context)
     {
         if (heads.TryGetValue(unit, out var known))
             return known;
-        return heads[unit] = tree.AllPostsAt(unit)
-            .Where(post => post.Covers(context.Today) && tree.Roles.May(post.Role, PostRight.Lead))
-            .Where(post => !tree.IsAbsent(post.Person, context.Today))
-            .MinBy(post => tree.Roles.Find(post.Role)!.Order);
+        return heads[unit] = context.LeadersOf(unit).FirstOrDefault(post => !tree.IsAbsent(post.Person, context.Today));
     }
 }

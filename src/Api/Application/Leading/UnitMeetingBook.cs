@@ -29,6 +29,9 @@ internal sealed class UnitMeetingBook(
     /// <summary>The months that can no longer be entered, the earliest first.</summary>
     public IReadOnlyList<Period> MonthsOver => over;
 
+    /// <summary>The months that can still be entered, the earliest first.</summary>
+    public IEnumerable<Period> MonthsOpen => months.Skip(over.Length);
+
     /// <summary>Has the months before the recent ones, if this book has not read them itself.</summary>
     public UnitMeetingBook? Earlier { get; init; }
 
@@ -76,9 +79,49 @@ internal sealed class UnitMeetingBook(
         {
             Direction = 1,
             Period = month.Id,
-            Note = meetings.Any(meeting => meeting.Outcome is null) ? FigureNumber.Partial : null,
+            Note = meetings.Any(meeting => meeting.Outcome is null)
+                ? new Text("còn đang ghi", "still being entered")
+                : null,
         };
     }
+
+    /// <summary>The cells that have missed a month's meeting, or are overdue with it.</summary>
+    public IEnumerable<OrganisationId> NotMet(OrganisationId unit, Period month) =>
+        Owed(unit, month)
+            .Where(meeting => meeting.IsMissedOrOverdue)
+            .Select(meeting => UnitPaths.Last(meeting.CellPath));
+
+    public UnitFigure NotMetFigure(OrganisationId unit, Period month) =>
+        new(
+            UnitFigure.NotMet,
+            new($"Chi bộ quá hạn mà chưa họp {month.Name.Vi}", $"Cells overdue with the meeting of {month.Name.En}"),
+            new(NotMet(unit, month).Count()),
+            $"/units/{unit}/lists/{UnitFigure.NotMet}?month={month.Id}"
+        )
+        {
+            Period = month.Id,
+        };
+
+    /// <summary>Of the months that can still be entered, it counts the one in which most cells are overdue.</summary>
+    public UnitFigure OverdueFigure(OrganisationId unit)
+    {
+        var month = MonthsOpen.Reverse().MaxBy(open => NotMet(unit, open).Count())!;
+        var figure = NotMetFigure(unit, month);
+        return figure with
+        {
+            Name = new("Chi bộ đang quá hạn họp", "Cells overdue with a meeting"),
+            Note = figure.Number.N > 0 ? month.Name : null,
+        };
+    }
+
+    /// <summary>The first month that a cell has missed since its last meeting. Null if it has missed none since.</summary>
+    public Period? NotMetSince(OrganisationId cell) =>
+        months
+            .Reverse()
+            .SelectMany(month => Owed(cell, month))
+            .TakeWhile(meeting => !meeting.IsHeld)
+            .LastOrDefault(meeting => meeting.IsMissedOrOverdue)
+            ?.Month;
 
     /// <summary>Cells without a meeting in each of the two latest months that are over.</summary>
     public IEnumerable<OrganisationId> Paused(OrganisationId unit) =>

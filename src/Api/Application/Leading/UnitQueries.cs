@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Leading.Duties;
+using Procedures.Api.Application.Leading.Situations;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Figures;
@@ -87,6 +88,10 @@ public sealed class UnitQueries(
                     .Where(meeting => meeting.IsHeld != query.Missing)
                     .Select(meeting => UnitPaths.Last(meeting.CellPath))
             ),
+            UnitFigure.NotMet when month is not null => List(
+                book.Meetings.NotMetFigure(unit, month),
+                book.Meetings.NotMet(unit, month)
+            ),
             UnitFigure.Lapsed when await LapsedAsync() is { } lapsed => List(lapsed.Figure, lapsed.Organisations),
             _ => null,
         };
@@ -110,6 +115,20 @@ public sealed class UnitQueries(
                 (int)(count ?? 0),
                 (int?)(whole - count),
                 new([.. page.Select(context.Organisation)], next)
+            )
+            {
+                Notes = page.ToDictionary(id => id.Value, NoteOn),
+            };
+        }
+
+        string NoteOn(OrganisationId row)
+        {
+            var isOfMeetings = query.Figure is UnitFigure.Met or UnitFigure.NotMet or UnitFigure.Paused;
+            var since = isOfMeetings ? book.Meetings.NotMetSince(row) : null;
+            var head = context.LeadersOf(row).FirstOrDefault();
+            return SituationWords.Joined(
+                head is null ? null : $"{head.Name}, {context.RoleWithin(head.Role)}",
+                since is null ? null : context.Say($"chưa họp từ {since.Name.Vi}", $"no meeting since {since.Name.En}")
             );
         }
     }

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Leading;
 public sealed record CountLink(string Words, string? Address);
 
 /// <param name="Number">"24/28", "3", "chưa có"</param>
-/// <param name="Note">"chưa đủ", or the source of a typed number</param>
+/// <param name="Note">which part it covers, or the source of a typed number</param>
 /// <param name="Address">the list that it counts; null: there is none</param>
 public sealed record UnitFigureView(
     string Id,
@@ -143,4 +143,8 @@ public sealed record UnitListView(
     int Count,
     int? Missing,
     Page<OrganisationReference> Rows
-);
+)
+{
+    /// <summary>By organisation: who leads it, and since when it has not met.</summary>
+    public required IReadOnlyDictionary<int, string> Notes { get; init; }
+}

@@ -43,6 +43,12 @@ public sealed class UrgingCommands(
         "Nothing was sent: those chosen were urged today already, or no longer hold this work."
     );
 
+    private static readonly Refusal UrgedToday = new(
+        "nobody-to-urge",
+        "Chưa gửi: người này đã được đôn đốc hôm nay. Đề nghị chọn người khác hoặc gửi vào ngày mai.",
+        "Nothing was sent: this person was urged today already. Choose somebody else, or send it tomorrow."
+    );
+
     /// <returns>how many people were urged</returns>
     public async Task<(int Urged, Refusal? Refusal)> UrgeAsync(Viewer viewer, UrgingRequest request)
     {
@@ -65,11 +71,27 @@ public sealed class UrgingCommands(
         return urged.Length == 0 ? (0, NobodyLeft) : (urged.Length, refusal);
     }
 
+    /// <summary>Sends an urging about figures. It belongs to no case.</summary>
+    internal async Task<Refusal?> SendAsync(Urging urging, string receiverName, Instant now)
+    {
+        if (CheckWords(urging.Asks, urging.Message) is { } wrong)
+            return wrong;
+        var wasUrged = false;
+        var refusal = await runner.HandleAllAsync(async transaction =>
+        {
+            wasUrged = (await urgings.UrgedOnAsync(urging.Day, [urging.Person], transaction)).Count > 0;
+            return new([], wasUrged ? [] : [.. RowsOf(urging, receiverName, [], now)]);
+        });
+        return wasUrged ? UrgedToday : refusal;
+    }
+
     /// <summary>The receiver answers the urging of a day. A second answer replaces the first in lists; the cases keep both.</summary>
     public async Task<Refusal?> AnswerAsync(Viewer viewer, DateOnly day, string? answer, string? promisedDay)
     {
         var context = views.Context(viewer, Language.Vietnamese);
         if ((await urgings.OpenAsync(viewer.Person)).Find(open => open.Day == day) is not { } urging)
+            return Refusals.NotFound;
+        if (!urging.Figures.All(context.AnswersFor))
             return Refusals.NotFound;
         var answered = urging with
         {
@@ -111,19 +133,18 @@ public sealed class UrgingCommands(
     private IEnumerable<Call> RowsOf(HeldWork held, UrgingRequest request, ViewContext context)
     {
         var urging = new Urging(held.Person, context.Today, context.Viewer.Name, request.Asks!, request.Message!);
-        var key = $"urging/{held.Person}/{context.Today:yyyyMMdd}";
-        var mail = outbox.Queuing(
-            key,
-            MailKinds.Urging,
-            held.Person,
-            held.Holder.Name,
-            new UrgingMail(urging, held.Items.Count),
-            context.Now
-        );
+        return RowsOf(urging, held.Holder.Name, held.Items, context.Now);
+    }
+
+    private IEnumerable<Call> RowsOf(Urging urging, string name, IReadOnlyList<LateItem> items, Instant now)
+    {
+        var key = $"urging/{urging.Person}/{urging.Day:yyyyMMdd}";
+        var count = items.Count + urging.Figures.Count;
+        var mail = outbox.Queuing(key, MailKinds.Urging, urging.Person, name, new UrgingMail(urging, count), now);
         var message = gateway.Value.IsConfigured
-            ? ShortMessages.Beside(key, held.Person, Confidentiality.B, held.Items.Count)
+            ? ShortMessages.Beside(key, urging.Person, Confidentiality.B, count)
             : [];
-        return [.. UrgingStore.Adding(urging, held.Items), mail, .. message];
+        return [.. UrgingStore.Adding(urging, items), mail, .. message];
     }
 
     private static Refusal? Check(UrgingRequest request)
@@ -134,15 +155,20 @@ public sealed class UrgingCommands(
                 "required",
                 new("Đề nghị chọn ít nhất một người.", "Choose at least one person.")
             );
-        if (!UrgingWords.AllAsks.Contains(request.Asks))
+        return CheckWords(request.Asks, request.Message);
+    }
+
+    private static Refusal? CheckWords(string? asks, string? message)
+    {
+        if (!UrgingWords.AllAsks.Contains(asks))
             return Refusal.At(
                 "asks",
                 "invalid",
                 new("Đề nghị chọn có cần trả lời không.", "Say whether you need an answer.")
             );
-        if (string.IsNullOrWhiteSpace(request.Message))
+        if (string.IsNullOrWhiteSpace(message))
             return Refusal.At("message", "required", new("Đề nghị viết lời đôn đốc.", "Write the message."));
-        return TooLong(request.Message, "message");
+        return TooLong(message, "message");
     }
 
     private static Refusal? Check(Urging answered, DateOnly today)

@@ -55,6 +55,14 @@ public sealed class UrgingQueries(
         var seen = new HashSet<(CaseId, int)>();
         foreach (var urging in await urgings.OpenAsync(viewer.Person))
         {
+            if (urging.Figures.Count > 0)
+            {
+                var shownDays = Thresholds.Of(referenceData.Current, context.Today).UrgingDays;
+                var isRecent = (urging.PromisedDay ?? urging.Day) >= context.Today.AddDays(-shownDays);
+                if (isRecent && context.AnswersFor(urging.Figures[0]))
+                    own.Add(new(urging, [], OthersHoldSome: false));
+                continue;
+            }
             var urged = await lateItems.UrgedAsync(urging, context.Today);
             LateItem[] items =
             [

@@ -17,6 +17,11 @@ public static class UrgingWords
         "Please finish your late work soon, or say what is in the way."
     );
 
+    public static readonly Text SuggestedForFigures = new(
+        "Đề nghị đồng chí kiểm tra, cho biết nguyên nhân và hướng khắc phục.",
+        "Please look into this, and tell me the cause and what you will do."
+    );
+
     public static Text Asks(string asks) =>
         asks switch
         {
@@ -75,7 +80,7 @@ public static class UrgingWords
             $"Đồng chí {urging.LeaderName} đôn đốc {mail.Count} việc quá hạn",
             $"{urging.LeaderName} urges you about late work ({mail.Count})"
         );
-        return new MailContent
+        var content = new MailContent
         {
             Language = language,
             Subject = lead,
@@ -86,6 +91,22 @@ public static class UrgingWords
             Footer = Say(
                 "Lời đôn đốc và câu trả lời được ghi vào hồ sơ.",
                 "The urging and the answer are recorded in the cases."
+            ),
+        };
+        if (urging.Figures is not [var first, ..])
+            return content;
+        return content with
+        {
+            Subject = Say($"Đôn đốc {first.Words}", $"Follow-up for {first.Words}"),
+            Lead = Say($"Đồng chí {urging.LeaderName} đôn đốc về:", $"{urging.LeaderName} follows up on:"),
+            Paragraphs = [.. urging.Figures.Select(figure => $"- {figure.Words}"), .. content.Paragraphs],
+            Button = new(
+                Say("Xem và trả lời", "Read and answer"),
+                addresses.Of($"/urgings?day={Written.Iso(urging.Day)}")
+            ),
+            Footer = Say(
+                "Đề nghị trả lời trong hệ thống, không trả lời thư này.",
+                "Please answer in the system, not by email."
             ),
         };
 

@@ -21,6 +21,9 @@ public sealed record MailContent
 
     /// <summary>What to do, or the text of a notice.</summary>
     public ImmutableArray<string> Paragraphs { get; init; } = [];
+
+    /// <summary>Further pages, after the paragraphs.</summary>
+    public ImmutableArray<MailButton> Links { get; init; } = [];
     public MailButton? Button { get; init; }
     public required string Footer { get; init; }
 
@@ -52,10 +55,12 @@ public sealed record MailContent
         }
         foreach (var paragraph in Paragraphs)
             Paragraph(paragraph);
+        foreach (var link in Links)
+            Paragraph($"{link.Label}: {link.Address}");
         if (Button is { } button)
             Paragraph($"{button.Label}: {button.Address}");
         text.AppendLine("--").AppendLine(Footer);
-        return text.ToString();
+        return text.ToString().ReplaceLineEndings("\n");
 
         void Paragraph(string words) => text.AppendLine(words).AppendLine();
     }

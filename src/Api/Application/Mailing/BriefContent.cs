@@ -20,19 +20,19 @@ internal static class BriefContent
         [
             new(SituationWords.TopNews.In(language), [.. topNews, .. UrgedItems()]),
             SectionOf(brief.Needs),
+            .. others,
             new(SituationWords.MoreNews.In(language), [.. brief.News.Skip(SituationView.MostNews).Select(NewsItem)]),
             SectionOf(brief.Changes),
         ];
-        var needs = brief.Needs.Lines.IsEmpty ? "" : $"{brief.Needs.Title}. ";
-        var asOf = $"{brief.AsOf}: {addresses.Of("/brief")}";
+        var asOf = new MailButton(brief.AsOf, addresses.Of("/brief"));
         return new MailContent
         {
             Language = language,
-            Subject = $"{brief.Week}: {needs}{brief.Headline}",
+            Subject = $"{brief.Week}: {SubjectOf(brief)}",
             Greeting = $"{brief.Unit} · {brief.Week}",
             Lead = brief.News.Count == 0 ? brief.Headline : "",
-            Sections = [.. sections.Where(section => !section.Items.IsEmpty), .. others],
-            Paragraphs = brief.MoreWork is { } more ? [$"{more}: {addresses.OfWork}", asOf] : [asOf],
+            Sections = [.. sections.Where(section => !section.Items.IsEmpty)],
+            Links = brief.MoreWork is { } more ? [new(more, addresses.OfWork), asOf] : [asOf],
             Footer = $"{new Text("Đổi cách nhận thư", "Change your mails").In(language)}: {addresses.OfDigest}",
         };
 
@@ -43,7 +43,7 @@ internal static class BriefContent
                 line.Lead,
                 line.Detail,
                 new(line.Button, addresses.Of(line.Address)),
-                State: line.Signal.Name().In(language),
+                State: $"{new Text("Mức", "Status").In(language)}: {line.Signal.Name().In(language)}",
                 Pressing: line.Signal == Signal.Poor
             );
 
@@ -54,5 +54,15 @@ internal static class BriefContent
 
         MailItem ItemOf(BriefLine line) =>
             new(line.Title, line.Note, new(line.Button, addresses.Of(line.Address)), line.State, line.IsPressing);
+    }
+
+    /// <summary>A phone shows only the beginning of a subject, so bad news comes first.</summary>
+    private static string SubjectOf(Brief brief)
+    {
+        if (brief.Needs.Lines.IsEmpty)
+            return brief.Headline;
+        return brief.News.Count > 0
+            ? $"{brief.Headline}. {brief.Needs.Title}"
+            : $"{brief.Needs.Title}. {brief.Headline}";
     }
 }

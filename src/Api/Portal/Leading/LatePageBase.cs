@@ -18,6 +18,12 @@ public abstract class LatePageBase : PortalPage
     internal bool Itself { get; set; }
 
     [SupplyParameterFromQuery]
+    internal bool Held { get; set; }
+
+    [SupplyParameterFromQuery]
+    internal bool Above { get; set; }
+
+    [SupplyParameterFromQuery]
     internal int? Holder { get; set; }
 
     [SupplyParameterFromQuery]
@@ -39,6 +45,8 @@ public abstract class LatePageBase : PortalPage
         Filter = filter with
         {
             Itself = Itself,
+            WhereHeld = Held,
+            HeldAbove = Above,
             Holder = Holder is { } person ? new PersonId(person) : null,
             Case = Case is { } id ? new CaseId(id) : null,
             Step = Step,

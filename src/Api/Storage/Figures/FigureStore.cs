@@ -10,6 +10,7 @@ using Procedures.Figures;
 using Procedures.Meetings;
 using Procedures.Organisations;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Figures;
 
@@ -29,6 +30,11 @@ public sealed record OwedMeeting(string CellPath, Period Month, string? Outcome)
     public bool IsHeld => Outcome == PeriodMeeting.Held;
 
     public bool IsMissed => Outcome is PeriodEnds.NotHeld or PeriodEnds.NoEntry or ClosingReasons.Lapsed;
+
+    /// <summary>It can still be entered, but its deadline has passed.</summary>
+    public bool IsOverdue { get; init; }
+
+    public bool IsMissedOrOverdue => IsMissed || IsOverdue;
 }
 
 /// <summary>The organisations' profiles on a day, and the number of seats that their congresses had set.</summary>
@@ -53,7 +59,13 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
     private static readonly ManyStatement ReadPeriods = new($"select distinct period {Meetings}");
     private static readonly Statement ReadMonth = new(
         $"""
-        select unit_path, outcome from {CaseRows.ForAnybody} c
+        select unit_path, outcome, definition_version,
+            case when status = 'running' then (
+                select min(d."of") from deadlines d
+                where d.case_id = c.id and d.due < $5:day and d.{ByClass.Open}
+                    and not d.is_span and not d.is_wait and not d.is_reminder and not d.resting
+            ) end
+        from {CaseRows.ForAnybody} c
         where procedure = $1:text and period = $2:text and unit_path >= $3:text and unit_path < $4:text
             and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')
         """
@@ -157,20 +169,29 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
     }
 
     /// <summary>Returns one meeting for each cell and month that has a case. If there are two cases, the held meeting counts.</summary>
-    public async Task<IReadOnlyCollection<OwedMeeting>> OwedAsync(string path, IEnumerable<Period> months)
+    public async Task<IReadOnlyCollection<OwedMeeting>> OwedAsync(
+        string path,
+        IEnumerable<Period> months,
+        DateOnly today
+    )
     {
         var owed = new Dictionary<(string, string), OwedMeeting>();
         Query[] queries =
         [
             .. from procedure in referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings)
             from month in months
-            select new Query(ReadMonth.With(procedure, month.Id, path, SubCaseStore.EndOf(path)), row =>
-                Add(new(row.Text(0), month, row.TextOrNull(1)))
+            select new Query(ReadMonth.With(procedure, month.Id, path, SubCaseStore.EndOf(path), today), row =>
+                Add(new(row.Text(0), month, row.TextOrNull(1)) { IsOverdue = IsLateAtMeeting(row) })
             ),
         ];
         if (queries.Length > 0)
             await database.ReadAsync(default, queries);
         return owed.Values;
+
+        // A cell that is late only with the papers after its meeting has met.
+        bool IsLateAtMeeting(Row row) =>
+            row.TextOrNull(3) is { } lateStep
+            && referenceData.Current.Definitions.Find(row.Text(2))?.Nodes.GetValueOrDefault(lateStep) is Meeting;
 
         void Add(OwedMeeting meeting)
         {

@@ -6,7 +6,7 @@ namespace Procedures.Api.Storage.Leading;
 
 /// <summary>An urging, as far as it was about the work of one organisation.</summary>
 /// <param name="Name">of the person who was urged</param>
-/// <param name="IsLate">that work is still late today</param>
+/// <param name="IsLate">that work is still late today; always true for figures</param>
 public sealed record UrgedWork(Urging Urging, string Name, string UnitPath, bool IsLate);
 
 /// <summary>Reads urgings by the unit whose work they were about. Need-to-know work is never among it.</summary>
@@ -20,7 +20,7 @@ public sealed class UrgedWorkStore(IDatabase database)
     // "|| ''" makes the database start with the few urgings, not with the many cases of the unit
     private static readonly Statement ReadWithin = new(
         $"""
-        select distinct u.person, u.day, u.leader_name, u.asks, u.message, u.answer, u.promised_day,
+        select distinct {UrgingStore.Columns},
             coalesce((select name from persons where id = u.person), ''), c.unit_path,
             case when c.status = 'running' and {StillLate} then 1 else 0 end
         from urged_work k
@@ -30,12 +30,23 @@ public sealed class UrgedWorkStore(IDatabase database)
         """
     );
 
+    private static readonly Statement ReadOfFigures = new(
+        $"""
+        select {UrgingStore.Columns}, coalesce((select name from persons where id = u.person), '') from urgings u
+        where u.figures is not null and coalesce(u.promised_day, u.day) >= $1:day
+        """
+    );
+
+    /// <summary>The urgings about figures, in all units, that were sent or are promised from a day on.</summary>
+    public Task<List<(Urging Urging, string Name)>> OfFiguresAsync(DateOnly since) =>
+        database.ListAsync(ReadOfFigures.With(since), row => (UrgingStore.Read(row), row.Text(8)));
+
     /// <summary>The urgings from a day on, and older ones whose work is still late.</summary>
     public Task<List<UrgedWork>> WithinAsync(string path, DateOnly since, DateOnly today) =>
         database.ListAsync(ReadWithin.With(today, since, path, SubCaseStore.EndOf(path)), row => new UrgedWork(
             UrgingStore.Read(row),
-            row.Text(7),
             row.Text(8),
-            IsLate: row.Int(9) == 1
+            row.Text(9),
+            IsLate: row.Int(10) == 1
         ));
 }

@@ -10,10 +10,18 @@ public static class UrgingAsks
     public const string NewDay = "new-day";
 }
 
+/// <summary>A figure of a unit, as it stood when a leader followed it up.</summary>
+/// <param name="Words">in Vietnamese: "Đảng bộ xã A: 12/19 chi bộ chưa họp từ tháng 10/2026"</param>
+/// <param name="Address">the page that shows it as it is today</param>
+public sealed record UrgedFigure(int Unit, string Words, string Address);
+
 /// <param name="Person">who was urged</param>
 /// <param name="Asks">one of <see cref="UrgingAsks"/></param>
 public sealed record Urging(PersonId Person, DateOnly Day, string LeaderName, string Asks, string Message)
 {
+    /// <summary>All of one unit. Empty if the urging is about late work.</summary>
+    public IReadOnlyList<UrgedFigure> Figures { get; init; } = [];
+
     public string? Answer { get; init; }
 
     /// <summary>When the holder means to be done. The deadline stays as it is.</summary>
@@ -25,7 +33,8 @@ public sealed record Urging(PersonId Person, DateOnly Day, string LeaderName, st
 /// <summary>Who was urged about which deadlines, and what they answered.</summary>
 public sealed class UrgingStore(IDatabase database)
 {
-    private const string Columns = "u.person, u.day, u.leader_name, u.asks, u.message, u.answer, u.promised_day";
+    internal const string Columns =
+        "u.person, u.day, u.leader_name, u.asks, u.message, u.answer, u.promised_day, u.figures";
     private const string WithWork = "urgings u join urged_work k on k.person = u.person and k.day = u.day";
 
     private static readonly ManyStatement ReadOfCases = new(
@@ -36,7 +45,9 @@ public sealed class UrgingStore(IDatabase database)
         $"""
         select distinct {Columns} from {WithWork}
         where u.person = $1:int and exists (select 1 from deadlines d where d.case_id = k.case_id and d.deadline = k.deadline)
-        order by u.day desc
+        union all
+        select {Columns} from urgings u where u.person = $1 and u.figures is not null
+        order by 2 desc
         """
     );
 
@@ -45,7 +56,7 @@ public sealed class UrgingStore(IDatabase database)
     );
 
     private static readonly Statement Insert = new(
-        "insert into urgings (person, day, leader_name, asks, message) values ($1:int, $2:day, $3:text, $4:text, $5:text)"
+        "insert into urgings (person, day, leader_name, asks, message, figures) values ($1:int, $2:day, $3:text, $4:text, $5:text, $6:text)"
     );
 
     private static readonly Statement InsertWork = new(
@@ -63,7 +74,7 @@ public sealed class UrgingStore(IDatabase database)
         Query[] queries =
         [
             .. ReadOfCases.Of(items.Select(item => item.Case.Id), row =>
-                found.Add(((row.Case(7), row.Int(8)), Read(row)))
+                found.Add(((row.Case(8), row.Int(9)), Read(row)))
             ),
         ];
         if (queries.Length > 0)
@@ -71,7 +82,7 @@ public sealed class UrgingStore(IDatabase database)
         return found.ToLookup(pair => pair.Key, pair => pair.Urging);
     }
 
-    /// <summary>A person's urgings whose deadlines have not all ended, the latest first.</summary>
+    /// <summary>A person's urgings about figures, and those whose deadlines have not all ended, the latest first.</summary>
     public Task<List<Urging>> OpenAsync(PersonId person) => database.ListAsync(ReadOpen.With(person), Read);
 
     /// <summary>Those of these people who were urged on the day.</summary>
@@ -90,7 +101,7 @@ public sealed class UrgingStore(IDatabase database)
 
     public static IEnumerable<Call> Adding(Urging urging, IEnumerable<LateItem> items) =>
         [
-            Insert.With(urging.Person, urging.Day, urging.LeaderName, urging.Asks, urging.Message),
+            Insert.With(urging.Person, urging.Day, urging.LeaderName, urging.Asks, urging.Message, FiguresJson(urging)),
             .. items.Select(item => InsertWork.With(urging.Person, urging.Day, item.Case.Id, item.Deadline)),
         ];
 
@@ -102,5 +113,9 @@ public sealed class UrgingStore(IDatabase database)
         {
             Answer = row.TextOrNull(5),
             PromisedDay = row.DayOrNull(6),
+            Figures = row.TextOrNull(7) is { } json ? JsonSerializer.Deserialize<UrgedFigure[]>(json)! : [],
         };
+
+    private static string? FiguresJson(Urging urging) =>
+        urging.Figures.Count == 0 ? null : JsonSerializer.Serialize(urging.Figures);
 }

@@ -7,7 +7,12 @@ namespace Procedures.Api.Tests.Storms;
 /// <summary>Leaders urge late work or hand it over, and those who were urged answer.</summary>
 internal static class LateWorkActs
 {
-    public static readonly Act[] All = [new("urge", 3, UrgeAsync), new("hand-over-late-work", 1, HandOverAsync)];
+    public static readonly Act[] All =
+    [
+        new("urge", 2, UrgeAsync),
+        new("urge-figure", 1, UrgeFigureAsync),
+        new("hand-over-late-work", 1, HandOverAsync),
+    ];
 
     private static async Task UrgeAsync(Turn turn)
     {
@@ -32,6 +37,31 @@ internal static class LateWorkActs
         turn.ShouldAccept(reply, "to urge");
         if (urged.Value == receiver)
             turn.ShouldAccept(answer, "to answer an urging");
+    }
+
+    private static async Task UrgeFigureAsync(Turn turn)
+    {
+        var leader = turn.Staff.Approver;
+        var address = $"/api/units/{turn.AnyCommittee}/urge";
+        var preview = await turn.GetAsync(leader, address);
+        var receivers = preview.Rows("receivers").Where(receiver => !receiver.GetProperty("isUrgedToday").GetBoolean());
+        var person = turn.Dice.Pick(receivers.Select(receiver => (int?)receiver.Id("person")));
+        var figures = preview.Rows("figures").Select(figure => figure.Text("id"));
+
+        var reply = await turn.PostAsync(
+            leader,
+            address,
+            new
+            {
+                figures,
+                person,
+                message = Turn.Reason,
+                asks = "reason",
+            }
+        );
+
+        if (person is not null)
+            turn.ShouldAccept(reply, "to follow up a figure");
     }
 
     private static async Task HandOverAsync(Turn turn)

@@ -7,6 +7,8 @@ namespace Procedures.Api.Application.Leading.Situations;
 /// <summary>Admissions against the plan up to today. In the first weeks of a year: how the last one ended.</summary>
 internal sealed class AdmissionAspect(Overview top, DutyUse use) : Aspect(top)
 {
+    public override Text Duty => new("kết nạp", "admissions");
+
     public override HeatColumnView Column =>
         new(
             Figure.Admitted,
@@ -17,7 +19,7 @@ internal sealed class AdmissionAspect(Overview top, DutyUse use) : Aspect(top)
             Top.IsYearStart
                 ? Context.Say($"cả năm {LastYear}", $"all of {LastYear}")
                 : Context.Say("so với kế hoạch đến nay", "against the plan by today"),
-            Context.Say(Top.IsYearStart ? MethodOfLastYear : MethodOfPlan)
+            Context.Say(Top.IsYearStart ? MethodOfLastYear : MethodOfPlan) + SmallGapMethod
         );
 
     private DateOnly Today => Context.Today;
@@ -34,7 +36,7 @@ internal sealed class AdmissionAspect(Overview top, DutyUse use) : Aspect(top)
     private Text MethodOfPlan =>
         new(
             $"Kém khi dưới {Thresholds.PlanPoorPercent} % kế hoạch đến nay, cần để ý khi dưới {Thresholds.PlanWatchPercent} %. "
-                + $"Chậm không quá {Thresholds.PlanGraceDays} ngày vẫn là đạt.",
+                + $"Chậm không quá {Thresholds.PlanGraceDays} ngày vẫn là ổn.",
             $"Poor below {Thresholds.PlanPoorPercent} % of the plan by today, to be watched below {Thresholds.PlanWatchPercent} %. "
                 + $"Up to {Thresholds.PlanGraceDays} days behind is fine."
         );
@@ -58,7 +60,7 @@ internal sealed class AdmissionAspect(Overview top, DutyUse use) : Aspect(top)
 
     public override IEnumerable<double?> MonthsOf(OrganisationId unit) => Top.Book.AdmittedByMonth(unit);
 
-    public override DateOnly? TroubleSince(OrganisationId unit)
+    private DateOnly? BehindSince(OrganisationId unit)
     {
         // a year that is over has no duration, and a typed number has no days
         if (Top.IsYearStart || FigureOf(unit).Address is null || (Top with { Unit = unit }).Pace is not { } pace)
@@ -77,60 +79,70 @@ internal sealed class AdmissionAspect(Overview top, DutyUse use) : Aspect(top)
         return since;
     }
 
-    public override NewsLine? News()
+    protected override Trouble Describe(OrganisationId unit, Signal signal) =>
+        Top.IsYearStart ? OfMissedYear(unit, signal) : OfPace(unit, signal);
+
+    protected override long? PartOf(Trouble trouble, OrganisationId unit) =>
+        trouble.Figure == Figure.Admitted && Judge(unit).Signal >= Signal.Fine ? Missing(unit) : null;
+
+    protected override Trouble? OtherNews() =>
+        Judge(Top.Unit).Signal == Signal.Unknown && !Top.IsYearStart ? OfMissingTarget() : null;
+
+    private long? Missing(OrganisationId unit)
     {
-        var judgement = Judge(Top.Unit);
-        if (judgement.IsTrouble)
-            return Top.IsYearStart ? OfMissedYear(judgement.Signal) : OfPace(judgement.Signal);
-        return judgement.Signal == Signal.Unknown && !Top.IsYearStart ? OfMissingTarget() : null;
+        var (admitted, planned) = FigureOf(unit).Number;
+        return planned - admitted;
     }
 
-    private NewsLine OfMissedYear(Signal signal)
+    private Trouble OfMissedYear(OrganisationId unit, Signal signal)
     {
-        var result = FigureOf(Top.Unit).Number;
-        var missing = Number(result.Of - result.N);
+        var result = FigureOf(unit).Number.Words;
+        var missing = Number(Missing(unit));
         return new(
+            Figure.Admitted,
             signal,
-            Context.Say($"Kết nạp năm {LastYear} không đạt chỉ tiêu", $"The admission target of {LastYear} was missed"),
             Context.Say(
-                $"được {result.Words.Vi}, thiếu {missing} người",
-                $"{result.Words.En} were admitted, {missing} too few"
+                $"kết nạp năm {LastYear} thiếu {missing} người so với chỉ tiêu",
+                $"admissions of {LastYear} were {missing} short of the target"
             ),
+            Context.Say($"được {result.Vi}", $"{result.En} were admitted"),
             Context.Say("Xem nơi thiếu", "See where"),
-            WeakestUnits
+            WeakestBelow(unit)
         );
     }
 
-    private NewsLine OfPace(Signal signal)
+    private Trouble OfPace(OrganisationId unit, Signal signal)
     {
-        var behind = Number(Top.Pace!.Behind);
-        var soFar = Top.Book.Find(Top.Unit, Figure.Admitted).Number.Words;
+        var behind = Number(Missing(unit));
+        var soFar = Top.Book.Find(unit, Figure.Admitted).Number.Words;
         var detail = Context.Say($"mới được {soFar.Vi}", $"{soFar.En} so far");
-        if (TroubleSince(Top.Unit) is { } since && SituationWords.Lasted(since, Today) is var lasted)
+        if (BehindSince(unit) is { } since && SituationWords.Lasted(since, Today) is var lasted)
             detail += Context.Say($", chậm đã {lasted.Vi}", $", behind for {lasted.En}");
         return new(
+            Figure.Admitted,
             signal,
             Context.Say(
-                $"Kết nạp năm {Today.Year} chậm {behind} người so với kế hoạch",
-                $"Admissions of {Today.Year} are {behind} behind the plan"
+                $"kết nạp năm {Today.Year} chậm {behind} người so với kế hoạch",
+                $"admissions of {Today.Year} are {behind} behind the plan"
             ),
             detail,
             Context.Say("Xem nơi chậm", "See where"),
-            WeakestUnits
+            WeakestBelow(unit)
         );
     }
 
     /// <summary>Without this, a unit that missed its target would look well as soon as it sets none.</summary>
-    private NewsLine? OfMissingTarget()
+    private Trouble? OfMissingTarget()
     {
         var lastYear = Top.Book.AdmittedLastYear(Top.Unit).Number;
         if (lastYear is not { IsKnown: true, Of: not null } || Top.Book.ThisYear.Targets.ContainsKey(Top.Unit))
             return null;
         return new(
+            FigureEntry.Target,
             Signal.Watch,
             Context.Say(
-                $"Chưa ghi chỉ tiêu kết nạp năm {Today.Year}",
-                $"No admission target is entered for {Today.Year}"
+                $"chưa ghi chỉ tiêu kết nạp năm {Today.Year}",
+                $"no admission target is entered for {Today.Year}"
             ),
             Context.Say($"năm {LastYear} được {lastYear.Words.Vi}", $"{LastYear} ended with {lastYear.Words.En}"),
             Context.Say("Xem số liệu", "See the figures"),
@@ -138,5 +150,5 @@ internal sealed class AdmissionAspect(Overview top, DutyUse use) : Aspect(top)
         );
     }
 
-    private string WeakestUnits => $"/units/{Top.Unit}/below?by={Figure.Admitted}";
+    private static string WeakestBelow(OrganisationId unit) => $"/units/{unit}/below?by={Figure.Admitted}";
 }

@@ -18,6 +18,8 @@ internal sealed class CampaignAspect(
     /// <summary>It is another object whenever the campaign was counted again.</summary>
     public object Source => below;
 
+    public override Text Duty => new("đợt công tác", "the campaign");
+
     public override HeatColumnView Column =>
         new(
             Id,
@@ -27,7 +29,7 @@ internal sealed class CampaignAspect(
             Context.Say(
                 $"Số hồ sơ đã xong. Kém khi dưới {Thresholds.PlanPoorPercent} % hồ sơ kịp mốc, cần để ý khi có hồ sơ chậm mốc.",
                 $"The cases that are done. Poor if fewer than {Thresholds.PlanPoorPercent} % keep their milestones, to be watched if any is behind."
-            )
+            ) + SmallGapMethod
         );
 
     public override Judgement Judge(OrganisationId unit)
@@ -46,22 +48,22 @@ internal sealed class CampaignAspect(
 
     public override IEnumerable<double?> MonthsOf(OrganisationId unit) => [];
 
-    public override DateOnly? TroubleSince(OrganisationId unit) => null;
+    protected override long? PartOf(Trouble trouble, OrganisationId unit) => CountsOf(unit).Late;
 
-    public override NewsLine? News()
+    protected override Trouble Describe(OrganisationId unit, Signal signal)
     {
-        if (Judge(Top.Unit) is not { IsTrouble: true } judgement)
-            return null;
+        var counts = CountsOf(unit);
         var name = Context.Say(campaign.Names);
-        var late = Number(campaign.Late);
-        var done = $"{Number(campaign.Done)}/{Number(campaign.Scope)}";
+        var late = Number(counts.Late);
+        var done = $"{Number(counts.Done)}/{Number(counts.Scope)}";
         var lasted = SituationWords.Lasted(campaign.LaunchedOn, Context.Today);
         return new(
-            judgement.Signal,
+            Id,
+            signal,
             Context.Say($"“{name}” có {late} hồ sơ chậm mốc", $"“{name}” has cases behind a milestone: {late}"),
             Context.Say($"sau {lasted.Vi} mới xong {done}", $"{done} are done after {lasted.En}"),
             Context.Say("Xem hồ sơ chậm", "See the cases"),
-            Top.AddressOf(campaign, "/cases", "late")
+            (Top with { Unit = unit }).AddressOf(campaign, "/cases", "late")
         );
     }
 

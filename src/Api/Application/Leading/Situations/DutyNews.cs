@@ -14,11 +14,12 @@ internal static class DutyNews
         var peers = context.PeersIn(top.Unit, duty.Organisations[0]);
         var isWidespread = top.Book.Thresholds.OfMeetings(new(peers - count, peers)) == Signal.Poor;
         var name = duty.Figure.Name;
+        var place = context.Organisation(count == 1 ? duty.Organisations[0] : top.Unit).Label;
         var written = Written.Number(count);
         var lasted = SituationWords.Lasted(duty.Since, context.Today);
         return new(
             isWidespread ? Signal.Poor : Signal.Watch,
-            context.Say($"{name.Vi}: {written} tổ chức", $"{name.En}: {written}"),
+            context.Say($"{place}: {name.Vi} ở {written} tổ chức", $"{place}: {name.En} ({written})"),
             duty.PeriodsInARow > 1
                 ? context.Say(
                     $"đã {duty.PeriodsInARow} kỳ liền có nơi bỏ lỡ",
@@ -43,7 +44,7 @@ internal static class DutyNews
             : context.Say($"đến kỳ đã {lasted.Vi}", $"it has been due for {lasted.En}");
         var line = new NewsLine(
             duty.Since is null ? Signal.Poor : Signal.Watch,
-            lead,
+            $"{context.Organisation(top.Unit).Name}: {lead}",
             detail,
             context.Say("Xem ai phụ trách", "See the officer"),
             $"/organisations/{top.Unit}"

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Leading.FigureUrgings;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Leading;
 
@@ -41,6 +41,8 @@ internal sealed partial class HeatMap
             select new TileView(unit.Id.Value, name, label, unit.Signal),
         ];
 
+    public IEnumerable<OrganisationId> UnitsByWeakness() => WeakestFirst(units).Select(unit => unit.Id);
+
     /// <summary>The few units that are in most trouble.</summary>
     public HeatTableView Weakest() =>
         TableOf(WeakestFirst(units.Where(unit => unit.Signal >= Signal.Watch)).Take(MostRows));
@@ -57,44 +59,54 @@ internal sealed partial class HeatMap
         );
     }
 
-    /// <summary>Names the weakest of the poor units.</summary>
-    public NewsLine? News()
+    /// <summary>A headline for each of the weakest units, with its worst duty.</summary>
+    public IEnumerable<NewsLine> News() =>
+        WeakestFirst(units.Where(unit => unit.Signal >= Signal.Watch))
+            .Take(MostNamed)
+            .Select(unit => HeadlineOf(unit.Id));
+
+    /// <summary>Counts the poor units by duty, if the headlines do not name them all.</summary>
+    public NewsLine? NewsOfAllPoor()
     {
-        JudgedUnit[] poor = [.. WeakestFirst(units.Where(unit => unit.Signal == Signal.Poor))];
-        if (poor.Length == 0)
+        var poor = units.Count(unit => unit.Signal == Signal.Poor);
+        if (poor <= MostNamed)
             return null;
-        var names = poor.Take(MostNamed).Select(unit => Context.Organisation(unit.Id).Name);
-        var named = string.Join(", ", names);
-        var count = Written.Number(poor.Length);
-        var lead =
-            poor.Length == 1
-                ? Context.Say($"{named} đang ở mức kém", $"{named} is poor")
-                : Context.Say($"{count} đơn vị đang ở mức kém", $"{count} units are poor");
-        string?[] details =
-        [
-            poor.Length == 1 ? null : Context.Say($"yếu nhất là {named}", $"the weakest are {named}"),
-            LongestTrouble(poor.Take(MostNamed)),
-        ];
+        var byDuty =
+            from aspect in aspects.Index()
+            let count = units.Count(unit => unit.Cells[aspect.Index].Signal == Signal.Poor)
+            where count > 0
+            let duty = aspect.Item.Duty
+            select Context.Say($"{count} về {duty.Vi}", $"{count} in {duty.En}");
+        var name = Context.Organisation(top.Unit).Name;
+        var duties = string.Join(", ", byDuty);
         return new(
             Signal.Poor,
-            lead,
-            string.Join("; ", details.OfType<string>()),
-            Context.Say($"Xem {count} đơn vị", "See the table"),
+            Context.Say($"{name}: {poor} đơn vị kém ({duties})", $"{name}: {poor} units are poor ({duties})"),
+            "",
+            Context.Say($"Xem {poor} đơn vị", "See the table"),
             $"/units/{top.Unit}/below?only={Signal.Poor.Id()}"
         );
     }
 
-    private string? LongestTrouble(IEnumerable<JudgedUnit> named)
+    /// <summary>The worst first. Late work comes last among equals, because it often follows from the others.</summary>
+    public Trouble[] TroublesOf(OrganisationId unit) =>
+        [
+            .. aspects
+                .Select(aspect => aspect.TroubleOf(unit))
+                .OfType<Trouble>()
+                .OrderByDescending(trouble => (trouble.Signal, trouble.Figure != UnitFigure.Late)),
+        ];
+
+    private NewsLine HeadlineOf(OrganisationId unit)
     {
-        var days =
-            from unit in named
-            from column in aspects.Index()
-            where unit.Cells[column.Index].Signal == Signal.Poor
-            select column.Item.TroubleSince(unit.Id);
-        if (days.Min() is not { } since)
-            return null;
-        var lasted = SituationWords.Lasted(since, Context.Today);
-        return Context.Say($"có việc yếu kém kéo dài {lasted.Vi}", $"the trouble has lasted up to {lasted.En}");
+        var troubles = TroublesOf(unit);
+        var worst = troubles[0];
+        return worst.AsNewsOf(unit, Context) with
+        {
+            Detail = SituationWords.Joined(troubles.Skip(1).Select(other => other.Words).Prepend(worst.Detail)),
+            Button = Context.Say("Xem và đôn đốc", "Follow up"),
+            Address = worst.Figure == UnitFigure.Late ? worst.Address : new FigureUrgingQuery(unit.Value).Address,
+        };
     }
 
     private static IEnumerable<JudgedUnit> WeakestFirst(IEnumerable<JudgedUnit> some) =>
@@ -106,7 +118,7 @@ internal sealed partial class HeatMap
         new(
             [.. aspects.Select(aspect => aspect.Column)],
             RowOf(Judge(top.Unit), followUp: null),
-            [.. rows.Select(unit => RowOf(unit, urgings.FollowUpOf(unit.Id) ?? OfferToUrge(unit.Id)))]
+            [.. rows.Select(unit => RowOf(unit, urgings.FollowUpOf(unit.Id) ?? OfferToUrge(unit)))]
         );
 
     private HeatRowView RowOf(JudgedUnit unit, FollowUpView? followUp)
@@ -119,12 +131,15 @@ internal sealed partial class HeatMap
                 : new(judgement.Signal, Figure: null, Months: []);
     }
 
-    private FollowUpView? OfferToUrge(OrganisationId unit)
+    private FollowUpView? OfferToUrge(JudgedUnit unit)
     {
-        var filter = new LateFilter(unit);
-        return Context.ToActOn(top.Late.List(filter), filter).Any()
-            ? new(Context.Say("Đôn đốc", "Urge"), filter.UrgeAddress) { IsOffer = true }
-            : null;
+        var hasWeakFigure = aspects.Where((aspect, at) => aspect is not LateAspect && unit.Cells[at].IsTrouble).Any();
+        if (hasWeakFigure && Context.Leads(unit.Id))
+            return Offer(new FigureUrgingQuery(unit.Id.Value).Address);
+        var filter = new LateFilter(unit.Id) { WhereHeld = true };
+        return Context.ToActOn(top.Late.List(filter), filter).Any() ? Offer(filter.UrgeAddress) : null;
+
+        FollowUpView Offer(string address) => new(Context.Say("Đôn đốc", "Urge"), address) { IsOffer = true };
     }
 
     [GeneratedRegex("^(Đảng bộ|Chi bộ)( bộ phận| xã| phường| đặc khu)? ")]

@@ -8,6 +8,8 @@ namespace Procedures.Api.Application.Leading.Situations;
 /// <param name="monthEnds">the figures of the last brief of each month</param>
 internal sealed class LateAspect(Overview top, DutyUse use, IReadOnlyList<WeekFigures> monthEnds) : Aspect(top)
 {
+    public override Text Duty => new("việc quá hạn", "overdue tasks");
+
     public override HeatColumnView Column =>
         new(
             UnitFigure.Late,
@@ -16,22 +18,24 @@ internal sealed class LateAspect(Overview top, DutyUse use, IReadOnlyList<WeekFi
             Context.Say("hôm nay", "today"),
             Context.Say(
                 $"Kém từ {Thresholds.LatePoor} việc; đơn vị lớn thì tính trên mỗi trăm chi bộ. "
-                    + $"Cần để ý từ {Thresholds.LateWatch} việc, hoặc khi có việc quá hạn {Thresholds.LateWatchDays} ngày làm việc.",
+                    + $"Cần để ý từ {Thresholds.LateWatch} việc, hoặc khi có việc quá hạn {Thresholds.LateWatchDays} ngày làm việc "
+                    + $"(đảng bộ: từ {Thresholds.WatchLeast} việc). Không tính việc đang chờ cấp trên.",
                 $"Poor from {Thresholds.LatePoor} items on; in a large unit, for each hundred cells. "
-                    + $"To be watched from {Thresholds.LateWatch} on, or when one is {Thresholds.LateWatchDays} working days late."
+                    + $"To be watched from {Thresholds.LateWatch} on, or when one is {Thresholds.LateWatchDays} working days late "
+                    + $"(in a committee, from {Thresholds.WatchLeast} tasks on). Work that waits at a higher level is not counted."
             )
         );
 
     public override Judgement Judge(OrganisationId unit)
     {
-        if (Top.Late.Oldest(unit) is not { } oldest)
+        if (Top.Late.HeldIn(unit) is not { } held)
             return new(use.UsesAnything(unit) ? Signal.Fine : Signal.NotInUse);
-        var count = Top.Late.Count(new(unit));
-        var signal = Thresholds.OfLate(count, Top.Late.DaysLate(oldest), Context.CellsIn(unit));
+        var count = held.Items.Count;
+        var signal = Thresholds.OfLate(count, held.Days, Context.CellsIn(unit));
         return new(signal, Gap: (double)count / (count + Thresholds.LatePoor));
     }
 
-    public override UnitFigure FigureOf(OrganisationId unit) => (Top with { Unit = unit }).LateFigure;
+    public override UnitFigure FigureOf(OrganisationId unit) => (Top with { Unit = unit }).HeldLateFigure;
 
     public override IEnumerable<double?> MonthsOf(OrganisationId unit)
     {
@@ -42,20 +46,23 @@ internal sealed class LateAspect(Overview top, DutyUse use, IReadOnlyList<WeekFi
         yield return now.Number.N;
     }
 
-    public override DateOnly? TroubleSince(OrganisationId unit) => Top.Late.Oldest(unit)?.Due.AddDays(1);
+    protected override long? PartOf(Trouble trouble, OrganisationId unit) =>
+        Top.Late.Count(new(unit) { WhereHeld = true });
 
-    public override NewsLine? News()
+    protected override Trouble Describe(OrganisationId unit, Signal signal)
     {
-        if (Judge(Top.Unit) is not { IsTrouble: true } judgement)
-            return null;
-        var late = Top.LateFigure;
-        var days = Top.Late.DaysLate(Top.Late.Oldest(Top.Unit)!);
+        var held = Top.Late.HeldIn(unit)!;
+        var count = Number(held.Items.Count);
         return new(
-            judgement.Signal,
-            Context.Say($"{Number(late.Number.N)} việc đang quá hạn", $"Late work: {Number(late.Number.N)}"),
-            Context.Say($"lâu nhất đã {days} ngày làm việc", $"the oldest is {days} working days late"),
+            UnitFigure.Late,
+            signal,
+            Context.Say(
+                $"{count} việc quá hạn, lâu nhất {held.Days} ngày làm việc",
+                $"{count} overdue, by up to {held.Days} working days"
+            ),
+            LateWords.CauseOf(held, Top.Late, Context),
             Context.Say("Xem ai giữ", "See who holds it"),
-            late.Address!
+            held.Filter.Address
         );
     }
 }

@@ -5,83 +5,145 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Leading.Situations;
 
-/// <summary>The cells that met in the latest month that is over. A meeting that nobody entered counts as missed.</summary>
+/// <summary>The cells that met in the latest month that is over, or in a later one once it is overdue. A meeting that nobody entered counts as missed.</summary>
 internal sealed class MeetingAspect(Overview top, DutyUse use) : Aspect(top)
 {
+    public override Text Duty => new("sinh hoạt chi bộ", "cell meetings");
+
     public override HeatColumnView Column =>
         new(
             UnitFigure.Met,
             Context.Say("Chi bộ đã họp", "Cells that met"),
-            Context.Say("Đã họp", "Met"),
-            Context.Say(Meetings.LastMonth.Name),
+            Context.Say($"Đã họp T{TopMonth.Start.Month}", $"Met {TopMonth.Start:MM/yy}"),
+            Context.Say(TopMonth.Name),
             Context.Say(
-                $"Kém khi dưới {Thresholds.MetPoorPercent} % chi bộ họp, cần để ý khi dưới {Thresholds.MetWatchPercent} %.",
-                $"Poor below {Thresholds.MetPoorPercent} % of the cells, to be watched below {Thresholds.MetWatchPercent} %."
+                $"Kém khi dưới {Thresholds.MetPoorPercent} % chi bộ họp, cần để ý khi dưới {Thresholds.MetWatchPercent} % "
+                    + $"và có từ {Thresholds.WatchLeast} chi bộ không họp. Tháng còn đang ghi chỉ xét chi bộ đã quá hạn. "
+                    + "Họp mà không ghi vào hệ thống thì tính là chưa họp.",
+                $"Poor below {Thresholds.MetPoorPercent} % of the cells, to be watched below {Thresholds.MetWatchPercent} % "
+                    + $"if at least {Thresholds.WatchLeast} did not meet. In an open month only overdue cells count. "
+                    + "A meeting that nobody entered counts as missed."
             )
         );
 
     private UnitMeetingBook Meetings => Top.Book.Meetings;
 
+    private Period TopMonth => field ??= MonthOf(Top.Unit);
+
     public override Judgement Judge(OrganisationId unit)
     {
         if (!use.Feeds(FigureFeed.RegularMeetings, unit))
             return new(Signal.NotInUse);
-        var met = FigureOf(unit).Number;
+        var met = InTime(unit, MonthOf(unit));
         return Judgement.Of(Thresholds.OfMeetings(met), met);
     }
 
-    public override UnitFigure FigureOf(OrganisationId unit) => Top.Book.Find(unit, UnitFigure.Met);
+    public override UnitFigure FigureOf(OrganisationId unit)
+    {
+        var month = MonthOf(unit);
+        var met = Meetings.Met(unit, month);
+        var inTime = InTime(unit, month);
+        var overdue = Number(inTime.Of - inTime.N);
+        var note = SituationWords.Joined(
+            month == TopMonth || !met.Number.IsKnown ? null : Context.Say(month.Name),
+            inTime.N == met.Number.N ? null : Context.Say($"{overdue} quá hạn", $"{overdue} overdue")
+        );
+        return met with { Note = note.Length == 0 ? null : new Text(note) };
+    }
 
     public override IEnumerable<double?> MonthsOf(OrganisationId unit) =>
         Meetings.MonthsOver.Select(month => Meetings.Met(unit, month).Number).Select(met => (double?)met.N / met.Of);
 
-    public override DateOnly? TroubleSince(OrganisationId unit) => MonthsInTrouble(unit).LastOrDefault()?.Start;
+    protected override long? PartOf(Trouble trouble, OrganisationId unit) =>
+        (trouble.Figure == UnitFigure.Paused ? Meetings.Paused(unit) : Meetings.NotMet(unit, TopMonth)).Count();
 
-    public override NewsLine? News()
+    protected override Trouble Describe(OrganisationId unit, Signal signal)
     {
-        var judgement = Judge(Top.Unit);
-        if (judgement.Signal == Signal.NotInUse)
-            return null;
-        return judgement.IsTrouble ? OfMonth(judgement.Signal) : OfPausedCells();
+        var month = MonthOf(unit);
+        var figure = Meetings.NotMetFigure(unit, month);
+        var share = $"{Number(figure.Number.N)}/{Number(Meetings.Owed(unit, month).Count())}";
+        var words =
+            month == Meetings.LastMonth
+                ? Context.Say(
+                    $"{share} chi bộ không họp {month.Name.Vi}",
+                    $"{share} cells did not meet in {month.Name.En}"
+                )
+                : Context.Say(
+                    $"{share} chi bộ quá hạn mà chưa họp {month.Name.Vi}",
+                    $"{share} cells are overdue with the meeting of {month.Name.En}"
+                );
+
+        Period[] longPauses =
+        [
+            .. Meetings
+                .NotMet(unit, month)
+                .Select(Meetings.NotMetSince)
+                .OfType<Period>()
+                .Where(first => first.Start < month.Start),
+        ];
+        var namedMonth = month;
+        string? ofSome = null;
+        if (longPauses.MaxBy(first => first.Start) is { } since)
+        {
+            var pause = Context.Say($"chi bộ chưa họp từ {since.Name.Vi}", $"cells have not met since {since.Name.En}");
+            if (longPauses.Length == figure.Number.N)
+            {
+                words = $"{share} {pause}";
+                namedMonth = since;
+            }
+            else
+                ofSome = $"{Context.Say("trong đó", "of these,")} {Number(longPauses.Length)} {pause}";
+        }
+        var detail = SituationWords.Joined(ofSome, EarlierMonths(unit, namedMonth));
+        return new(UnitFigure.Met, signal, words, detail, ShowCells(figure.Number.N), figure.Address!);
     }
 
-    private NewsLine OfMonth(Signal signal)
+    /// <summary>A later month never hides a worse one. Of two that stand alike, it takes the later.</summary>
+    private Period MonthOf(OrganisationId unit)
     {
-        var figure = FigureOf(Top.Unit);
-        var month = Meetings.LastMonth.Name;
-        var share = Context.Say(figure.Number.Words);
-        var lead =
-            figure.Number.N == 0
-                ? Context.Say(
-                    $"Không chi bộ nào ghi nhận đã họp {month.Vi}",
-                    $"No cell has recorded a meeting in {month.En}"
-                )
-                : Context.Say($"Chỉ {share} chi bộ đã họp {month.Vi}", $"Only {share} cells met in {month.En}");
-        var months = MonthsInTrouble(Top.Unit).Count();
-        var detail =
-            months > 1
-                ? Context.Say($"họp thiếu đã {Months(months)} liền", $"too few have met for {Months(months)} in a row")
-                : "";
-        return new(
-            signal,
-            lead,
-            detail,
-            ShowCells(figure.Number.Of - figure.Number.N),
-            $"{figure.Address}&missing=true"
+        var overdue = Meetings.MonthsOpen.Where(month =>
+            Meetings.NotMet(unit, month).Any() || IsCompleteLikeTop(month)
         );
+        return overdue
+            .Append(Meetings.LastMonth)
+            .MaxBy(month => (Thresholds.OfMeetings(InTime(unit, month)), month.Start))!;
+
+        bool IsCompleteLikeTop(Period month) =>
+            unit != Top.Unit && month == TopMonth && Meetings.Owed(unit, month).All(meeting => meeting.IsHeld);
+    }
+
+    /// <summary>The cells that have met or still have time, out of all that owe the meeting.</summary>
+    private FigureNumber InTime(OrganisationId unit, Period month)
+    {
+        var owed = Meetings.Owed(unit, month).Count();
+        return owed == 0 ? FigureNumber.Unknown : new(owed - Meetings.NotMet(unit, month).Count(), owed);
+    }
+
+    private string? EarlierMonths(OrganisationId unit, Period namedMonth)
+    {
+        var months = MonthsInTrouble(unit).Count();
+        if (months == 0 || months == 1 && namedMonth == Meetings.LastMonth)
+            return null;
+        var last = Meetings.LastMonth.Name;
+        var met = Meetings.Met(unit, Meetings.LastMonth).Number.Words;
+        var words = Context.Say($"{met.Vi} chi bộ đã họp {last.Vi}", $"{met.En} cells met in {last.En}");
+        if (months > 1)
+            words += Context.Say($", họp thiếu đã {Months(months)} liền", $", too few for {Months(months)} in a row");
+        return words;
     }
 
     /// <summary>A few cells that have stopped meeting are news even where the share is fine.</summary>
-    private NewsLine? OfPausedCells()
+    protected override Trouble? OtherNews()
     {
         var paused = Top.Book.Find(Top.Unit, UnitFigure.Paused);
-        if (paused.Number.N is not > 0)
+        if (paused.Number.N is not > 0 || Judge(Top.Unit).Signal == Signal.NotInUse)
             return null;
         var count = Number(paused.Number.N);
         var longest = Months(Meetings.LongestPause(Top.Unit));
         return new(
+            UnitFigure.Paused,
             Signal.Poor,
-            Context.Say($"{count} chi bộ không họp hai tháng liền", $"Cells without a meeting for two months: {count}"),
+            Context.Say($"{count} chi bộ không họp hai tháng liền", $"{count} cells have not met for two months"),
             Context.Say($"lâu nhất đã {longest}", $"the longest pause is {longest}"),
             ShowCells(paused.Number.N),
             paused.Address!
@@ -90,9 +152,7 @@ internal sealed class MeetingAspect(Overview top, DutyUse use) : Aspect(top)
 
     /// <summary>The latest first.</summary>
     private IEnumerable<Period> MonthsInTrouble(OrganisationId unit) =>
-        Meetings
-            .MonthsOver.Reverse()
-            .TakeWhile(month => Thresholds.OfMeetings(Meetings.Met(unit, month).Number) >= Signal.Watch);
+        Meetings.MonthsOver.Reverse().TakeWhile(month => Thresholds.OfMeetings(InTime(unit, month)) >= Signal.Watch);
 
     /// <summary>The book does not reach further back than its first month.</summary>
     private string Months(int count) =>

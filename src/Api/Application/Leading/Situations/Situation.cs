@@ -41,7 +41,8 @@ internal sealed class Situation
         [
             Meetings.News(),
             Admissions.News(),
-            Heat.News(),
+            .. Heat.News(),
+            Heat.NewsOfAllPoor(),
             .. Unlaunched.Select(duty => DutyNews.Of(duty, Top, reader)),
             .. lapsed.Select(duty => DutyNews.Of(duty, Top)),
             Late.News(),

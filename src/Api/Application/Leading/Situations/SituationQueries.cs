@@ -89,12 +89,18 @@ public sealed class SituationQueries(
         return situations;
     }
 
-    private Task<List<UrgedWork>> UrgedWorkAsync(OrganisationId unit, ViewContext context, Thresholds thresholds) =>
-        urged.WithinAsync(
-            context.Organisations.ReachAt(unit, context.Today),
-            context.Today.AddDays(-thresholds.UrgingDays),
-            context.Today
-        );
+    private async Task<List<UrgedWork>> UrgedWorkAsync(OrganisationId unit, ViewContext context, Thresholds thresholds)
+    {
+        var tree = context.Organisations;
+        var since = context.Today.AddDays(-thresholds.UrgingDays);
+        var ofWork = await urged.WithinAsync(tree.ReachAt(unit, context.Today), since, context.Today);
+        var ofFigures =
+            from sent in await urged.OfFiguresAsync(since)
+            let place = new OrganisationId(sent.Urging.Figures[0].Unit)
+            where tree.Find(place) is not null
+            select new UrgedWork(sent.Urging, sent.Name, tree.PathAt(place, context.Today), IsLate: true);
+        return [.. ofWork, .. ofFigures];
+    }
 
     private static async Task<CampaignAspect?> CampaignAsync(
         Overview top,

@@ -71,7 +71,13 @@ public sealed record UrgedPersonView(
     DateOnly Day,
     FollowUpView State,
     string? Answer
-);
+)
+{
+    public IReadOnlyList<UrgedFigure> Figures { get; init; } = [];
+
+    /// <summary>What the leader wrote about the figures. A message about late work is in its cases.</summary>
+    public string? Message { get; init; }
+}
 
 /// <param name="Tally">null if nobody was urged lately</param>
 /// <param name="People">missed promises first</param>

@@ -15,7 +15,7 @@ public static class SituationWords
         {
             Signal.NotInUse => new("chưa áp dụng", "not in use"),
             Signal.Unknown => new("chưa đánh giá", "not judged"),
-            Signal.Fine => new("đạt", "fine"),
+            Signal.Fine => new("ổn", "fine"),
             Signal.Watch => new("cần để ý", "to be watched"),
             Signal.Poor => new("kém", "poor"),
         };
@@ -33,6 +33,10 @@ public static class SituationWords
 
     /// <summary>What follows the lead of a line, up to its full stop.</summary>
     public static string Ending(this NewsLine line) => line.Detail.Length == 0 ? "." : $"; {line.Detail}.";
+
+    /// <summary>Joins the parts of a detail that are known.</summary>
+    internal static string Joined(params IEnumerable<string?> parts) =>
+        string.Join("; ", parts.Where(part => !string.IsNullOrEmpty(part)));
 
     /// <summary>"3 ngày", "6 tuần". Both days count.</summary>
     internal static Text Lasted(DateOnly since, DateOnly today)

@@ -12,6 +12,7 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
     private enum State
     {
         Missed,
+        PromiseToCheck,
         Waiting,
         Promised,
         Answered,
@@ -27,7 +28,7 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
 
     public UrgingTally? TallyOf(OrganisationId unit)
     {
-        var results = Within(unit);
+        Result[] results = [.. Within(unit).DistinctBy(result => result.Latest.Urging.Person)];
         if (results.Length == 0)
             return null;
         var answered = results.Count(result => result.Latest.Urging.IsAnswered || result.State == State.Missed);
@@ -56,13 +57,18 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
         from result in Within(unit)
         let place = PlaceOf(result.Latest, unit)
         let answer = result.Latest.Urging.Answer ?? result.Promise?.Answer
+        let figures = result.Latest.Urging.Figures
         select new UrgedPersonView(
             result.Latest.Name,
             context.Organisation(place),
             result.Latest.Urging.Day,
-            Describe(result, new LateFilter(place).Address),
+            Describe(result, figures.Count > 0 ? $"/units/{place}" : new LateFilter(place).Address),
             result.Latest.IsLate ? answer : null
-        );
+        )
+        {
+            Figures = figures,
+            Message = figures.Count > 0 ? result.Latest.Urging.Message : null,
+        };
 
     /// <summary>The lowest unit that has all the work of an urging. The head of a commune is urged about many cells at once.</summary>
     private OrganisationId PlaceOf(UrgedWork urged, OrganisationId unit)
@@ -81,7 +87,8 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
         [
             .. WorkIn(unit)
                 .OrderByDescending(work => (work.IsLate, work.Urging.Day))
-                .GroupBy(work => work.Urging.Person)
+                // each urging about figures has its own answer
+                .GroupBy(work => (work.Urging.Person, work.Urging.Figures.Count > 0 ? work.Urging.Day : default))
                 .Select(ResultOf)
                 .OrderBy(result => (result.State, result.Promise?.PromisedDay, result.Latest.Urging.Person)),
         ];
@@ -93,6 +100,8 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
         var state = latest switch
         {
             { IsLate: false } => State.NoLongerLate,
+            // only the leader can say whether a figure has improved enough
+            { Urging.Figures.Count: > 0 } when promise?.PromisedDay < context.Today => State.PromiseToCheck,
             // a second urging does not wipe out a missed promise; only a new promise does
             _ when promise?.PromisedDay < context.Today => State.Missed,
             { Urging: { IsAnswered: false, Asks: not UrgingAsks.Nothing } } => State.Waiting,
@@ -109,6 +118,7 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
         var words = result.State switch
         {
             State.Missed => context.Say($"Lỡ hẹn {day}", $"Missed {day}"),
+            State.PromiseToCheck => context.Say($"Đã qua hẹn {day}", $"Was due {day}"),
             State.Waiting => context.Say("Chờ trả lời", "No answer yet"),
             State.Promised => context.Say($"Hẹn {day}", $"Promised {day}"),
             State.Answered => context.Say("Đã trả lời", "Answered"),

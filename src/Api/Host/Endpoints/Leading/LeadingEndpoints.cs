@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Leading;
+using Procedures.Api.Application.Leading.FigureUrgings;
 using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
@@ -17,6 +18,9 @@ internal static class LeadingEndpoints
         var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
         api.MapGet("units/{id:int}", Unit)
             .Describe("GetUnitOverview", "A unit's figures beside its parent's, over twelve months");
+        api.MapGet("units/{id:int}/urge", PreviewUrging)
+            .Describe("PreviewFigureUrging", "The figures of a unit that can be followed up, and with whom");
+        api.MapPost("units/{id:int}/urge", Urge).Describe("UrgeAboutFigures", "Follow up figures of a unit");
         api.MapGet("late", Late).Describe("ListLateWork", "Late work with its holders and their answers");
         api.MapGet("brief", Brief).Describe("GetBrief", "A leader's weekly brief as it stands now");
         var files = routes.MapGroup("/brief").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
@@ -32,6 +36,29 @@ internal static class LeadingEndpoints
         await units.PageAsync(asking.Viewer, id, asking.Language) is { } view
             ? TypedResults.Ok(view)
             : asking.Refuse(Refusals.NotFound);
+
+    private static async Task<Results<Ok<FigureUrgingPreview>, ProblemHttpResult>> PreviewUrging(
+        int id,
+        string? figure,
+        string? period,
+        Asking asking,
+        FigureUrging urging
+    ) =>
+        await urging.PreviewAsync(asking.Viewer, new(id, figure, period), asking.Language) is { } preview
+            ? TypedResults.Ok(preview)
+            : asking.Refuse(Refusals.NotFound);
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Urge(
+        int id,
+        string? figure,
+        string? period,
+        FigureUrgingRequest body,
+        Asking asking,
+        FigureUrging urging
+    ) =>
+        await urging.SendAsync(asking.Viewer, new(id, figure, period), body) is { } refusal
+            ? asking.Refuse(refusal)
+            : TypedResults.NoContent();
 
     private static async Task<Results<Ok<LateListView>, ProblemHttpResult>> Late(
         int? organisation,

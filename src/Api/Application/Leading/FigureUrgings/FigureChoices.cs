@@ -1,0 +1,107 @@
+using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Leading.Situations;
+using Procedures.Api.Application.Records;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Figures;
+using Procedures.Records;
+using Procedures.Rules;
+
+namespace Procedures.Api.Application.Leading.FigureUrgings;
+
+/// <summary>Words the figures that can be followed up. Sanctions and restricted records never go into an email.</summary>
+public sealed class FigureChoices(FigureQueries board, RecordQueries records, ReferenceDataCache referenceData)
+{
+    /// <summary>The figure that was asked for, then the unit's troubles, then its other figures.</summary>
+    internal async Task<FigureChoice[]> OfAsync(Situation situation, FigureUrgingQuery query)
+    {
+        var top = situation.Top;
+        var troubles =
+            from trouble in situation.Heat.TroublesOf(top.Unit)
+            select new FigureChoice(trouble.Figure, trouble.Words, trouble.Address)
+            {
+                Signal = trouble.Signal,
+                Detail = trouble.Detail,
+            };
+        var others = top.Figures.Where(figure => figure.Number.IsKnown).Select(figure => ChoiceOf(figure, top));
+        var asked = query.Figure?.Split('/') switch
+        {
+            null => troubles,
+            [FigureUrgingQuery.Board, ..] => await OfBoardAsync(query, top.Context),
+            [FigureUrgingQuery.Records, var kind, ..] => await OfRecordsAsync(kind, query, top.Context),
+            _ => Find(situation, top.Unit, query) is { } found ? [ChoiceOf(found, top)] : [],
+        };
+        var first = asked.Select(choice => choice with { IsSuggested = (query.Figure ?? choice.Id) == choice.Id });
+        return [.. first.Concat(troubles).Concat(others).DistinctBy(choice => choice.Id)];
+    }
+
+    /// <summary>The units directly below, each with its own number where that is at hand.</summary>
+    internal static IEnumerable<CountLink> Below(Situation situation, FigureUrgingQuery query)
+    {
+        var context = situation.Top.Context;
+        return from unit in situation.Heat.UnitsByWeakness()
+            let figure = Find(situation, unit, query)
+            let name = context.Organisation(unit).Name
+            let words = figure is null ? name : $"{name} · {ChoiceOf(figure, situation.Top).Words}"
+            orderby figure?.Score ?? decimal.MaxValue
+            select new CountLink(words, (query with { Unit = unit.Value }).Address);
+    }
+
+    private static UnitFigure? Find(Situation situation, OrganisationId unit, FigureUrgingQuery query)
+    {
+        var meetings = situation.Top.Book.Meetings;
+        var month = meetings.Months.FirstOrDefault(known => known.Id == query.Period);
+        return query.Figure switch
+        {
+            UnitFigure.Met when month is not null => meetings.Met(unit, month),
+            UnitFigure.NotMet when month is not null => meetings.NotMetFigure(unit, month),
+            UnitFigure.Lapsed => situation.Duties.Lapses.Find(unit, query.Period)?.Figure,
+            _ => (situation.Top with { Unit = unit }).Figures.FirstOrDefault(figure => figure.Id == query.Figure),
+        };
+    }
+
+    private static FigureChoice ChoiceOf(UnitFigure figure, Overview top)
+    {
+        var view = top.View(figure);
+        var note = view.Note is null ? "" : $" ({view.Note})";
+        return new(view.Id, $"{view.Name}: {view.Number}{note}", view.Address ?? $"/units/{top.Unit}");
+    }
+
+    private async Task<IEnumerable<FigureChoice>> OfBoardAsync(FigureUrgingQuery query, ViewContext context)
+    {
+        if (await board.BoardAsync(context.Viewer, new(query.Unit, query.Period), context.Language) is not { } view)
+            return [];
+        var page = Addresses.With("/figures", ("unit", $"{query.Unit}"), ("period", query.Period));
+        return from line in view.Lines.Concat(view.Kinds)
+            where line is { Id: not Figure.Disciplined, NotInUse: false }
+            select new FigureChoice(
+                $"{FigureUrgingQuery.Board}/{line.Id}",
+                $"{line.Name}, {view.Period}: {line.Number}",
+                line.List ?? page
+            );
+    }
+
+    private async Task<IEnumerable<FigureChoice>> OfRecordsAsync(
+        string kind,
+        FigureUrgingQuery query,
+        ViewContext context
+    )
+    {
+        if (!IsOpenKind(kind, context.Today))
+            return [];
+        var books = await records.BooksAsync(context.Viewer, query.Unit, query.Period, context.Language) ?? [];
+        var period = context.Say(FigureQueries.PeriodOf(query.Period, context.Today).Name);
+        return from book in books
+            where book.Kind == kind
+            from figure in book.Figures.Index()
+            select new FigureChoice(
+                $"{FigureUrgingQuery.Records}/{kind}/{figure.Index}",
+                $"{figure.Item.Name}, {period}: {figure.Item.Words}",
+                figure.Item.Address ?? book.Address
+            );
+    }
+
+    internal bool IsOpenKind(string kind, DateOnly today) =>
+        referenceData.Current.Rules.OfficeKind(kind, today) is { IsRestricted: false };
+}

@@ -1,0 +1,66 @@
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+
+namespace Procedures.Api.Application.Leading;
+
+/// <summary>The late work of one unit at one step.</summary>
+/// <param name="Oldest">it names the step</param>
+/// <param name="UrgeAddress">null where the viewer leads none of the holders</param>
+public sealed record LateStepView(
+    string Procedure,
+    int Count,
+    LateRowView Oldest,
+    string Holders,
+    string Address,
+    string? UrgeAddress
+);
+
+/// <param name="Steps">those with most late work</param>
+public sealed record LateGroupView(string Place, int Count, string Address, IReadOnlyList<LateStepView> Steps);
+
+/// <summary>Sums up a long list of late work by unit and step, the largest first.</summary>
+public sealed class LateGroups(LateQueries late, Views views)
+{
+    private const int LongestPlainList = 10;
+    private const int UnitsOnPage = 8;
+    private const int MostSteps = 4;
+
+    /// <summary>A short list needs no groups, and neither does one that is narrowed to one place, person or case.</summary>
+    public static bool Suit(LateFilter filter, int count) =>
+        count > LongestPlainList && filter is { Holder: null, Case: null, Itself: false, HeldAbove: false };
+
+    /// <param name="filter">from <see cref="LateQueries.FilterFor"/></param>
+    /// <param name="cursor">the number of units on earlier pages</param>
+    public async Task<Page<LateGroupView>> PageAsync(
+        Viewer viewer,
+        LateFilter filter,
+        string? cursor,
+        Language language
+    )
+    {
+        var context = views.Context(viewer, language);
+        var work = await late.ShownAsync(filter.Unit);
+        var units = work.ByHoldingUnit(filter);
+        var skipped = int.TryParse(cursor, out var number) ? Math.Clamp(number, 0, units.Length) : 0;
+        var next = skipped + UnitsOnPage < units.Length ? $"{skipped + UnitsOnPage}" : null;
+        return new([.. units.Skip(skipped).Take(UnitsOnPage).Select(UnitView)], next);
+
+        LateGroupView UnitView(LateGroup unit) =>
+            new(
+                unit.PlaceName(context),
+                unit.Items.Count,
+                unit.Filter.Address,
+                [.. work.BySteps(unit).Take(MostSteps).Select(StepView)]
+            );
+
+        LateStepView StepView(LateGroup step) =>
+            new(
+                Procedure: context.Say(work.ProcedureName(step.Items[0])),
+                Count: step.Items.Count,
+                Oldest: LateQueries.Row(step.Items.MinBy(LateWork.PlaceOf)!, work, context),
+                Holders: LateWords.HoldersOf(step, context),
+                Address: step.Filter.EachAddress,
+                UrgeAddress: context.ToActOn(step.Items, step.Filter).Any() ? step.Filter.UrgeAddress : null
+            );
+    }
+}
