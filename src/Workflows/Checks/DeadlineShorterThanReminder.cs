@@ -19,10 +19,12 @@ internal sealed class DeadlineShorterThanReminder : DefinitionCheck
     {
         foreach (var step in drawing.Steps)
         {
-            if (step.Deadline is not { Remind: { } days } deadline || ShortestOf(drawing, deadline) is not { } allowed)
+            if (
+                step.Deadline is not { Plan.Designed: { } own } deadline
+                || ShortestOf(drawing, deadline) is not { } allowed
+            )
                 continue;
-            var early = Ladder
-                .Of(days)
+            var early = own
                 .Rungs.Where(rung => rung.Offset < 0)
                 .Select(rung => new Duration(-rung.Offset, rung.Unit))
                 .Where(before => WorkingDays.Of(before) >= WorkingDays.Of(allowed))

@@ -31,6 +31,8 @@ public static class DefinitionChecks
         new AssumedRule(),
         new DeadlineMissing(),
         new DeadlineShorterThanReminder(),
+        new ReminderToNobody(),
+        new NoLeaderReminded(),
         new SpanTooShort(),
         new TypedStatutoryDeadline(),
         new ClosesBeforeOpening(),
@@ -60,6 +62,7 @@ public static class DefinitionChecks
         new LeavesCircle(),
         new OpenedProcedure(),
         new NotAPerson(),
+        new PersonNotReached(),
         new MissingEnglish(),
     ];
 

@@ -37,6 +37,7 @@ public sealed class Drawing
                     .Select(use => (node, use is EitherUse either ? either.In(Definition) : use))
             ),
         ];
+        Schedules = [.. DrawnSchedule.In(Definition)];
         Mentions = [.. Checks.Mentions.All(this)];
     }
 
@@ -68,6 +69,8 @@ public sealed class Drawing
     internal ImmutableArray<(Node Node, Use Use)> Uses { get; }
 
     internal ImmutableArray<Mention> Mentions { get; }
+
+    internal ImmutableArray<DrawnSchedule> Schedules { get; }
 
     /// <summary>Every mail that a step sends.</summary>
     internal IEnumerable<(Node Node, MailUse Mail)> Mails =>

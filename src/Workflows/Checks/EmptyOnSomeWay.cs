@@ -16,10 +16,7 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var ways = new Dictionary<string, IReadOnlySet<string>>();
-        foreach (var (node, mail) in drawing.Mails)
-        foreach (
-            var (path, words) in new[] { ($"{mail.Path}.subject", mail.Subject), ($"{mail.Path}.text", mail.Words) }
-        )
+        foreach (var (node, path, words) in TextsOf(drawing))
         foreach (
             var name in words is null
                 ? []
@@ -32,7 +29,34 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
                     $"{At(node).Vi}: “{Label(drawing.Definition, name).Vi}” để trống trong thư khi hồ sơ không qua bước “{step.Vi}” hoặc bước này không ghi.",
                     $"{At(node).En}: “{Label(drawing.Definition, name).En}” is empty in the mail when the case has not gone through “{step.En}”, or nothing was given there."
                 );
+        foreach (var problem in drawing.Schedules.SelectMany(schedule => OwnFields(drawing.Definition, schedule)))
+            yield return problem;
     }
+
+    private static IEnumerable<(Node Node, string Path, Text? Words)> TextsOf(Drawing drawing)
+    {
+        foreach (var (node, mail) in drawing.Mails)
+        {
+            yield return (node, $"{mail.Path}.subject", mail.Subject);
+            yield return (node, $"{mail.Path}.text", mail.Words);
+        }
+        foreach (var schedule in drawing.Schedules.Where(schedule => schedule.Node is not null))
+        foreach (var (path, note) in schedule.Notes)
+            yield return (drawing.Definition[schedule.Node!], path, note);
+    }
+
+    /// <summary>A reminder is sent while the form of its step is still open.</summary>
+    private IEnumerable<DefinitionProblem> OwnFields(Definition definition, DrawnSchedule schedule) =>
+        from mention in schedule.Mentions
+        from reference in mention.References
+        where !reference.IsRule && reference.Name.Split('.')[0] == schedule.Node
+        let label = Label(definition, reference.Name)
+        select Warning(
+            schedule.Node,
+            mention.Path,
+            $"{schedule.Name.Vi}: “{label.Vi}” còn trống khi nhắc, vì bước này chưa xong.",
+            $"{schedule.Name.En}: “{label.En}” is still empty in the reminder, because this step is not done yet."
+        );
 
     /// <summary>Names the step that may leave the value empty. Returns null if the value is always set, or if no step fills it.</summary>
     private static Text? Missed(

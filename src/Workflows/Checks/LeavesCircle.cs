@@ -1,3 +1,4 @@
+using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Rules;
 
@@ -14,7 +15,28 @@ internal sealed class LeavesCircle : DefinitionCheck
     internal override bool OnlyWarns => true;
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
-        [.. drawing.Definition.HasCircle ? Mails(drawing) : [], .. Cases(drawing)];
+        [.. drawing.Definition.HasCircle ? Mails(drawing) : [], .. Reminders(drawing), .. Cases(drawing)];
+
+    private IEnumerable<DefinitionProblem> Reminders(Drawing drawing)
+    {
+        foreach (var schedule in drawing.Schedules.Where(schedule => schedule.IsRestricted))
+        {
+            foreach (var (path, _) in schedule.Notes)
+                yield return Warning(
+                    schedule.Node,
+                    path,
+                    $"{schedule.Name.Vi}: thư về việc hạn chế người biết không nêu nội dung, nên lời nhắc này không được gửi.",
+                    $"{schedule.Name.En}: an email about restricted work has no details, so this sentence is not sent."
+                );
+            foreach (var (path, _) in schedule.Recipients.Where(recipient => recipient.To != LadderRung.Handler))
+                yield return Warning(
+                    schedule.Node,
+                    path,
+                    $"{schedule.Name.Vi}: đây là việc hạn chế người biết, nên người không xử lý có thể không được nhắc.",
+                    $"{schedule.Name.En}: this work is restricted, so people other than the assignee may not be reminded."
+                );
+        }
+    }
 
     private IEnumerable<DefinitionProblem> Mails(Drawing drawing)
     {

@@ -58,6 +58,7 @@ internal static class Mentions
                 .Start.Openings.Index()
                 .SelectMany(opening => OfOpening(opening.Item, $"start.openings[#{opening.Index}]")),
             .. OfSpans(definition),
+            .. drawing.Schedules.SelectMany(schedule => schedule.Mentions),
             .. definition
                 .Interrupts.Index()
                 .SelectMany(interrupt => OfInterrupt(interrupt.Item, $"interrupts[#{interrupt.Index}]")),

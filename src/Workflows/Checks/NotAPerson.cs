@@ -24,7 +24,7 @@ internal sealed class NotAPerson : DefinitionCheck
             );
 
     /// <summary>Returns the type of a path's value. Returns null for an unknown path, which another check reports.</summary>
-    private static string? TypeOf(Drawing drawing, string path)
+    internal static string? TypeOf(Drawing drawing, string path)
     {
         if (SystemPaths.Find(path, drawing.Facts.Known.Roles) is { } system)
             return system.Type;

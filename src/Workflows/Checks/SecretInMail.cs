@@ -13,6 +13,8 @@ internal sealed class SecretInMail : DefinitionCheck
 
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
+        foreach (var problem in drawing.Schedules.SelectMany(schedule => InReminders(drawing.Definition, schedule)))
+            yield return problem;
         // The mails of a case that is itself need-to-know name its number and nothing else.
         if (drawing.Definition.Class.IsNeedToKnow())
             yield break;
@@ -31,6 +33,23 @@ internal sealed class SecretInMail : DefinitionCheck
                     path,
                     $"{At(node).Vi}: thư nêu “{merged.Name}”, {why.Vi}.",
                     $"{At(node).En}: the mail tells “{merged.Name}”, {why.En}."
+                );
+    }
+
+    private IEnumerable<DefinitionProblem> InReminders(Definition definition, DrawnSchedule schedule)
+    {
+        // the history names the recipients, so an open reminder must not take them from a secret field
+        var told = schedule.Mentions.Where(mention =>
+            !schedule.IsRestricted || schedule.Notes.Any(note => note.Path == mention.Path)
+        );
+        foreach (var mention in told)
+        foreach (var merged in mention.References.Where(reference => !reference.IsRule))
+            if (Secret(definition, null, merged.Name, []) is { } why)
+                yield return Error(
+                    schedule.Node,
+                    mention.Path,
+                    $"{schedule.Name.Vi}: thư nhắc nêu “{merged.Name}”, {why.Vi}.",
+                    $"{schedule.Name.En}: the reminder tells “{merged.Name}”, {why.En}."
                 );
     }
 

@@ -36,6 +36,9 @@ internal sealed partial class UnknownBracket : DefinitionCheck
             if (paper.Html is { } html)
                 yield return (node, $"{path}.html", PaperTemplate.Mark().Replace(html, ""));
         }
+        foreach (var schedule in drawing.Schedules)
+        foreach (var (path, note) in schedule.Notes)
+            yield return (schedule.Node, path, $"{note.Vi}\n{note.English}");
         foreach (var (node, mail) in drawing.Mails)
         {
             yield return (node.Id, $"{mail.Path}.subject", $"{mail.Subject?.Vi}\n{mail.Subject?.English}");

@@ -132,6 +132,9 @@ internal sealed class UnknownRoleOrPlace : DefinitionCheck
             for (var who = first; who is not null; (who, at) = (who.OrElse, $"{at}.orElse"))
                 yield return (node, at, who);
         }
+        foreach (var schedule in drawing.Schedules)
+        foreach (var (path, who) in schedule.Posts)
+            yield return (schedule.Node, path, who);
     }
 
     private DefinitionProblem NoPlace(Drawing drawing, string? node, string path, string place) =>

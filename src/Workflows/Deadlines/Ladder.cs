@@ -4,13 +4,22 @@ namespace Procedures.Deadlines;
 
 /// <summary>One reminder of a ladder: its distance from the due day, and its recipients.</summary>
 /// <param name="Offset">negative before the due day, zero on it, positive after</param>
-/// <param name="To">"handler" (who has the work item), "head" (head or secretary of the handling body), a case person ("helper"), or role@place ("organisation-officer@above")</param>
+/// <param name="To">"handler" (who has the work item), "head" (head or secretary of the handling body), a case person ("helper", or a path such as "subject.person"), or role@place ("organisation-officer@above")</param>
 /// <param name="Repeat">how the rung repeats; "5 working-days digest" means every five working days, as a line of the digest</param>
 public sealed record LadderRung(int Offset, DeadlineUnit Unit, ImmutableArray<string> To, string? Repeat = null)
 {
     /// <summary>A day of the month that replaces the offset. The rung falls on the first such day after the due day.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? OnDay { get; init; }
+
+    /// <summary>The office's own sentence, with merge fields. Only a row of a drawn schedule sends it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Text? Note { get; init; }
+
+    internal const string Handler = "handler",
+        Head = "head";
+
+    internal bool IsSameAs(LadderRung other) => this with { To = other.To } == other && To.SequenceEqual(other.To);
 
     /// <summary>The parsed <see cref="Repeat"/>; null when the rung goes out once.</summary>
     /// <exception cref="FormatException">The words are not "amount unit channel".</exception>
@@ -22,7 +31,10 @@ public sealed record LadderRung(int Offset, DeadlineUnit Unit, ImmutableArray<st
 /// <param name="Channel">"digest" (a line of the morning digest) or "mail"</param>
 public sealed record LadderRepeat(Duration Every, string Channel)
 {
-    internal static LadderRepeat Parse(string text)
+    internal static LadderRepeat Parse(string text) =>
+        TryParse(text) ?? throw new FormatException($"a ladder repeats as \"5 working-days digest\", not \"{text}\"");
+
+    internal static LadderRepeat? TryParse(string text)
     {
         var words = text.Split(' ');
         if (
@@ -33,7 +45,7 @@ public sealed record LadderRepeat(Duration Every, string Channel)
             && words[2] is "digest" or "mail"
         )
             return new(new(amount, words[1] == "days" ? DeadlineUnit.Days : DeadlineUnit.WorkingDays), words[2]);
-        throw new FormatException($"a ladder repeats as \"5 working-days digest\", not \"{text}\"");
+        return null;
     }
 }
 
@@ -62,6 +74,10 @@ public sealed record Ladder(string Id, ImmutableArray<LadderRung> Rungs)
             );
         }
     }
+
+    /// <summary>The reminders in the order in which they are sent. On one day, those with a sentence come last.</summary>
+    internal IEnumerable<(DateOnly On, LadderRung Rung)> InOrder(DateOnly due, WorkingCalendar calendar) =>
+        Reminders(due, calendar).OrderBy(reminder => (reminder.On, reminder.Rung.Note is not null));
 
     /// <summary>Returns the first such day of a month after the due day. In a month that is too short, the last day is used.</summary>
     private static DateOnly FirstAfter(DateOnly due, int ofMonth)

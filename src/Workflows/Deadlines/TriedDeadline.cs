@@ -57,15 +57,12 @@ public sealed record TriedDeadline(
                 null,
                 Refusal.At("ladder", "unknown-rule", new("Không có mốc nhắc này.", "There is no such ladder."))
             );
-        var ladder =
-            drawn.Remind is { } days ? Ladder.Of(days)
-            : drawn.Ladder is { } rule ? rules.At(rule, start, province).Ladder
-            : null;
+        var ladder = drawn.Plan.Find(rules, start, province);
         return (
             new TriedDeadline(
                 due,
                 explanation,
-                due is { } end && ladder is not null ? [.. ladder.Reminders(end, calendar)] : [],
+                due is { } end && ladder is not null ? [.. ladder.InOrder(end, calendar)] : [],
                 asks
             ),
             null

@@ -10,6 +10,8 @@ internal static class DeadlineReading
     private const int Longest = 1000,
         MostReminders = 12;
 
+    private const int LongestNote = 1000;
+
     public static StepDeadline? Read(Source source)
     {
         if (!source.IsObject)
@@ -32,6 +34,7 @@ internal static class DeadlineReading
         {
             Lasts = [.. source["lasts"].Items.Select(Length).OfType<ChosenLength>()],
             Remind = Days(source["remind"]),
+            Schedule = Schedule(source["schedule"]),
         };
         if (deadline is { Rule: null, Due: null } && !source["lasts"].Items.Any())
             source.Error(
@@ -45,7 +48,6 @@ internal static class DeadlineReading
 
     private static ChosenLength? Length(Source source)
     {
-        var unit = source["unit"].Text;
         if (source["amount"].Whole is not (> 0 and <= Longest and var amount))
         {
             source["amount"]
@@ -55,15 +57,93 @@ internal static class DeadlineReading
                 );
             return null;
         }
+        return Unit(source["unit"]) is { } unit
+            ? new ChosenLength(source["when"].Condition, new Duration(amount, unit))
+            : null;
+    }
+
+    private static DeadlineUnit? Unit(Source source)
+    {
+        var name = source.Text;
         foreach (var known in Enum.GetValues<DeadlineUnit>())
-            if (JsonNamingPolicy.KebabCaseLower.ConvertName(known.ToString()) == unit)
-                return new ChosenLength(source["when"].Condition, new Duration(amount, known));
-        source["unit"]
-            .Error(
-                "Chọn đơn vị: ngày làm việc, ngày, tháng hoặc năm.",
-                "Choose the unit: working days, days, months or years."
-            );
+            if (JsonNamingPolicy.KebabCaseLower.ConvertName(known.ToString()) == name)
+                return known;
+        source.Error(
+            "Chọn đơn vị: ngày làm việc, ngày, tháng hoặc năm.",
+            "Choose the unit: working days, days, months or years."
+        );
         return null;
+    }
+
+    /// <summary>Reads reminder rows in the order of the file. A faulty row keeps its place, so that checks can point at the others.</summary>
+    public static ImmutableArray<LadderRung>? Schedule(Source source)
+    {
+        if (source.IsNothing)
+            return null;
+        if (source.Items.Count() > MostReminders)
+            source.Error(
+                $"Một thời hạn có nhiều nhất {MostReminders} lần nhắc.",
+                $"A deadline has {MostReminders} reminders at most."
+            );
+        return [.. source.Items.Take(MostReminders).Select(Row)];
+    }
+
+    private static LadderRung Row(Source source)
+    {
+        var unit = source["unit"].IsNothing ? null : Unit(source["unit"]);
+        return new(
+            Offset(source["offset"]),
+            unit ?? DeadlineUnit.WorkingDays,
+            source["to"].Texts,
+            Repeat(source["repeat"])
+        )
+        {
+            OnDay = DayOfMonth(source["onDay"]),
+            Note = Note(source["note"]),
+        };
+    }
+
+    private static int Offset(Source source)
+    {
+        if (source.Whole is >= -Longest and <= Longest and var offset)
+            return offset;
+        source.Error(
+            $"Nhập số ngày nhắc trước hoặc sau hạn: số nguyên, không quá {Longest}.",
+            $"Enter the days before or after the due day: a whole number up to {Longest}."
+        );
+        return 0;
+    }
+
+    private static int? DayOfMonth(Source source)
+    {
+        if (source.IsNothing || source.Whole is >= 1 and <= 31)
+            return source.Whole;
+        source.Error("Ngày trong tháng là số từ 1 đến 31.", "The day of the month is a number from 1 to 31.");
+        return null;
+    }
+
+    private static string? Repeat(Source source)
+    {
+        var text = source.Text;
+        if (text is null || LadderRepeat.TryParse(text) is { Every.Amount: <= Longest })
+            return text;
+        source.Error("Cách nhắc lại không đọc được.", "Write the repetition as “5 working-days digest”.");
+        return null;
+    }
+
+    /// <summary>A sentence that is typed in one language only serves both.</summary>
+    private static Text? Note(Source source)
+    {
+        var vietnamese = (source.IsObject ? source["vi"] : source).Text?.Trim() ?? "";
+        var english = source["en"].Text?.Trim() ?? "";
+        if (Math.Max(vietnamese.Length, english.Length) > LongestNote)
+            source.Error(
+                $"Lời nhắc dài quá {LongestNote} ký tự.",
+                $"The sentence is longer than {LongestNote} characters."
+            );
+        if (vietnamese.Length == 0)
+            return english.Length == 0 ? null : new Text(english);
+        return new Text(vietnamese, english.Length == 0 ? null : english);
     }
 
     private static ImmutableArray<int>? Days(Source source)

@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using Procedures.Deadlines;
 using Procedures.Papers;
 using Procedures.Steps;
 
@@ -211,6 +212,11 @@ public sealed record Span(
 )
 {
     public Term? Due { get; init; }
+
+    /// <summary>The span's own reminder rows, used instead of a ladder.</summary>
+    public ImmutableArray<LadderRung>? Schedule { get; init; }
+
+    internal ReminderPlan Plan => new(Schedule, null, Ladder);
 
     /// <summary>Steps off the usual path. They are skipped when the deadlines inside the span are added up.</summary>
     public ImmutableArray<string> Without { get; init; } = [];

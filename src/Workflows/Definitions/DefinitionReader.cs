@@ -192,6 +192,7 @@ internal sealed class DefinitionReader(Source source)
         )
         {
             Due = source["due"].Term,
+            Schedule = DeadlineReading.Schedule(source["schedule"]),
             Watch = source["watch"].Flag,
             Without = source["without"].Texts,
             BreachReason = source["breachReason"].Text,

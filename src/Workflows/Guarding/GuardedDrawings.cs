@@ -1,3 +1,4 @@
+using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Steps;
 
@@ -67,6 +68,11 @@ public static class GuardedDrawings
             foreach (var (name, value) in activity.Where(property => !Harmless.Contains(property.Key)))
                 if (NamesSecret(value) || (isGuarded && name != "deadline"))
                     Add($"{id}.{name}", value);
+            // a reminder tells its recipients that the secret step is open
+            if (secretSteps.Contains(id) && definition.Nodes.GetValueOrDefault(id) is HumanStep step)
+                foreach (var recipient in (step.Deadline?.Schedule ?? []).SelectMany(row => row.To))
+                    if (recipient != LadderRung.Handler)
+                        Add($"{id} reminds {recipient}", true);
 
             // the path that a case takes from here reveals what was decided here
             var branchesOnSecret = definition.Nodes.GetValueOrDefault(id) is not HumanStep && NamesSecret(activity);

@@ -22,6 +22,10 @@ public sealed partial class OrganisationDirectory
             "grassroots" => Nearest(caseOrganisation, on, OrganisationTypes.IsGrassroots) ?? caseOrganisation,
             "above" => Above(actingBody ?? caseOrganisation, on),
             "decider" => decider,
+            // the type of a commune has changed with the law, but it has always been directly under the province
+            Places.Commune => AncestorsAt(caseOrganisation, on)
+                .Prepend(caseOrganisation)
+                .LastOrDefault(place => place != Root, Root),
             "province" => Root,
             // these places can be resolved only from the case's own data
             Places.Former or Places.Handler => null,

@@ -9,6 +9,7 @@ public static class Places
         Above = "above",
         Proposer = "proposer",
         Decider = "decider",
+        Commune = "commune",
         Province = "province",
         Former = "former",
         Handler = "handler";
@@ -22,6 +23,7 @@ public static class Places
         (Above, new("Cấp ủy cấp trên trực tiếp", "The next committee above")),
         (Proposer, new("Tập thể đề nghị theo bảng thẩm quyền", "The proposing body by the competence table")),
         (Decider, new("Tập thể quyết định theo bảng thẩm quyền", "The deciding body by the competence table")),
+        (Commune, new("Đảng ủy xã, phường hoặc tương đương", "The commune, ward or equivalent committee")),
         (Province, new("Tỉnh ủy", "The province")),
         (Former, new("Chi bộ cũ, nơi chuyển đi trong kỳ", "The cell left in the period")),
         (Handler, new("Tổ chức đã làm bước trước", "The organisation that handled the step before")),

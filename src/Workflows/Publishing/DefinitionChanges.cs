@@ -164,8 +164,14 @@ public static class DefinitionChanges
                         $"Thời hạn “{span.Name.Vi}”: {instead.Vi}.",
                         $"The deadline “{span.Name.En}”: {instead.En}."
                     );
-                else if (!Same(Member(beforeFile, "spans", span.Id), Member(afterFile, "spans", span.Id)))
+                else if (!Same(SpanWithoutReminders(beforeFile, span.Id), SpanWithoutReminders(afterFile, span.Id)))
                     Say(null, $"Thời hạn “{span.Name.Vi}” thay đổi.", $"The deadline “{span.Name.En}” changed.");
+                foreach (var change in was is null ? [] : ReminderChanges(was.Plan, span.Plan))
+                    Say(
+                        null,
+                        $"Thời hạn “{span.Name.Vi}”: {change.Vi}.",
+                        $"The deadline “{span.Name.En}”: {change.En}."
+                    );
             }
             foreach (var gone in before.Spans.Where(span => after.Spans.All(each => each.Id != span.Id)))
                 Say(null, $"Bỏ thời hạn “{gone.Name.Vi}”.", $"The deadline “{gone.Name.En}” is gone.");
@@ -385,14 +391,8 @@ public static class DefinitionChanges
                         now.Statutory ? "hạn nay là pháp định" : "hạn nay là nội bộ",
                         now.Statutory ? "its deadline is now statutory" : "its deadline is now internal"
                     );
-                if (
-                    old.Ladder != now.Ladder
-                    || !Same(
-                        Raw(beforeFile, step.Id)["deadline"]?["remind"],
-                        Raw(afterFile, step.Id)["deadline"]?["remind"]
-                    )
-                )
-                    About(step, "mốc nhắc thay đổi", "its reminders changed");
+                foreach (var change in ReminderChanges(old.Plan, now.Plan))
+                    About(step, change.Vi, change.En);
                 if (
                     !Same(Raw(beforeFile, step.Id)["deadline"]?["from"], Raw(afterFile, step.Id)["deadline"]?["from"])
                     || !Same(
@@ -404,6 +404,21 @@ public static class DefinitionChanges
                     About(step, "ngày bắt đầu tính hạn thay đổi", "its deadline counts from another day");
             }
         }
+
+        private IEnumerable<Text> ReminderChanges(Deadlines.ReminderPlan was, Deadlines.ReminderPlan now)
+        {
+            if (was.IsSameAs(now))
+                return [];
+            var changed = new Text("mốc nhắc thay đổi", "its reminders changed");
+            if (was.Designed is null && now.Designed is null)
+                return [changed];
+            var oldRows = was.Find(rules, on, province)?.Rungs ?? [];
+            var newRows = now.Find(rules, on, province)?.Rungs ?? [];
+            return new ReminderWords(roles, after).Changes(oldRows, newRows).DefaultIfEmpty(changed);
+        }
+
+        private static JsonNode? SpanWithoutReminders(WorkflowDocument file, string id) =>
+            Without(Member(file, "spans", id), "ladder", "schedule");
 
         private void OfLines()
         {

@@ -406,7 +406,7 @@ public sealed record DeadlineEnded(int Deadline, string Of, DateOnly? On, int La
 }
 
 /// <summary>A rung of the ladder: a mail to these persons about this deadline. Sent once per rung.</summary>
-/// <param name="Rung">The index of the rung in the ladder. Earlier rungs count as sent too.</param>
+/// <param name="Rung">The index of the rung, in the order of sending. Earlier rungs count as sent too.</param>
 public sealed record Reminded(
     int Deadline,
     string Of,

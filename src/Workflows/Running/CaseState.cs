@@ -463,6 +463,10 @@ public sealed record Deadline
 
     /// <summary>In place of a ladder: the days that the drawing itself names, as <see cref="StepDeadline.Remind"/>.</summary>
     public ImmutableArray<int>? Remind { get; init; }
+
+    /// <summary>In place of a ladder: the drawing's own rows, as <see cref="StepDeadline.Schedule"/>.</summary>
+    public ImmutableArray<LadderRung>? Schedule { get; init; }
+    internal ReminderPlan Plan => new(Schedule, Remind, Ladder);
     public required DateOnly Start { get; init; }
     public required DateOnly Due { get; init; }
     public DateOnly OriginalDue { get; init; }

@@ -34,6 +34,7 @@ internal sealed partial class Run
     internal DeadlineCounting Counting => field ??= new(this);
     internal CaseSpans Spans => field ??= new(this);
     internal CaseTimers Timers => field ??= new(this);
+    internal DeadlineReminders DeadlineReminders => field ??= new(this);
     internal Reminders Reminders => field ??= new(this);
     internal DeadlineMigration DeadlineMigration => field ??= new(this);
     internal PeriodCases Periods => field ??= new(this);

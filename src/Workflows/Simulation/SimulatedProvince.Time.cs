@@ -83,6 +83,13 @@ public sealed partial class SimulatedProvince
             [.. cases.SelectMany(@case => @case.State.WorkItems.Keys.Select(item => (@case.Id, item)))];
     }
 
+    /// <summary>The day of a deadline's reminder, by its place in the drawing or the preset; null if there is no such row.</summary>
+    public DateOnly? DayOfReminder(Deadline deadline, int row)
+    {
+        var reminders = deadline.Plan.Find(Rules, deadline.Start, scene.Province)?.Reminders(deadline.Due, Calendar);
+        return reminders?.Select(reminder => (DateOnly?)reminder.On).ElementAtOrDefault(row);
+    }
+
     /// <summary>To 08:00 of a day.</summary>
     public SimulatedRun AdvanceTo(DateOnly day) => AdvanceTo(Instant.StartOf(day) + TimeSpan.FromHours(8));
 

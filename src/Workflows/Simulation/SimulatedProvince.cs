@@ -414,11 +414,8 @@ public sealed partial class SimulatedProvince
     {
         var deadline = before.Deadlines.GetValueOrDefault(reminded.Deadline)
             ?? @case.State.Deadlines.GetValueOrDefault(reminded.Deadline);
-        if (deadline?.Remind is { } days)
-            return days[reminded.Rung];
-        return deadline?.Ladder is { } ladder && Rules.TryAt(ladder, deadline.Start, out var rule)
-            ? rule.Ladder.Rungs[reminded.Rung].Offset
-            : null;
+        var ladder = deadline?.Plan.Find(Rules, deadline.Start, scene.Province);
+        return ladder?.InOrder(reminded.Due, Calendar).ElementAt(reminded.Rung).Rung.Offset;
     }
 
     /// <summary>Returns another open case that contains the same identity number.</summary>

@@ -25,6 +25,11 @@ public sealed record StepDeadline(
     /// </summary>
     public ImmutableArray<int>? Remind { get; init; }
 
+    /// <summary>The step's own reminder rows, used instead of a ladder and of <see cref="Remind"/>.</summary>
+    public ImmutableArray<LadderRung>? Schedule { get; init; }
+
+    internal ReminderPlan Plan => new(Schedule, Remind, Ladder);
+
     internal Duration? LengthFor(IValues values) =>
         Lasts.FirstOrDefault(length => length.When?.Holds(values) != false)?.Length;
 }

@@ -106,6 +106,7 @@ public sealed class DescriptorTests(AHost host) : IClassFixture<AHost>
                 "above",
                 "proposer",
                 "decider",
+                "commune",
                 "province",
                 "former",
                 "handler",

@@ -11,6 +11,20 @@ public sealed class GuardedDrawingsTests
     [Theory]
     [InlineData("admission", "cell-vote", "who", ByAdministrator, false)]
     [InlineData("admission", "political-review", "deadline", """{"rule":"probation"}""", false)]
+    [InlineData(
+        "admission",
+        "political-review",
+        "deadline",
+        """{"rule":"probation","schedule":[{"offset":1,"to":"clerk@commune"}]}""",
+        true
+    )]
+    [InlineData(
+        "admission",
+        "dossier-appraisal",
+        "deadline",
+        """{"rule":"probation","schedule":[{"offset":1,"to":"clerk@commune","note":"{subject.name}"}]}""",
+        false
+    )]
     [InlineData("admission", "political-review", "who", ByAdministrator, true)]
     [InlineData("admission", "political-review", "class", "\"B\"", true)]
     [InlineData("admission", "cell-vote", "help", """{"vi":"{political-review.outcome}"}""", true)]

@@ -65,7 +65,21 @@ public sealed class DefinitionChangesTests
                 "Bước 1 “Kiểm tra”: hạn 20 thay vì 15 ngày làm việc.",
                 "due in 20 instead of 15 working days"
             },
-            { "check.deadline.remind", "[-2,0]", "Bước 1 “Kiểm tra”: mốc nhắc thay đổi.", "reminders changed" },
+            {
+                "check.deadline.remind",
+                "[-2,0]",
+                "Bước 1 “Kiểm tra”: bỏ lần nhắc quá hạn 2 ngày làm việc → người xử lý, người đứng đầu đơn vị xử lý.",
+                "no longer reminds 2 working days after"
+            },
+            {
+                "check.deadline.schedule",
+                """
+                    [{"offset":-2,"to":"handler"},{"offset":0,"to":"handler"},{"offset":2,"to":["handler","head"]},
+                     {"offset":3,"to":"clerk@province","note":"Xem {case.number}"}]
+                    """,
+                "Bước 1 “Kiểm tra”: thêm lần nhắc quá hạn 3 ngày làm việc → Văn thư (Tỉnh ủy), kèm lời nhắc “Xem [Số hồ sơ]”.",
+                "new reminder 3 working days after"
+            },
             {
                 "decide.deadline",
                 "{\"lasts\":{\"amount\":2,\"unit\":\"months\"}}",

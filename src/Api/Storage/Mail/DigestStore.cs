@@ -2,6 +2,7 @@ using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
+using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Digests;
 using Procedures.Organisations;
@@ -309,7 +310,7 @@ public sealed class DigestStore
                         [],
                         [],
                         referenceData.CalendarOf(head.Organisation, today),
-                        Every(null, today)
+                        Every([], today)
                     ),
                     head,
                     "",
@@ -328,17 +329,20 @@ public sealed class DigestStore
                 return known;
             var definition = referenceData.Definitions.Find(version);
             var span = definition?.Spans.FirstOrDefault(otherSpan => otherSpan.Id == of);
-            var ladder = span is not null
-                ? span.Ladder
-                : (definition?.Nodes.GetValueOrDefault(of) as HumanStep)?.Deadline?.Ladder;
-            return drawn[(version, of)] = (span is not { ComesByItself: true }, Every(ladder, due));
+            var ofStep = (definition?.Nodes.GetValueOrDefault(of) as HumanStep)?.Deadline;
+            var rows = span is not null
+                ? span.Schedule ?? RowsOf(span.Ladder, due)
+                : ofStep?.Schedule ?? RowsOf(ofStep?.Ladder, due);
+            return drawn[(version, of)] = (span is not { ComesByItself: true }, Every(rows, due));
         }
 
-        private int Every(string? ladder, DateOnly on) =>
-            ladder is not null
-            && referenceData.Rules.TryAt(ladder, on, out var value, referenceData.Province)
-            && value.Ladder.Rungs.Select(rung => rung.Again).FirstOrDefault(again => again?.Channel == "digest")
-                is { } repeat
+        private ImmutableArray<LadderRung> RowsOf(string? ladder, DateOnly on) =>
+            ladder is not null && referenceData.Rules.TryAt(ladder, on, out var value, referenceData.Province)
+                ? value.Ladder.Rungs
+                : [];
+
+        private int Every(ImmutableArray<LadderRung> rows, DateOnly on) =>
+            rows.Select(rung => rung.Again).FirstOrDefault(again => again?.Channel == "digest") is { } repeat
                 ? repeat.Every.Amount
                 : referenceData.Rules.At("digest.repeat", on, referenceData.Province).Duration.Duration.Amount;
     }

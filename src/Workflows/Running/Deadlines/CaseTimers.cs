@@ -1,6 +1,4 @@
-using Procedures.Deadlines;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Steps;
 
 namespace Procedures.Running;
@@ -22,7 +20,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
             PassWait(deadline);
         else
         {
-            Remind(deadline);
+            Run.DeadlineReminders.SendDue(deadline);
             Pass(State.Deadlines[passed.Deadline]);
             FollowRungs(deadline);
         }
@@ -66,35 +64,6 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         Run.Leave(token, WaitStep.Due, token.From);
     }
 
-    /// <summary>
-    /// Sends the latest rung that is due. Earlier rungs count as sent, so that nobody gets two mails about one deadline at once.
-    /// </summary>
-    private void Remind(Deadline deadline)
-    {
-        var due = Run
-            .Counting.Rungs(deadline)
-            .Where(rung =>
-                !deadline.Sent.Contains(rung.Index) && Now >= Instant.StartOf(rung.On) + DeadlineCounting.Morning
-            )
-            .ToArray();
-        if (due.Length == 0)
-            return;
-        var (index, on, rung) = due[^1];
-        var sent = Run.Counting.Schedule(deadline with { Sent = deadline.Sent.Union(Enumerable.Range(0, index + 1)) });
-        Emit(
-            new Reminded(
-                deadline.Id,
-                deadline.Of,
-                index,
-                on,
-                deadline.Due,
-                Calendar.WorkingDaysBetween(Today, deadline.Due),
-                Recipients(deadline, rung),
-                sent.Next
-            )
-        );
-    }
-
     /// <summary>On the day after the due day, records the lateness and starts the overdue path. This happens once.</summary>
     private void Pass(Deadline deadline)
     {
@@ -125,64 +94,6 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         foreach (var line in Definition.Map.From(host.Step, HumanStep.Overdue))
             Run.Place(line.To, State.Tokens[host.Token].Scope, host.Step, host.Step, host.Id);
     }
-
-    private ImmutableArray<Recipient> Recipients(Deadline deadline, LadderRung rung)
-    {
-        var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
-        var span = deadline.IsSpan ? Definition.Spans.FirstOrDefault(otherSpan => otherSpan.Id == deadline.Of) : null;
-        var handlers =
-            item is not null
-                ? item
-                    .Assignees.Where(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy)
-                    .ToImmutableArray()
-            : span is not null
-                ?
-                [
-                    .. span
-                        .Who.SelectMany(who =>
-                            StepContext.Try(() => Run.Routing.Assignees(who, null).ToArray(), out _) ?? []
-                        )
-                        .DistinctBy(assignee => assignee.Person),
-                ]
-            : [];
-        // if the rules cannot name one recipient, the others are still reminded
-        var found = rung.To.SelectMany(to =>
-            StepContext.Try(() => RecipientsNamed(to, handlers).ToArray(), out _) ?? []
-        );
-        return [.. found.DistinctBy(recipient => recipient.Person)];
-    }
-
-    private IEnumerable<Recipient> RecipientsNamed(string to, ImmutableArray<Assignee> handlers)
-    {
-        var people = to switch
-        {
-            "handler" => handlers,
-            "head" => handlers.Select(handler => handler.Organisation).Distinct().SelectMany(place => Heads(place)),
-            _ when to.Split('@') is [var role, var of] => Run.Routing.PlaceOf(
-                of,
-                handlers.FirstOrDefault()?.Organisation
-            )
-                is { } place
-                ? Run.Routing.Holders(role, place)
-                : [],
-            _ => Run.Routing.CasePerson(CasePersonPath(to)) ?? [],
-        };
-        return people.Select(person => new Recipient(person.Person, person.Name, to));
-    }
-
-    private ImmutableArray<Assignee> Heads(OrganisationId place) =>
-        Run.Routing.Holders(
-            OrganisationTypes.IsCell(Facts.Organisations.TypeAt(place, Today))
-                ? Roles.CellSecretary
-                : Roles.CommitteeSecretary,
-            place
-        );
-
-    private string CasePersonPath(string person) =>
-        Definition.Terms.ContainsKey(person)
-            ? $"terms.{person}"
-            : State.Visits.Keys.Select(step => $"{step}.{person}").FirstOrDefault(path => !Values().At(path).IsEmpty)
-                ?? $"subject.{person}";
 
     internal void Await(Token token, WaitStep wait)
     {

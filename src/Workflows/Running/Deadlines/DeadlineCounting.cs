@@ -112,29 +112,29 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         );
     }
 
-    /// <summary>Marks the rungs that are already in the past as sent, so that they are not sent late.</summary>
-    private Deadline Skip(Deadline deadline) =>
-        deadline with
-        {
-            Sent =
-            [
-                .. Rungs(deadline)
-                    .Where(rung => rung.On < Today || (rung.On == Today && Now > Instant.StartOf(rung.On) + Morning))
-                    .Select(rung => rung.Index),
-            ],
-        };
+    /// <summary>
+    /// Marks the rungs that are already in the past as sent, so that they are not sent late. A statutory limit that
+    /// turns out to be over already keeps its rungs after the due day: nobody has been notified of the delay yet.
+    /// </summary>
+    private Deadline Skip(Deadline deadline)
+    {
+        var mustEscalate =
+            deadline is { Statutory: true, Passed: false } && Run.Spans.Drawn(deadline) is not { ComesByItself: true };
+        var skipped = Rungs(deadline)
+            .Where(rung => Now > Instant.StartOf(rung.On) + Morning)
+            .Where(rung => !mustEscalate || rung.On <= deadline.Due);
+        return deadline with { Sent = [.. skipped.Select(rung => rung.Index)] };
+    }
 
     /// <summary>With a new due day the ladder starts again.</summary>
     internal Deadline Afresh(Deadline deadline) => Schedule(Skip(deadline));
 
     internal IEnumerable<(int Index, DateOnly On, LadderRung Rung)> Rungs(Deadline deadline) =>
-        LadderOf(deadline)?.Reminders(deadline.Due, Calendar).Select((rung, index) => (index, rung.On, rung.Rung))
-        ?? [];
+        LadderOf(deadline)?.InOrder(deadline.Due, Calendar).Select((rung, index) => (index, rung.On, rung.Rung)) ?? [];
 
     private Ladder? LadderOf(Deadline deadline) =>
-        deadline.Remind is { } days ? Ladder.Of(days)
-        : deadline.Ladder is { } ladder ? Facts.Rules.At(ladder, deadline.Start, Facts.Province).Ladder
-        : null;
+        deadline.Plan.Designed
+        ?? (deadline.Ladder is { } preset ? Facts.Rules.At(preset, deadline.Start, Facts.Province).Ladder : null);
 
     /// <summary>Sets the next timer: the next reminder, or the day after the due day. A paused deadline has no timer.</summary>
     internal Deadline Schedule(Deadline deadline)

@@ -54,6 +54,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                     Statutory = drawn.Statutory,
                     Ladder = drawn.Ladder,
                     Remind = drawn.Remind,
+                    Schedule = drawn.Schedule,
                 },
                 own,
                 drawn.Rule,
@@ -74,6 +75,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                     {
                         Statutory = drawn.Statutory,
                         Ladder = drawn.Ladder,
+                        Schedule = drawn.Schedule,
                     },
                     running,
                     drawn.Rule,
@@ -156,26 +158,35 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
         if (Same(next, was))
             return;
         next = next with { Passed = was.Passed && (next.RestingWith is { } rest ? rest < 0 : next.Due < Today) };
+        var keepsSent = next.Plan.IsSameAs(was.Plan) && (next.Due == was.Due || next.RestingWith is not null);
         Emit(
-            new DeadlineChanged(
-                next.RestingWith is not null ? next
-                    : next.Due == was.Due && RemindsAlike(next, was) ? Run.Counting.Schedule(next)
-                    : Run.Counting.Afresh(next),
-                "migrated",
-                reason
-            )
+            new DeadlineChanged(keepsSent ? Run.Counting.Schedule(next) : Run.Counting.Afresh(next), "migrated", reason)
         );
+    }
+
+    /// <summary>
+    /// Gives restored deadlines the reminders of the version on which the case now runs. Where the rows have changed,
+    /// the record of sent rows no longer fits them, so the schedule goes on from today.
+    /// </summary>
+    internal void FollowDrawnReminders()
+    {
+        foreach (var deadline in State.Deadlines.Values.Where(timer => timer is { Reminder: null, IsWait: false }))
+        {
+            var step = Definition.Nodes.GetValueOrDefault(deadline.Of) as HumanStep;
+            if ((Run.Spans.Drawn(deadline)?.Plan ?? step?.Deadline?.Plan) is not { } drawn)
+                continue;
+            var replaced = Run.Before!.Deadlines.GetValueOrDefault(deadline.Id) ?? deadline;
+            if (drawn.IsSameAs(deadline.Plan) && drawn.IsSameAs(replaced.Plan))
+                continue;
+            var redrawn = deadline with { Schedule = drawn.Schedule, Remind = drawn.Days, Ladder = drawn.Preset };
+            Emit(new DeadlineChanged(Run.Counting.Afresh(redrawn), "kept", null));
+        }
     }
 
     private static bool Same(Deadline a, Deadline b) =>
         (a.Of, a.Due, a.Start, a.Length, a.Rule, a.Statutory, a.RestingWith)
             == (b.Of, b.Due, b.Start, b.Length, b.Rule, b.Statutory, b.RestingWith)
-        && RemindsAlike(a, b);
-
-    private static bool RemindsAlike(Deadline a, Deadline b) =>
-        a.Ladder == b.Ladder
-        && (a.Remind is null) == (b.Remind is null)
-        && (a.Remind ?? []).SequenceEqual(b.Remind ?? []);
+        && a.Plan.IsSameAs(b.Plan);
 
     internal static bool IsRunning(Deadline deadline) =>
         deadline is { Reminder: null, IsWait: false, RestingWith: null };

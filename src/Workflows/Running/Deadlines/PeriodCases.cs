@@ -156,7 +156,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
     private void Alert(Opening opening, string of, Text subject, Text body)
     {
         var holders = opening
-            .AlertTo.SelectMany(who => Run.Routing.Assignees(who, null))
+            .AlertTo.SelectMany(who => Run.Routing.Addressees(who, null))
             .ToLookup(assignee => assignee.How == Holder.OnBehalf);
         // people who act on behalf of a vacant post are notified only if there is no other recipient
         ImmutableArray<Recipient> to =

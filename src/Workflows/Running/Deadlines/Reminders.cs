@@ -121,7 +121,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
         ImmutableArray<Recipient> to =
         [
             .. drawn
-                .To.SelectMany(who => Run.Routing.Assignees(who, null))
+                .To.SelectMany(who => Run.Routing.Addressees(who, null, step.Class.IsNeedToKnow()))
                 .DistinctBy(assignee => assignee.Person)
                 .Select(assignee => new Recipient(assignee.Person, assignee.Name, assignee.Role)),
         ];

@@ -69,6 +69,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             Rule = drawn.Rule,
             Ladder = drawn.Ladder,
             Remind = drawn.Remind,
+            Schedule = drawn.Schedule,
             Start = start,
             Due = start,
             OriginalDue = start,

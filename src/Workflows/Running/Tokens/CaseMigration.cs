@@ -117,6 +117,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 Facts.StateBefore(entry)
             )
         );
+        Run.DeadlineMigration.FollowDrawnReminders();
         // notices that still wait for the morning mail are dropped; whoever has read about the new day is notified that
         // the old one applies
         foreach (

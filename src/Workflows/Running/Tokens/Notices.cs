@@ -30,25 +30,12 @@ internal sealed class Notices(Run run) : RunPart(run)
                     .Distinct()
                     .SelectMany(id =>
                         who.Person is null
-                            ? Facts.Organisations.Find(new OrganisationId(id)) is null
-                                ? []
-                                : Run
-                                    .Routing.Holders(who.Role!, new OrganisationId(id))
-                                    .Select(holder => new Recipient(holder.Person, holder.Name, holder.Role))
-                            : Facts.HasAccount(new PersonId(id))
-                                ?
-                                [
-                                    new Recipient(
-                                        new PersonId(id),
-                                        Facts.Member(new PersonId(id), Today)?.Name ?? "",
-                                        "person"
-                                    ),
-                                ]
-                                : []
+                            ? HoldersAt(new OrganisationId(id), who)
+                            : PersonOrElse(new PersonId(id), who, acting, row)
                     );
         if (who.Members is not { } of)
             return Run
-                .Routing.Assignees(who, acting)
+                .Routing.Addressees(who, acting)
                 .Select(assignee => new Recipient(assignee.Person, assignee.Name, assignee.Role));
         return who.When?.Holds(Values()) == false || Run.Routing.PlaceOf(of, acting) is not { } place
             ? []
@@ -56,6 +43,20 @@ internal sealed class Notices(Run run) : RunPart(run)
                 .RegisterValues.MembersOf(place, Today)
                 .Where(member => member.Person != Concerned)
                 .Select(member => new Recipient(member.Person, member.Name, "member"));
+    }
+
+    private IEnumerable<Recipient> HoldersAt(OrganisationId place, Who who) =>
+        Facts.Organisations.Find(place) is null
+            ? []
+            : Run
+                .Routing.Holders(who.Role!, place)
+                .Select(holder => new Recipient(holder.Person, holder.Name, holder.Role));
+
+    private IEnumerable<Recipient> PersonOrElse(PersonId person, Who who, OrganisationId? acting, IValues? row)
+    {
+        if (Facts.HasAccount(person))
+            return [new Recipient(person, Facts.Member(person, Today)?.Name ?? "", Routing.AsPerson)];
+        return who.OrElse is { } other ? RecipientsOf(other, acting, row) : [];
     }
 
     /// <summary>All cells, or all grassroots organisations, of the province or of a place in it.</summary>

@@ -48,6 +48,7 @@ internal sealed class TakingBack(Run run) : RunPart(run)
     /// <summary>Updates the assignees and due days of a restored state, because posts, calendars and rules may have changed since.</summary>
     private void CatchUp(string reason)
     {
+        Run.DeadlineMigration.FollowDrawnReminders();
         Run.Disturbances.FollowCalendar(reason);
         Run.Disturbances.FollowPeople(reason);
     }

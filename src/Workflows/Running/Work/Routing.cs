@@ -67,6 +67,21 @@ internal sealed class Routing(Run run) : RunPart(run)
             : [];
     }
 
+    /// <summary>
+    /// Finds who gets an email. The person concerned may not handle their own case, but an email that names them reaches
+    /// them, and never their substitute. About restricted work it does so only if the drawing says "own".
+    /// </summary>
+    internal ImmutableArray<Assignee> Addressees(Who who, OrganisationId? acting, bool restricted = false)
+    {
+        if (who.Person is not { } path || who.When?.Holds(Values()) == false)
+            return Assignees(who, acting);
+        var mayKnow = !restricted && !State.Class.IsNeedToKnow();
+        if (mayKnow && Concerned is { } person && Values().At(path).Whole == person.Value && Facts.HasAccount(person))
+            return [new Assignee(person, State.Subject.Name, path.Split('.')[^1], State.Organisation, AsPerson)];
+        return CasePerson(path, who.Own, restricted)
+            ?? (who.OrElse is { } other ? Addressees(other, acting, restricted) : []);
+    }
+
     /// <param name="own">the person concerned may be among them</param>
     internal ImmutableArray<Assignee> Holders(
         string role,

@@ -1,0 +1,24 @@
+using Procedures.Deadlines;
+using Procedures.Definitions;
+
+namespace Procedures.Checks;
+
+/// <summary>Finds a schedule that reminds no leader. Restricted work is exempt, because leaders may not know it.</summary>
+internal sealed class NoLeaderReminded : DefinitionCheck
+{
+    public override string Id => "no-leader-reminded";
+
+    internal override bool OnlyWarns => true;
+
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        from schedule in drawing.Schedules
+        where schedule is { CanBeLate: true, IsRestricted: false }
+        where schedule.Recipients.All(recipient => recipient.To != LadderRung.Head)
+        where !schedule.Posts.Any(post => drawing.Facts.Known.Roles.Leading.Contains(post.Who.Role!))
+        select Warning(
+            schedule.Node,
+            schedule.Path,
+            $"{schedule.Name.Vi}: không lần nhắc nào báo lãnh đạo. Đề nghị thêm một lần nhắc sau hạn cho người đứng đầu.",
+            $"{schedule.Name.En}: no reminder goes to a leader. Add one after the due day for the head of the unit."
+        );
+}

@@ -1,0 +1,59 @@
+using Procedures.Definitions;
+using Procedures.Running;
+
+namespace Procedures.Checks;
+
+/// <summary>Finds a person of the case who is named for work, an email or a suggestion, and will never get it.</summary>
+internal sealed class PersonNotReached : DefinitionCheck
+{
+    private const string Concerned = "subject.person";
+
+    private static readonly Text OnlyPosts = new(
+        "gợi ý mở hồ sơ chỉ đến một chức danh, không đến người trong hồ sơ. Đề nghị chọn chức danh",
+        "a suggestion goes only to a post, not to a person of the case. Choose a post"
+    );
+    private static readonly Text NoPerson = new(
+        "hồ sơ về một tổ chức không có người được xét. Đề nghị chọn chức danh",
+        "a case about an organisation has no person concerned. Choose a post"
+    );
+    private static readonly Text OutsideCircle = new(
+        "người được xét không được biết hồ sơ này, nên không nhận được gì",
+        "the person concerned has no access to this case, and gets nothing"
+    );
+    private static readonly Text NotOwnCase = new(
+        "người được xét sẽ không nhận được. Nếu cần, đánh dấu “Kể cả khi hồ sơ về chính người đó”",
+        "the person concerned will not get this. If they should, tick “Even if the case is about that person”"
+    );
+
+    public override string Id => "person-not-reached";
+
+    internal override bool OnlyWarns => true;
+
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    {
+        foreach (var (node, path, who) in UnknownRoleOrPlace.Named(drawing))
+        {
+            if (who.Person is null || Obstacle(drawing.Definition, node, path, who) is not { } why)
+                continue;
+            var place = At(drawing, node);
+            yield return Warning(node, $"{path}.person", $"{place.Vi}: {why.Vi}.", $"{place.En}: {why.En}.");
+        }
+    }
+
+    private static Text? Obstacle(Definition definition, string? node, string path, Who who)
+    {
+        var properties = path.Split('.', '[');
+        if (properties is ["start", "openings", _, "suggest", ..])
+            return OnlyPosts;
+        if (who.Person != Concerned)
+            return null;
+        if (definition.SubjectKind == Subject.OrganisationKind)
+            return who.When is null ? NoPerson : null;
+        if (definition is { HasCircle: true, Passing: null })
+            return OutsideCircle;
+        var isEmail = properties.Contains("to") || properties is ["spans", _, "who", ..];
+        var staysRestricted = definition.Class.IsNeedToKnow() && definition.Passing is null;
+        var isRestricted = staysRestricted || definition.SecretSteps().Contains(node ?? "");
+        return who.Own || (isEmail && !isRestricted) ? null : NotOwnCase;
+    }
+}

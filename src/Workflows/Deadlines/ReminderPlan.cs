@@ -1,0 +1,43 @@
+using Procedures.Rules;
+
+namespace Procedures.Deadlines;
+
+/// <summary>The three ways in which a drawing sets reminders. The first one that is given applies.</summary>
+/// <param name="Schedule">rows of its own</param>
+/// <param name="Days">working days on which only the assignee is reminded</param>
+/// <param name="Preset">the id of a ladder rule</param>
+internal readonly record struct ReminderPlan(
+    ImmutableArray<LadderRung>? Schedule,
+    ImmutableArray<int>? Days,
+    string? Preset
+)
+{
+    /// <summary>The rows that the drawing itself holds; null if it uses a preset or has no reminders.</summary>
+    public Ladder? Designed
+    {
+        get
+        {
+            if (Schedule is { } rows)
+                return new Ladder("", rows);
+            return Days is { } days ? Ladder.Of(days) : null;
+        }
+    }
+
+    /// <summary>Returns the rows that apply on a day; null if there are none, or if the preset has no value then.</summary>
+    public Ladder? Find(RuleBook rules, DateOnly on, string? province)
+    {
+        if (Designed is { } own)
+            return own;
+        return Preset is not null && rules.TryAt(Preset, on, out var rule, province)
+            ? (rule.Content as LadderRule)?.Ladder
+            : null;
+    }
+
+    public bool IsSameAs(ReminderPlan other)
+    {
+        if (Designed is not { } own || other.Designed is not { } others)
+            return Designed is null && other.Designed is null && Preset == other.Preset;
+        return own.Rungs.Length == others.Rungs.Length
+            && own.Rungs.Zip(others.Rungs).All(pair => pair.First.IsSameAs(pair.Second));
+    }
+}

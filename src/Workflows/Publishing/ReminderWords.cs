@@ -1,0 +1,99 @@
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Steps;
+
+namespace Procedures.Publishing;
+
+/// <summary>Puts reminder rows into words: "2 working days after → the head of the unit".</summary>
+/// <param name="definition">gives the names of form fields; null if the drawing is not at hand</param>
+public sealed class ReminderWords(Roles roles, Definition? definition = null)
+{
+    /// <summary>Names everybody whom a row reminds.</summary>
+    public Text Recipients(LadderRung row)
+    {
+        var names = row.To.Select(Recipient).ToArray();
+        return new(string.Join(", ", names.Select(name => name.Vi)), string.Join(", ", names.Select(name => name.En)));
+    }
+
+    /// <summary>One phrase for each row that is new or gone.</summary>
+    internal IEnumerable<Text> Changes(ImmutableArray<LadderRung> before, ImmutableArray<LadderRung> after)
+    {
+        var gone = before.Where(row => !after.Any(row.IsSameAs)).ToList();
+        foreach (var row in after.Where(row => !before.Any(row.IsSameAs)))
+        {
+            var now = Row(row);
+            if (gone.Find(old => When(old) == When(row)) is not { } replaced)
+            {
+                yield return new($"thêm lần nhắc {now.Vi}", $"new reminder {now.En}");
+                continue;
+            }
+            gone.Remove(replaced);
+            var was = Row(replaced);
+            yield return new($"nay nhắc {now.Vi} (trước đây: {was.Vi})", $"now reminds {now.En} (it was: {was.En})");
+        }
+        foreach (var was in gone.Select(Row))
+            yield return new($"bỏ lần nhắc {was.Vi}", $"no longer reminds {was.En}");
+    }
+
+    private Text Row(LadderRung row)
+    {
+        var when = When(row);
+        var to = Recipients(row);
+        var plain = new Text($"{when.Vi} → {to.Vi}", $"{when.En} → {to.En}");
+        if (row.Note is null)
+            return plain;
+        var note = WithFieldNames(row.Note);
+        return new($"{plain.Vi}, kèm lời nhắc “{note.Vi}”", $"{plain.En}, with the sentence “{note.En}”");
+    }
+
+    private static Text When(LadderRung row)
+    {
+        var distance = new Duration(row.Offset, row.Unit);
+        return row switch
+        {
+            { OnDay: { } day } => new(
+                $"ngày {day} của tháng, sau hạn",
+                $"on day {day} of the month, after the due day"
+            ),
+            { Offset: < 0 } => new($"trước hạn {distance.Vi}", $"{distance.En} before"),
+            { Offset: > 0 } => new($"quá hạn {distance.Vi}", $"{distance.En} after"),
+            _ => new("đúng ngày đến hạn", "on the due day"),
+        };
+    }
+
+    private Text Recipient(string to) =>
+        to.Split('@') switch
+        {
+            [LadderRung.Handler] => new("người xử lý", "the assignee"),
+            [LadderRung.Head] => new("người đứng đầu đơn vị xử lý", "the head of the unit"),
+            [var role, var place] => Post(role, place),
+            _ => roles.Find(to)?.Name ?? FieldName(to) ?? new("người trong hồ sơ", "a person of the case"),
+        };
+
+    private Text Post(string role, string place)
+    {
+        var level = Places.All.FirstOrDefault(known => known.Id == place).Name ?? FieldName(place) ?? new(place);
+        return new($"{roles.NameOf(role)} ({level.Vi})", $"{roles.NameOf(role, english: true)} ({level.En})");
+    }
+
+    private Text WithFieldNames(Text note)
+    {
+        foreach (var path in Merge.References(note).Select(reference => reference.Name))
+            if (FieldName(path) is { } name)
+                note = new(
+                    note.Vi.Replace($"{{{path}}}", $"[{name.Vi}]", StringComparison.Ordinal),
+                    note.En.Replace($"{{{path}}}", $"[{name.En}]", StringComparison.Ordinal)
+                );
+        return note;
+    }
+
+    private Text? FieldName(string path) =>
+        SystemPaths.Find(path, roles)?.Label
+        ?? path.Split('.') switch
+        {
+            ["terms", var term] => definition?.TermNames.GetValueOrDefault(term),
+            [var step, var id] => (definition?.Nodes.GetValueOrDefault(step) as HumanStep)?.Field(id)?.Label,
+            _ => null,
+        };
+}
