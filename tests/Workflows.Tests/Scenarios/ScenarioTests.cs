@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Procedures.Running;
 using Procedures.Simulation;
+using Procedures.Steps;
 
 namespace Procedures.Workflows.Tests.Scenarios;
 
@@ -28,6 +29,22 @@ public sealed class ScenarioTests
         // events that other cases have had are not written anew
         foreach (var entry in run.Province.Cases.SelectMany(one => one.Entries))
             Encoding.UTF8.GetString(CaseJson.WriteUtf8(entry.Events)).ShouldBe(CaseJson.Write(entry.Events));
+        run.Province.Cases.SelectMany(StepsWithoutDeadline).Distinct().ShouldBeEmpty();
+    }
+
+    /// <summary>The steps that draw no deadline, and waited for a person while no limit over several steps ran.</summary>
+    private static IEnumerable<string> StepsWithoutDeadline(SimulatedCase @case)
+    {
+        var limits = @case.Definition.Spans.Where(span => !span.Watch).Select(span => span.Id).ToHashSet();
+        return from count in Enumerable.Range(1, @case.Entries.Count)
+            let state = CaseEntry.Fold(@case.Entries.Take(count))
+            where !state.Deadlines.Values.Any(deadline => deadline.IsSpan && limits.Contains(deadline.Of))
+            from item in state.WorkItems.Values
+            where
+                @case.Definition.Nodes.GetValueOrDefault(item.Step)
+                    is HumanStep { Deadline: null, Campaign: null }
+                        and not Intake
+            select $"{state.Procedure} {item.Step}";
     }
 
     [Fact]
