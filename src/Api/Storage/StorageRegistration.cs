@@ -104,6 +104,7 @@ public static class StorageRegistration
         services.AddSingleton<DigestStore>();
         services.AddSingleton<MorningStore>();
         services.AddSingleton<CalendarStore>();
+        services.AddSingleton<DeadlineMoves>();
         services.AddSingleton<UserStore>();
         services.AddSingleton<UserTransactions>();
         services.AddSingleton<InboxStore>();

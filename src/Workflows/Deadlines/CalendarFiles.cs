@@ -3,28 +3,38 @@ using Procedures.Rules;
 namespace Procedures.Deadlines;
 
 /// <summary>
-/// Reads workflows/calendars. Each year has its own file, so a new notice adds a file and a change shows in that file's history.
+/// Reads workflows/calendars. Each year with a notice has its own file. The other years are computed from the file of holidays.
 /// </summary>
 internal static class CalendarFiles
 {
     public static WorkingCalendar Read(IEnumerable<string> jsonTexts)
     {
-        var years = jsonTexts.Select(Year).ToList();
+        var byKind = jsonTexts.ToLookup(ListsHolidays);
+        var years = byKind[false].Select(Parse<YearFile>).ToList();
         if (years.GroupBy(year => year.Year).FirstOrDefault(same => same.Count() > 1) is { } twice)
             throw new FormatException(
                 string.Create(CultureInfo.InvariantCulture, $"two calendar files for the year {twice.Key}")
             );
-        return WorkingCalendar.Of(
-            years.SelectMany(RowsOf),
-            years.Where(year => !year.Provisional).Select(year => year.Year)
-        );
+        var holidays = byKind[true].SelectMany(json => Parse<HolidayFile>(json).Holidays).ToList();
+        if (holidays.Find(holiday => !holiday.HasValidDate()) is { } wrong)
+            throw new FormatException($"the holiday '{wrong.En}' has no valid date");
+
+        var settled = years.Where(year => !year.Provisional).Select(year => year.Year).ToHashSet();
+        var written = years.SelectMany(RowsOf).ToList();
+        var computed = Holiday
+            .RowsUntil(Steps.TypedDay.LastYear, holidays)
+            .Where(row => !settled.Contains(row.Day.Year))
+            .ExceptBy(written.Select(row => row.Day), row => row.Day);
+        return WorkingCalendar.Of(written.Concat(computed), settled);
     }
 
-    private static YearFile Year(string json)
+    private static bool ListsHolidays(string json) => Parse<JsonObject>(json).ContainsKey("holidays");
+
+    private static T Parse<T>(string json)
     {
         try
         {
-            return JsonSerializer.Deserialize<YearFile>(json, RuleJson.Strict)
+            return JsonSerializer.Deserialize<T>(json, RuleJson.Strict)
                 ?? throw new FormatException("a calendar file is empty");
         }
         catch (JsonException wrong)
@@ -55,6 +65,8 @@ internal static class CalendarFiles
             );
         }
     }
+
+    private sealed record HolidayFile(IReadOnlyList<Holiday> Holidays);
 
     private sealed record YearFile(int Year, bool Provisional, IReadOnlyList<Row> Rows);
 

@@ -14,7 +14,7 @@ public enum DayKind
     Working,
 }
 
-/// <summary>One day that differs from the plain Monday-to-Friday week, with the paper that says so. Tết is never computed: it is a row.</summary>
+/// <summary>One day that differs from the plain Monday-to-Friday week, with the paper that says so.</summary>
 /// <param name="Source">the document, or the place where it was reported</param>
 /// <param name="Provisional">true until the yearly notice is out; counts that depend on the row say "lịch tạm tính"</param>
 public sealed record CalendarRow(

@@ -25,7 +25,7 @@ public sealed class Calendars
         Edits = [.. edits.OrderBy(edit => edit.Day).ThenBy(edit => edit.Organisation?.Value ?? 0)];
         if (Edits.DistinctBy(edit => (edit.Organisation, edit.Day)).Count() != Edits.Length)
             throw new ArgumentException("A day is entered once for an organisation.", nameof(edits));
-        Province = Over(files, Edits.Where(edit => edit.Organisation is null));
+        Province = files.Edited([.. Edits.Where(edit => edit.Organisation is null)]);
         own = Edits
             .Where(edit => edit.Organisation is not null)
             .GroupBy(edit => edit.Organisation!.Value)
@@ -53,7 +53,7 @@ public sealed class Calendars
         return layers.Length == 0
             ? Province
             : merged.GetOrAdd(string.Join('/', layers), _ =>
-                layers.Aggregate(Province, (calendar, layer) => Over(calendar, own[layer]))
+                layers.Aggregate(Province, (calendar, layer) => calendar.Edited(own[layer]))
             );
     }
 
@@ -75,7 +75,4 @@ public sealed class Calendars
 
     private static bool IsOf(CalendarEdit edit, OrganisationId? organisation, DateOnly day) =>
         edit.Organisation == organisation && edit.Day == day;
-
-    private static WorkingCalendar Over(WorkingCalendar calendar, IEnumerable<CalendarEdit> edits) =>
-        edits.Aggregate(calendar, (over, edit) => edit.Row is { } row ? over.With(row) : over.Without(edit.Day));
 }

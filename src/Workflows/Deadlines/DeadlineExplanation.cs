@@ -13,6 +13,11 @@ public sealed record DeadlineExplanation(
     bool Provisional
 )
 {
+    private const string ProvisionalNote = " (lịch tạm tính)";
+
+    internal static bool SaysProvisional(Text explanation) =>
+        explanation.Vi.Contains(ProvisionalNote, StringComparison.Ordinal);
+
     internal static DeadlineExplanation Of(DateOnly start, Duration duration, WorkingCalendar calendar)
     {
         var due = DeadlineArithmetic.Due(start, duration, calendar);
@@ -44,7 +49,7 @@ public sealed record DeadlineExplanation(
         // In both directions the start is not counted and the due day is. So the range runs from the day next to the
         // start to the due day.
         var (first, last) = back ? (due, start.AddDays(-1)) : (start.AddDays(1), due);
-        var rows = calendar.Rows.Where(row => row.Day >= first && row.Day <= last).ToList();
+        var rows = calendar.RowsBetween(first, last).ToList();
         ImmutableArray<DateOnly> off =
         [
             .. rows.Where(row => row.Kind == DayKind.Off && !IsWeekend(row.Day)).Select(row => row.Day),
@@ -67,7 +72,7 @@ public sealed record DeadlineExplanation(
         }
         if (provisional)
         {
-            vi += " (lịch tạm tính)";
+            vi += ProvisionalNote;
             en += " (provisional calendar)";
         }
         return new(due, vi, en, off, makeUp, provisional);

@@ -27,16 +27,16 @@ public sealed class WorkingCalendar
         for (var (i, change) = (0, 0); i < others.Length; i++)
             changeUntil[i] = change += others[i].Kind == DayKind.Working ? 1 : -1;
         this.settledYears = settledYears.ToFrozenSet();
-        Version = Fingerprint();
     }
 
     /// <summary>Every row, by day.</summary>
     public ImmutableArray<CalendarRow> Rows { get; }
 
     /// <summary>A fingerprint of the rows: two calendars that count alike have the same version, and any changed row changes it.</summary>
-    public string Version { get; }
+    public string Version => field ??= Fingerprint();
 
     /// <summary>Reads calendar files, one year each: <c>{year, provisional, rows: [{day, kind, vi, en, source, state, provisional?}]}</c>.</summary>
+    /// <remarks>A file <c>{holidays: […]}</c> gives provisional rows to every year without a notice.</remarks>
     /// <exception cref="FormatException">A year given twice, two rows for a day, a row outside its year, an unknown property.</exception>
     public static WorkingCalendar Load(IEnumerable<string> jsonTexts) => CalendarFiles.Read(jsonTexts);
 
@@ -56,7 +56,8 @@ public sealed class WorkingCalendar
     public bool IsWorkingDay(DateOnly day) =>
         byDay.TryGetValue(day, out var row) ? row.Kind == DayKind.Working : IsWeekday(day);
 
-    private static bool IsWeekday(DateOnly day) => day.DayOfWeek is not (DayOfWeek.Saturday or DayOfWeek.Sunday);
+    /// <summary>Whether the day is one of Monday to Friday.</summary>
+    public static bool IsWeekday(DateOnly day) => day.DayOfWeek is not (DayOfWeek.Saturday or DayOfWeek.Sunday);
 
     /// <summary>The row of a day, when it has one.</summary>
     public CalendarRow? RowOf(DateOnly day) => byDay.GetValueOrDefault(day);
@@ -117,10 +118,26 @@ public sealed class WorkingCalendar
         for (var year = from.Year; year <= to.Year; year++)
             if (!settledYears.Contains(year))
                 return true;
-        foreach (var row in Rows)
-            if (row.Provisional && row.Day >= from && row.Day <= to)
-                return true;
-        return false;
+        return RowsBetween(from, to).Any(row => row.Provisional);
+    }
+
+    /// <summary>The rows from the first day to the last, both included.</summary>
+    public IEnumerable<CalendarRow> RowsBetween(DateOnly first, DateOnly last) =>
+        Rows.SkipWhile(row => row.Day < first).TakeWhile(row => row.Day <= last);
+
+    /// <summary>Returns a copy in which the notices of these years are out, so that their provisional rows are gone.</summary>
+    public WorkingCalendar Confirmed(IReadOnlyCollection<int> years) =>
+        years.Count == 0
+            ? this
+            : new(Rows.Where(row => !row.Provisional || !years.Contains(row.Day.Year)), settledYears.Union(years));
+
+    /// <summary>Returns a copy with these edits, each of another day.</summary>
+    internal WorkingCalendar Edited(ImmutableArray<CalendarEdit> edits)
+    {
+        if (edits.IsEmpty)
+            return this;
+        var untouched = Rows.ExceptBy(edits.Select(edit => edit.Day), row => row.Day);
+        return new(untouched.Concat(edits.Select(edit => edit.Row).OfType<CalendarRow>()), settledYears);
     }
 
     /// <summary>Returns a copy with this row, which replaces any row of the same day.</summary>

@@ -20,6 +20,11 @@ internal sealed class CaseValues(
 {
     private CaseState State => run.State;
 
+    /// <summary>Set when a timer's formula is computed again: "today" and the opening of its step mean this day.</summary>
+    internal (string Step, DateOnly On)? Begun { get; init; }
+
+    private DateOnly Today => Begun?.On ?? run.Today;
+
     public IValues InRow(ObjectValue row) => new CaseValues(run, step, data, on, rows.Push(row), outcome, member);
 
     public IEnumerable<IValues> MembersOf(Value? organisations) =>
@@ -116,7 +121,7 @@ internal sealed class CaseValues(
         if (dot < 0)
             return path switch
             {
-                "today" => Value.Of(run.Today),
+                "today" => Value.Of(Today),
                 "outcome" when outcome is not null => Value.Of(outcome),
                 _ => data is { } form ? Filled(form, path) : Value.Empty,
             };
@@ -127,7 +132,7 @@ internal sealed class CaseValues(
             MembersTerm.Member when !run.Definition.Nodes.ContainsKey(head) => OfMember(path),
             "terms" => run.Definition.Terms.TryGetValue(rest, out var term) ? term.Of(this) : Given(path),
             "visits" => Visits(rest),
-            "opened" => Value.Of(Opened(rest)),
+            "opened" => Value.Of(Begun?.Step == rest ? Today : Opened(rest)),
             "deadline" => Due(rest),
             "register" => rest switch
             {
@@ -364,7 +369,7 @@ internal sealed class CaseValues(
         {
             "organisation" => Organisation(State.Organisation),
             "organisationName" => Value.Of(run.Facts.Organisations.NameOf(State.Organisation)),
-            "today" => Value.Of(run.Today),
+            "today" => Value.Of(Today),
             "openedOn" => Value.Of(State.OpenedAt.Day),
             "number" => Value.Of(State.Number),
             "others" => Value.Of([.. run.Joining.OpenAboutSameSubject().Select(other => Value.Of(other.Number))]),

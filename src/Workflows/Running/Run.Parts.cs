@@ -32,6 +32,7 @@ internal sealed partial class Run
 
     internal StepDeadlines Deadlines => field ??= new(this);
     internal DeadlineCounting Counting => field ??= new(this);
+    internal ComputedDays ComputedDays => field ??= new(this);
     internal CaseSpans Spans => field ??= new(this);
     internal CaseTimers Timers => field ??= new(this);
     internal DeadlineReminders DeadlineReminders => field ??= new(this);

@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Tests.Disturbances;
 
-/// <summary>Somebody dies or is expelled while votes of the province's standing committee wait.</summary>
+/// <summary>Somebody dies or is expelled, or a day off is announced, while votes of the province's standing committee wait.</summary>
 public sealed class LeavingTests(SharedOffice shared) : IClassFixture<SharedOffice>
 {
     [Theory]
@@ -158,6 +158,27 @@ public sealed class LeavingTests(SharedOffice shared) : IClassFixture<SharedOffi
                 admissionDecisionNo = "1-QĐ/ĐU",
                 decisionDate = "02/01/2026",
             };
+    }
+
+    [Fact]
+    public async Task The_last_day_of_a_written_round_follows_a_day_off_and_its_removal()
+    {
+        var vote = await VoteAsync();
+        (await SittingActs.AskAsync(vote)).ShouldBeDone();
+        var until = vote.Item()!.InWriting!.Until;
+        var nextDay = vote.Office.Reference.Calendars.Province.AddWorkingDays(until, 1);
+
+        (await AdministrationActs.AnnounceDayOffAsync(vote, until)).ShouldBeDone();
+
+        vote.Item()!.InWriting!.Until.ShouldBe(nextDay);
+        vote.Case.Deadlines.Values.Single(timer => timer.Reminder == WrittenRound.Closing)
+            .Due.ShouldBe(nextDay.AddDays(1));
+        (await vote.GetAsync(vote.Staff.ProvincialOfficer, $"{vote.CasePath}/history")).Body.ShouldContain(
+            "Đổi hạn cho ý kiến"
+        );
+
+        (await AdministrationActs.TakeDayOffBackAsync(vote, $"{until:O}")).ShouldBeDone();
+        vote.Item()!.InWriting!.Until.ShouldBe(until);
     }
 
     private async Task<Turn> VoteAsync()

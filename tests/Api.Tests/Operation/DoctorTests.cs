@@ -2,18 +2,24 @@ using System.Text.RegularExpressions;
 using Microsoft.Extensions.Configuration;
 using Procedures.Api.Application.Health;
 using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Health;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Access;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Faults;
 using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Records;
 using Procedures.Api.Tests.Systems;
+using Procedures.Api.Tests.Timers;
 using Procedures.Api.Tests.Ways;
+using Procedures.Organisations;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Operation;
@@ -208,30 +214,28 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         );
 
     [Fact]
-    public async Task The_holidays_of_next_year_are_missing()
+    public async Task The_next_90_days_reach_a_year_that_is_not_confirmed()
     {
         var clock = host.Get<CaseClock>();
         var now = clock.Now;
-        clock.LiveAt(Instant.StartOf(new(2029, 11, 1)));
+        var years = host.Get<CalendarYears>();
+        var post = TimersHost.As(Roles.Administrator, DemoProvince.Province);
+        var tree = host.Get<ReferenceDataCache>().Current.Directory;
+        var administrator = Viewer.Of("-", post.Person!.Value, "-", post.Name, tree, clock.Today);
+        var notice = await years.FormAsync(2028) with { Issuer = "Bộ Mẫu", Number = "1/TB", Date = "1/10/2027" };
         try
         {
-            var tet = new
-            {
-                day = "2030-02-04",
-                kind = "off",
-                name = "Tết",
-                documentType = "Thông báo",
-                issuer = "Tỉnh ủy",
-                number = "5-TB/TU",
-                documentDate = "2029-10-01",
-                state = "confirmed",
-                reason = "Lịch mới",
-            };
+            clock.LiveAt(Instant.StartOf(new(2027, 10, 2)));
+            (await host.Get<Doctor>().CheckAsync())
+                .Single(check => check.Id == "holidays")
+                .Urgency.ShouldBe(Urgency.Fine);
+
+            clock.LiveAt(Instant.StartOf(new(2027, 10, 3)));
             await TurnsAsync(
                 "holidays",
                 Urgency.ThisWeek,
                 () => Task.CompletedTask,
-                () => host.DoAsync("quantri", "/api/calendars", tet)
+                () => years.ConfirmAsync(administrator, notice)
             );
         }
         finally

@@ -19,12 +19,14 @@ namespace Procedures.Api.Tests.Timers;
 /// </summary>
 public abstract class CalendarChangeTests
 {
+    private protected const string FirstMorning = "2026-01-05T08:00";
+
     private protected static readonly DateOnly ReceivedOn = new(2026, 1, 5),
         MadeUp = new(2026, 1, 10),
         Due = new(2026, 2, 13),
         Moved = new(2026, 2, 23);
 
-    private protected abstract Task<TimersHost> StartAsync(ICommandWatch? watch = null);
+    private protected abstract Task<TimersHost> StartAsync(ICommandWatch? watch = null, string clock = FirstMorning);
 
     private protected static Viewer Administrator(TimersHost host)
     {
@@ -150,6 +152,57 @@ public abstract class CalendarChangeTests
     }
 
     [Fact]
+    public async Task A_year_is_confirmed_from_its_notice_and_corrected_later()
+    {
+        await using var host = await StartAsync(clock: "2027-12-28T08:00");
+        var years = host.Get<CalendarYears>();
+        var administrator = Administrator(host);
+        var @case = await host.ReceivedAsync(new(2027, 12, 28));
+        (await DeadlineAsync()).ShouldBe((new(2028, 2, 16), true), "New Year and five computed days of Tết are off");
+        var computed = await years.FormAsync(2028);
+        computed.Lines[1].Days.ShouldBe("25/01 - 31/01");
+        var (_, refusal) = await years.ConfirmAsync(administrator, Typed(computed, tet: "29 Tết", worked: "17/1"));
+        refusal!.Errors.Keys.ShouldBe(["date", "days1", "days9", "issuer", "number"]);
+
+        await ConfirmAsync(computed with { Issuer = "Bộ Mẫu", Number = "1/TB", Date = "1/10/2027" });
+        (await DeadlineAsync()).ShouldBe((new(2028, 2, 16), false));
+
+        var corrected = Typed(await years.FormAsync(2028), tet: "từ 21/1 đến hết 30/1", worked: "4/3");
+        var (preview, _) = await years.PreviewAsync(administrator, corrected, Language.Vietnamese);
+        preview!.NowOff.ShouldBe([new(2028, 1, 21), new(2028, 1, 24)]);
+        preview.NowWorked.ShouldBe([new(2028, 1, 31), new(2028, 3, 4)]);
+        preview.Moves.Items.ShouldHaveSingleItem().To.ShouldBe(new(2028, 2, 17));
+        await ConfirmAsync(corrected);
+        (await DeadlineAsync()).ShouldBe((new(2028, 2, 17), false));
+        (await years.ConfirmAsync(administrator with { Administrator = false }, corrected)).Refusal!.Code.ShouldBe(
+            "not-allowed"
+        );
+        (await host.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
+
+        async Task ConfirmAsync(CalendarYearForm form)
+        {
+            (await years.ConfirmAsync(administrator, form)).Refusal.ShouldBeNull();
+            await host.Get<Recounts>().RunAsync();
+        }
+
+        async Task<(DateOnly Due, bool IsProvisional)> DeadlineAsync()
+        {
+            var ceremony = (await host.StateAsync(@case.Id)).Deadlines.Values.Single(deadline =>
+                deadline.Of == "ceremony"
+            );
+            return (ceremony.Due, ceremony.Explanation.Vi.Contains("tạm tính", StringComparison.Ordinal));
+        }
+    }
+
+    private static CalendarYearForm Typed(CalendarYearForm form, string tet, string worked)
+    {
+        var lines = form.Lines.ToArray();
+        lines[1] = lines[1] with { Days = tet };
+        lines[^1] = lines[^1] with { Days = worked };
+        return form with { Lines = lines };
+    }
+
+    [Fact]
     public async Task A_row_needs_a_reason_and_a_document_unless_it_is_assumed_and_a_right()
     {
         await using var host = await StartAsync();
@@ -199,37 +252,37 @@ public abstract class CalendarChangeTests
 
 public sealed class SqliteCalendarChangeTests : CalendarChangeTests
 {
-    private protected override Task<TimersHost> StartAsync(ICommandWatch? watch = null) =>
-        TimersHost.StartAsync("2026-01-05T08:00", watch: watch);
+    private protected override Task<TimersHost> StartAsync(ICommandWatch? watch = null, string clock = FirstMorning) =>
+        TimersHost.StartAsync(clock, watch: watch);
 
     [Fact]
     public async Task An_upgrade_recounts_running_deadlines_and_keeps_the_offices_own_days()
     {
-        const string Clock = "2027-07-01T08:00";
+        const string Clock = "2028-01-05T08:00";
         using var folder = new TemporaryFolder();
         var database = folder.File("procedures.db");
-        var earlierRelease = new Dictionary<string, string?> { ["Workflows"] = FilesWithout("2027-07-27", folder) };
+        var earlierRelease = new Dictionary<string, string?> { ["Workflows"] = FilesWithout("lunar", folder) };
         CaseState @case;
         await using (var earlier = await TimersHost.StartAsync(Clock, earlierRelease, sqlite: database))
         {
             await earlier
                 .Get<CalendarCommands>()
-                .EnterAsync(Administrator(earlier), Off(null, "2027-07-09"), Language.Vietnamese);
+                .EnterAsync(Administrator(earlier), Off(null, "2028-01-14"), Language.Vietnamese);
             await earlier.Get<Recounts>().RunAsync();
-            @case = await earlier.ReceivedAsync(new(2027, 7, 1));
-            (await DueAsync(earlier, @case)).ShouldBe(new(2027, 8, 13));
+            @case = await earlier.ReceivedAsync(new(2028, 1, 5));
+            (await DueAsync(earlier, @case)).ShouldBe(new(2028, 2, 17));
         }
 
         await using var upgraded = await TimersHost.StartAsync(Clock, sqlite: database, join: true);
         await upgraded.Get<Recounts>().RunAsync();
 
-        (await DueAsync(upgraded, @case)).ShouldBe(new(2027, 8, 16), "both 9 and 27 July are off");
+        (await DueAsync(upgraded, @case)).ShouldBe(new(2028, 2, 24), "both 14 January and Tết are off");
         (await RecountedAsync(upgraded, @case)).ShouldBe(1);
         (await upgraded.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
     }
 
-    /// <summary>Copies the shipped files, without the procedures and without one row of the calendar.</summary>
-    private static string FilesWithout(string day, TemporaryFolder folder)
+    /// <summary>Copies the shipped files, without the procedures and without the lines that have a word.</summary>
+    private static string FilesWithout(string word, TemporaryFolder folder)
     {
         var copy = folder.File("workflows");
         foreach (var name in (string[])["calendars", "rules", "regulations", "templates", "mails"])
@@ -237,7 +290,7 @@ public sealed class SqliteCalendarChangeTests : CalendarChangeTests
             Directory.CreateDirectory(Path.Combine(copy, name));
             foreach (var file in Directory.EnumerateFiles(Path.Combine(Repository.Workflows, name)))
             {
-                var lines = File.ReadLines(file).Where(line => !line.Contains(day, StringComparison.Ordinal));
+                var lines = File.ReadLines(file).Where(line => !line.Contains(word, StringComparison.Ordinal));
                 File.WriteAllLines(Path.Combine(copy, name, Path.GetFileName(file)), lines);
             }
         }
@@ -248,8 +301,10 @@ public sealed class SqliteCalendarChangeTests : CalendarChangeTests
 [Trait("needs", "postgres")]
 public sealed class PostgresCalendarChangeTests(PostgresServer server) : CalendarChangeTests
 {
-    private protected override async Task<TimersHost> StartAsync(ICommandWatch? watch = null) =>
-        await TimersHost.StartAsync("2026-01-05T08:00", postgres: await server.NewDatabaseAsync(), watch: watch);
+    private protected override async Task<TimersHost> StartAsync(
+        ICommandWatch? watch = null,
+        string clock = FirstMorning
+    ) => await TimersHost.StartAsync(clock, postgres: await server.NewDatabaseAsync(), watch: watch);
 
     [Fact]
     public async Task A_host_that_dies_in_the_middle_goes_on_and_recounts_nothing_twice()

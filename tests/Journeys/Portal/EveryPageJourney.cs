@@ -168,6 +168,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             ("/administration/paper-books", null),
             ("/administration/paper-books?organisation=2", null),
             ("/administration/calendar?year=2026", null),
+            ("/administration/calendar/year?year=2028", null),
             ("/administration/calendar/day?day=2026-01-02", null),
             ("/administration/calendar/remove?day=2026-01-10", null)
         );

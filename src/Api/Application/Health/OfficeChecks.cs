@@ -2,7 +2,6 @@ using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.WorkItems;
-using Procedures.Deadlines;
 
 namespace Procedures.Api.Application.Health;
 
@@ -19,7 +18,7 @@ internal sealed class OfficeChecks(
     private const string Holidays = "holidays";
 
     /// <summary>Limits that begin so long before a year already reach into it.</summary>
-    private const int MonthsAhead = 2;
+    private const int DaysAhead = 90;
 
     public async Task<Check[]> RunAsync() => [await OfWorkAsync(), await OfApproversAsync(), OfHolidays()];
 
@@ -59,21 +58,23 @@ internal sealed class OfficeChecks(
 
     private Check OfHolidays()
     {
-        var year = clock.Today.AddMonths(MonthsAhead).Year;
-        // Tết always falls between these days, and it is the longest holiday
-        var (first, last) = (new DateOnly(year, 1, 21), new DateOnly(year, 2, 20));
-        var daysOff = referenceData.Current.Calendars.Province.Rows.Where(row => row.Kind == DayKind.Off);
-        if (daysOff.Any(row => row.Day >= first && row.Day <= last))
-            return Check.Fine(Holidays, $"Đã có lịch nghỉ năm {year}", $"The calendar has the holidays of {year}");
-        return new(
-            Holidays,
-            Urgency.ThisWeek,
-            new($"Chưa có lịch nghỉ năm {year}", $"The calendar lacks the holidays of {year}")
-        )
+        var calendar = referenceData.Current.Calendars.Province;
+        var provisional = Enumerable
+            .Range(0, DaysAhead + 1)
+            .Select(clock.Today.AddDays)
+            .Where(day => calendar.IsProvisional(day, day));
+        if (provisional.Min(day => (int?)day.Year) is not { } year)
+            return Check.Fine(
+                Holidays,
+                $"Lịch nghỉ {DaysAhead} ngày tới đã theo thông báo chính thức",
+                $"The days off of the next {DaysAhead} days follow the official notice"
+            );
+        var state = new Text($"Lịch nghỉ năm {year} còn là tạm tính", $"The days off of {year} are provisional");
+        return new(Holidays, Urgency.ThisWeek, state)
         {
             Remedy = new(
-                "Thời hạn đang tính ngày Tết là ngày làm việc. Nhập các ngày nghỉ của năm đó.",
-                "Limits count Tết as working days. Enter the days off of that year."
+                "Thời hạn có thể lệch vài ngày. Khi có thông báo nghỉ của năm, xác nhận ở trang Lịch làm việc.",
+                "Deadlines may be a few days off. When the year's notice is out, confirm it in the working calendar."
             ),
             Page = $"/administration/calendar?year={year}",
         };

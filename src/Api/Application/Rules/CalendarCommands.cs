@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Deadlines;
 using Procedures.Organisations;
 using Procedures.Rules;
@@ -11,6 +12,7 @@ namespace Procedures.Api.Application.Rules;
 /// <summary>Shows the calendars, says what a change would move, and enters it. An administrator changes the calendar of his own organisation and below.</summary>
 public sealed class CalendarCommands(
     CalendarStore store,
+    DeadlineMoves deadlineMoves,
     ReferenceDataCache referenceData,
     CaseClock clock,
     RecountService recounts
@@ -240,7 +242,7 @@ public sealed class CalendarCommands(
         CancellationToken cancel
     )
     {
-        var moves = await store.MovesAsync(organisation, day, calendars, current.Directory, clock.Today, cancel);
+        var moves = await deadlineMoves.FindAsync(current with { Calendars = calendars }, organisation, day, cancel);
         var change = new CalendarChange(
             Guid.CreateVersion7().ToString("N"),
             organisation,
@@ -249,7 +251,7 @@ public sealed class CalendarCommands(
             reason,
             viewer.Name,
             clock.Now,
-            moves.Where(move => !move.Secret).Select(move => move.Case).Distinct().Count(),
+            moves.Where(move => !move.IsHidden).Select(move => move.Case).Distinct().Count(),
             0,
             false
         );
@@ -259,9 +261,9 @@ public sealed class CalendarCommands(
         return ChangeView(change, language);
     }
 
-    private async Task<CalendarPreview> PreviewAsync(
+    internal async Task<CalendarPreview> PreviewAsync(
         OrganisationId? organisation,
-        DateOnly day,
+        DateOnly? day,
         Calendars calendars,
         Text words,
         ReferenceData current,
@@ -270,8 +272,8 @@ public sealed class CalendarCommands(
     )
     {
         var today = clock.Today;
-        var moves = (await store.MovesAsync(organisation, day, calendars, current.Directory, today, cancel))
-            .Where(move => !move.Secret)
+        var moves = (await deadlineMoves.FindAsync(current with { Calendars = calendars }, organisation, day, cancel))
+            .Where(move => !move.IsHidden)
             .ToArray();
         return new CalendarPreview(
             words.In(language),
@@ -302,6 +304,8 @@ public sealed class CalendarCommands(
 
     private static Text NameOf(DeadlineMove move, ReferenceData current)
     {
+        if (move.IsOfWrittenVote)
+            return new("Cho ý kiến bằng văn bản", "Answers in writing");
         var definition = current.Definitions.Find(move.DefinitionVersion);
         return definition?.Nodes.GetValueOrDefault(move.Of)?.Label
             ?? definition?.Spans.FirstOrDefault(span => span.Id == move.Of)?.Name
@@ -341,7 +345,7 @@ public sealed class CalendarCommands(
             return (null, NotYours);
         if (Date(request.Day) is not { } day)
             Wrong("day", "Đề nghị nhập ngày, ví dụ 02/01/2026.", "Give the day, e.g. 02/01/2026.");
-        else if (day.Year < clock.Today.Year - 1 || day.Year > clock.Today.Year + 5)
+        else if (!TakesDaysOf(day.Year))
             Wrong(
                 "day",
                 "Chỉ nhập được từ năm trước đến năm năm sau.",
@@ -445,7 +449,9 @@ public sealed class CalendarCommands(
         : english ? "The whole province"
         : "Toàn tỉnh";
 
-    private bool MayChange(Viewer viewer, OrganisationId? organisation, ReferenceData current) =>
+    internal bool TakesDaysOf(int year) => year >= clock.Today.Year - 1 && year <= clock.Today.Year + 5;
+
+    internal bool MayChange(Viewer viewer, OrganisationId? organisation, ReferenceData current) =>
         viewer.Administrator
         && viewer.Posts.Any(post =>
             post.Role == Roles.Administrator

@@ -65,7 +65,7 @@ public sealed class OverridePreviews(
             : await reach.RunningAsync(viewer.ForReads(), cancel);
         var moves = known.CountsBy(entry.Key) is { } rule
             ? (await reach.MovesAsync(after, [rule], entry.From, clock.Today, cancel))
-                .Where(move => !move.Secret)
+                .Where(move => !move.IsHidden)
                 .ToArray()
             : [];
         var facts = (

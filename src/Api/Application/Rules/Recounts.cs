@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Running;
@@ -14,7 +13,7 @@ public sealed class Recounts(
     CalendarStore store,
     ReferenceDataCache referenceData,
     CaseRunner runner,
-    CaseClock clock,
+    DeadlineMoves deadlineMoves,
     ILogger<Recounts> log
 ) : IDisposable
 {
@@ -51,13 +50,9 @@ public sealed class Recounts(
     private async Task<int> FollowFilesAsync(CancellationToken cancel)
     {
         var current = referenceData.Current;
-        var moves = await store.AllMovesAsync(current.Calendars, current.Directory, clock.Today, cancel);
+        var moves = await deadlineMoves.FindAsync(current, organisation: null, day: null, cancel);
         var cases = moves.Select(move => move.Case).ToHashSet();
-        await Parallel.ForEachAsync(
-            cases,
-            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
-            async (@case, stop) => await RecountAsync(@case, NewFiles, stop)
-        );
+        await RecountAsync(cases, NewFiles, cancel);
         hasFollowedFiles = true;
         return cases.Count;
     }
@@ -68,40 +63,44 @@ public sealed class Recounts(
         while (true)
         {
             var current = await referenceData.RefreshAsync(cancel);
-            var moves = await store.MovesAsync(
-                change.Organisation,
-                change.Day,
-                current.Calendars,
-                current.Directory,
-                clock.Today,
-                cancel
-            );
+            DateOnly? onlyDay = change.MayCoverYear ? null : change.Day;
+            var moves = await deadlineMoves.FindAsync(current, change.Organisation, onlyDay, cancel);
             // Check again, because a command may have written with the old calendar meanwhile. A case that fails is tried only once.
             var left = moves
                 .Where(move => !tried.Contains(move.Case))
                 .GroupBy(move => move.Case)
-                .Select(moved => (Case: moved.Key, Shown: moved.Any(move => !move.Secret)))
+                .Select(moved => (Case: moved.Key, Shown: moved.Any(move => !move.IsHidden)))
                 .ToList();
             if (left.Count == 0)
                 break;
             var shown = left.Count(entry => entry.Shown);
             foreach (var block in left.Chunk(Block))
             {
-                await Parallel.ForEachAsync(
-                    block,
-                    new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
-                    async (entry, stop) => await RecountAsync(entry.Case, change.Words.Vi, stop)
-                );
+                await RecountAsync(block.Select(entry => entry.Case), change.Words.Vi, cancel);
                 tried.UnionWith(block.Select(command => command.Case));
                 shown -= block.Count(command => command.Shown);
                 await store.ProgressAsync(change.Id, shown, done: false, cancel);
             }
         }
+        // the deadlines that stay must no longer say "provisional"
+        if (change.MayCoverYear)
+            await RecountAsync(
+                (await store.CountingInAsync(change.Day.Year, cancel)).Except(tried),
+                change.Words.Vi,
+                cancel
+            );
         await store.ProgressAsync(change.Id, 0, done: true, cancel);
         return tried.Count;
     }
 
     public void Dispose() => oneAtATime.Dispose();
+
+    private Task RecountAsync(IEnumerable<CaseId> cases, string reason, CancellationToken cancel) =>
+        Parallel.ForEachAsync(
+            cases,
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
+            async (@case, stop) => await RecountAsync(@case, reason, stop)
+        );
 
     private async Task RecountAsync(CaseId @case, string reason, CancellationToken cancel)
     {

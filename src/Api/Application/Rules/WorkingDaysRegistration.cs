@@ -9,6 +9,7 @@ internal static class WorkingDaysRegistration
         services.AddSingleton<RecountService>();
         services.AddHostedService(it => it.GetRequiredService<RecountService>());
         services.AddSingleton<CalendarCommands>();
+        services.AddSingleton<CalendarYears>();
         return services;
     }
 }

@@ -40,7 +40,7 @@ public sealed record CalendarEntry(
 }
 
 /// <summary>A deadline whose due day under a calendar differs from the stored one.</summary>
-/// <param name="Secret">need-to-know: it moves, but is shown to nobody here</param>
+/// <param name="IsHidden">need-to-know, or a timer that no page shows: it moves, but is shown to nobody here</param>
 public sealed record DeadlineMove(
     CaseId Case,
     int Deadline,
@@ -52,8 +52,12 @@ public sealed record DeadlineMove(
     string SubjectName,
     OrganisationId Organisation,
     string DefinitionVersion,
-    bool Secret
-);
+    bool IsHidden
+)
+{
+    /// <summary>It is the last day for written answers at the step.</summary>
+    public bool IsOfWrittenVote { get; init; }
+}
 
 /// <summary>A change of a calendar, and how many of its cases are recounted.</summary>
 public sealed record CalendarChange(
@@ -67,25 +71,34 @@ public sealed record CalendarChange(
     int Total,
     int Recounted,
     bool IsDone
-);
+)
+{
+    /// <summary>The confirmation of a year is stored under its first day.</summary>
+    public bool MayCoverYear => Organisation is null && Day.DayOfYear == 1;
+}
 
 /// <summary>Stores the days that override the calendar files, and finds the deadlines that they move.</summary>
 public sealed class CalendarStore
 {
     private const string ChangeColumns = "id, organisation, day, vi, en, reason, name, at, total, recounted, state";
 
-    private static readonly string InWorkingDays = $"""
-        select d.case_id, d.deadline, d."of", d.statutory, d.start, d.due, d.working_days, d.extended_by, d.class, c.number, c.subject_name, c.organisation, c.definition_version, c.class
+    private static readonly string OfUnit = $"""
+        select d.case_id, d.deadline, d."of", d.statutory, d.start, d.due, d.working_days, d.extended_by, d.class, c.number, c.subject_name, c.organisation, c.definition_version, c.class, d.is_reminder
         from deadlines d join {CaseRows.ForSystem} c on c.id = d.case_id
-        where d.working_days is not null and not d.resting
+        where d.unit_path >= $1:text and d.unit_path < $2:text
         """;
+    private static readonly string InWorkingDays = $"{OfUnit} and d.working_days is not null and not d.resting";
 
+    private static readonly Statement ReadOthers = new($"{OfUnit} and d.working_days is null");
+    private static readonly Statement ReadCountingWithin = new(
+        $"{InWorkingDays} and (d.due >= $3:day or d.start >= $3) and (d.due <= $4:day or d.start <= $4)"
+    );
     private static readonly Statement ReadAllCounting = new(InWorkingDays);
 
     // both conditions use the index of due days: deadlines that count forward across the day, and those that count backward
     private static readonly Statement ReadCounting = new(
         $"""
-        {InWorkingDays} and ((d.due >= $1:day and d.start < $1) or (d.due <= $1 and d.start > $1)) and d.unit_path >= $2:text and d.unit_path < $3:text
+        {InWorkingDays} and ((d.due >= $3:day and d.start < $3) or (d.due <= $3 and d.start > $3))
         order by d.due, d.case_id, d.deadline
         """
     );
@@ -98,6 +111,9 @@ public sealed class CalendarStore
     );
     private static readonly Statement DropDay = new(
         "delete from calendar_days where organisation = $1:int and day = $2:day"
+    );
+    private static readonly Statement DropYear = new(
+        "delete from calendar_days where organisation = 0 and day >= $1:day and day <= $2:day"
     );
     private static readonly Statement AddChange = new(
         "insert into calendar_changes (id, organisation, day, vi, en, reason, person, name, at, total, recounted, state) values ($1:text, $2:int, $3:day, $4:text, $5:text, $6:text, $7:int, $8:text, $9:long, $10:int, 0, 'running')"
@@ -122,67 +138,91 @@ public sealed class CalendarStore
 
     public CalendarStore(IDatabase database) => this.database = database;
 
-    /// <summary>
-    /// Returns a unit's deadlines that count across a day and get a different due day from these calendars, the earliest first.
-    /// </summary>
-    public Task<List<DeadlineMove>> MovesAsync(
+    /// <summary>Returns a unit's deadlines with a length in working days that get a different due day from these calendars.</summary>
+    /// <param name="day">only those that count across this day; null: all</param>
+    internal async Task<List<DeadlineMove>> MovesAsync(
         OrganisationId? organisation,
-        DateOnly day,
-        Calendars calendars,
-        OrganisationDirectory tree,
-        DateOnly today,
-        CancellationToken cancel = default
-    )
-    {
-        var path = organisation is { } unit && tree.Find(unit) is not null ? tree.PathAt(unit, today) : "/";
-        var acrossDay = ReadCounting.With(day, path, string.Concat(path.AsSpan(0, path.Length - 1), "0"));
-        return MovesAmongAsync(acrossDay, calendars, tree, today, cancel);
-    }
-
-    /// <summary>Returns all running deadlines that get a different due day from these calendars.</summary>
-    public Task<List<DeadlineMove>> AllMovesAsync(
-        Calendars calendars,
-        OrganisationDirectory tree,
-        DateOnly today,
-        CancellationToken cancel
-    ) => MovesAmongAsync(ReadAllCounting.With(), calendars, tree, today, cancel);
-
-    private async Task<List<DeadlineMove>> MovesAmongAsync(
-        Call deadlines,
-        Calendars calendars,
-        OrganisationDirectory tree,
+        DateOnly? day,
+        ReferenceData reference,
         DateOnly today,
         CancellationToken cancel
     )
     {
+        var (from, until) = PathsOf(organisation, reference.Directory, today);
+        var counting = day is { } changed ? ReadCounting.With(from, until, changed) : ReadAllCounting.With(from, until);
         var moves = new List<DeadlineMove>();
-        await database.ReadAsync(cancel, new Query(deadlines, row =>
-            {
-                var place = row.Organisation(11);
-                var (from, to) = (
-                    row.Day(5),
-                    DeadlineArithmetic.Due(row.Day(4), row.Int(6), row.Int(7), calendars.Of(place, tree, today))
-                );
-                if (from != to)
-                    moves.Add(
-                        new(
-                            row.Case(0),
-                            row.Int(1),
-                            row.Text(2),
-                            row.Flag(3),
-                            from,
-                            to,
-                            row.Text(9),
-                            row.DecryptedText(10),
-                            place,
-                            row.Text(12),
-                            ((Confidentiality)row.Int(8)).IsNeedToKnow()
-                                || ((Confidentiality)row.Int(13)).IsNeedToKnow()
-                        )
-                    );
-            }));
+        await database.ReadAsync(cancel, new Query(counting, AddIfMoved));
         return moves;
+
+        void AddIfMoved(Row row)
+        {
+            var calendar = reference.CalendarOf(row.Organisation(11), today);
+            var due = DeadlineArithmetic.Due(row.Day(4), row.Int(6), row.Int(7), calendar);
+            if (due != row.Day(5))
+                moves.Add(Unmoved(row) with { To = due });
+        }
     }
+
+    /// <summary>Returns a unit's other deadlines and timers that may depend on the calendar, with their stored days.</summary>
+    internal async Task<List<DeadlineMove>> ComputedDaysAsync(
+        OrganisationId? organisation,
+        ReferenceData reference,
+        DateOnly today,
+        CancellationToken cancel
+    )
+    {
+        var (from, until) = PathsOf(organisation, reference.Directory, today);
+        var depends = new Dictionary<(string Version, string Of, bool IsTimer), bool>();
+        var found = new List<DeadlineMove>();
+        await database.ReadAsync(cancel, new Query(ReadOthers.With(from, until), AddIfDependent));
+        return found;
+
+        void AddIfDependent(Row row)
+        {
+            var kind = (Version: row.Text(12), Of: row.Text(2), IsTimer: row.Flag(14));
+            if (!depends.TryGetValue(kind, out var isDependent))
+                depends[kind] = isDependent = MayDepend(kind.Version, kind.Of, kind.IsTimer);
+            if (isDependent)
+                found.Add(Unmoved(row));
+        }
+
+        bool MayDepend(string version, string of, bool isTimer) =>
+            reference.Definitions.Find(version) is { } definition
+            && (
+                DayFormulas.MayFollowCalendar(definition, of) || isTimer && DayFormulas.HasCountedTimers(definition, of)
+            );
+    }
+
+    /// <summary>Returns the case of each deadline that counts working days of the year.</summary>
+    public Task<List<CaseId>> CountingInAsync(int year, CancellationToken cancel)
+    {
+        var (from, until) = PathsBelow("/");
+        var counting = ReadCountingWithin.With(from, until, new DateOnly(year, 1, 1), new DateOnly(year, 12, 31));
+        return database.ListAsync(counting, row => row.Case(0), cancel);
+    }
+
+    private static (string From, string Until) PathsOf(
+        OrganisationId? organisation,
+        OrganisationDirectory tree,
+        DateOnly today
+    ) => PathsBelow(organisation is { } unit && tree.Find(unit) is not null ? tree.PathAt(unit, today) : "/");
+
+    private static (string From, string Until) PathsBelow(string path) => (path, $"{path[..^1]}0");
+
+    private static DeadlineMove Unmoved(Row row) =>
+        new(
+            Case: row.Case(0),
+            Deadline: row.Int(1),
+            Of: row.Text(2),
+            Statutory: row.Flag(3),
+            From: row.Day(5),
+            To: row.Day(5),
+            CaseNumber: row.Text(9),
+            SubjectName: row.DecryptedText(10),
+            Organisation: row.Organisation(11),
+            DefinitionVersion: row.Text(12),
+            IsHidden: ((Confidentiality)row.Int(8)).IsNeedToKnow() || ((Confidentiality)row.Int(13)).IsNeedToKnow()
+        );
 
     /// <summary>
     /// Enters a day, takes an entry back, or cancels a day inherited from above. In the same transaction it increases the register's
@@ -196,59 +236,84 @@ public sealed class CalendarStore
         CancellationToken cancel = default
     )
     {
-        var organisation = change.Organisation?.Value ?? 0;
-        var day =
-            entry is not null
-                ? PutDay.With(
-                    organisation,
-                    change.Day,
-                    entry.Kind == DayKind.Working ? CalendarDayRow.Working : CalendarDayRow.Off,
-                    entry.Vi,
-                    entry.En,
-                    entry.Source,
-                    entry.State.ToString(),
-                    entry.DocumentType,
-                    entry.Issuer,
-                    entry.Number,
-                    entry.DocumentDate,
-                    entry.Reason
-                )
-            : removes
-                ? PutDay.With(
-                    organisation,
-                    change.Day,
-                    CalendarDayRow.Removed,
-                    "",
-                    "",
-                    "",
-                    nameof(Confidence.Confirmed),
-                    null,
-                    null,
-                    null,
-                    null,
-                    change.Reason
-                )
-            : DropDay.With(organisation, change.Day);
-        return database.WriteAsync(
-            [
-                day,
-                ReferenceDataCache.MoveVersion.With(),
-                AddChange.With(
-                    change.Id,
-                    organisation,
-                    change.Day,
-                    change.Words.Vi,
-                    change.Words.En,
-                    change.Reason,
-                    person,
-                    change.Name,
-                    change.At,
-                    change.Total
-                ),
-            ],
-            cancel
-        );
+        var removal = removes
+            ? Cancelling(change.Day, change)
+            : DropDay.With(change.Organisation?.Value ?? 0, change.Day);
+        var day = entry is null ? removal : Entering(entry);
+        return database.WriteAsync([day, ReferenceDataCache.MoveVersion.With(), Adding(change, person)], cancel);
     }
+
+    /// <summary>Replaces the province's entries of a year with those of its notice.</summary>
+    /// <param name="cancelled">days of the calendar files that do not apply</param>
+    public Task ConfirmYearAsync(
+        CalendarChange change,
+        PersonId person,
+        CalendarNotice notice,
+        IEnumerable<CalendarEntry> entries,
+        IEnumerable<DateOnly> cancelled
+    ) =>
+        database.WriteAsync([
+            // first, so that two confirmations of one year wait for each other
+            notice.Storing(),
+            DropYear.With(new DateOnly(notice.Year, 1, 1), new DateOnly(notice.Year, 12, 31)),
+            .. entries.Select(Entering),
+            .. cancelled.Select(day => Cancelling(day, change)),
+            ReferenceDataCache.MoveVersion.With(),
+            Adding(change, person),
+        ]);
+
+    public async Task<CalendarNotice?> NoticeAsync(int year)
+    {
+        var notices = new List<CalendarNotice>();
+        await database.ReadAsync(CancellationToken.None, CalendarNotice.Reading(notices.Add));
+        return notices.Find(notice => notice.Year == year);
+    }
+
+    private static Call Entering(CalendarEntry entry) =>
+        PutDay.With(
+            entry.Organisation?.Value ?? 0,
+            entry.Day,
+            entry.Kind == DayKind.Working ? CalendarDayRow.Working : CalendarDayRow.Off,
+            entry.Vi,
+            entry.En,
+            entry.Source,
+            entry.State.ToString(),
+            entry.DocumentType,
+            entry.Issuer,
+            entry.Number,
+            entry.DocumentDate,
+            entry.Reason
+        );
+
+    private static Call Cancelling(DateOnly day, CalendarChange change) =>
+        PutDay.With(
+            change.Organisation?.Value ?? 0,
+            day,
+            CalendarDayRow.Removed,
+            "",
+            "",
+            "",
+            nameof(Confidence.Confirmed),
+            null,
+            null,
+            null,
+            null,
+            change.Reason
+        );
+
+    private static Call Adding(CalendarChange change, PersonId person) =>
+        AddChange.With(
+            change.Id,
+            change.Organisation?.Value ?? 0,
+            change.Day,
+            change.Words.Vi,
+            change.Words.En,
+            change.Reason,
+            person,
+            change.Name,
+            change.At,
+            change.Total
+        );
 
     /// <param name="left">cases that still have to be recounted</param>
     public Task ProgressAsync(string id, int left, bool done, CancellationToken cancel = default) =>

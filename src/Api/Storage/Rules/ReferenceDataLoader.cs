@@ -66,6 +66,7 @@ internal static class ReferenceDataLoader
         var absences = new List<Absence>();
         var seats = new List<BodyMember>();
         var days = new List<CalendarEdit>();
+        var confirmedYears = new List<int>();
         var definitions = new List<(string VersionId, string Procedure, int Version, bool Published)>();
         var switches = new Dictionary<string, SwitchOrder?>();
         var switchboard = Switchboard.Untouched;
@@ -107,6 +108,7 @@ internal static class ReferenceDataLoader
                 )
             ),
             new(Days.With(), row => days.Add(Day(row))),
+            CalendarNotice.Reading(notice => confirmedYears.Add(notice.Year)),
             new(Definitions.With(), row => definitions.Add((row.Text(0), row.Text(1), row.Int(2), row.Flag(3)))),
             SwitchStore.All(switches),
             Switchboard.Reading(found => switchboard = found),
@@ -146,7 +148,7 @@ internal static class ReferenceDataLoader
         var loaded = new ReferenceData(
             version,
             new OrganisationDirectory(version, tree, positions, absences, seats, known?.Directory.Known),
-            new Calendars(files.Calendar, days),
+            new Calendars(files.Calendar.Confirmed(confirmedYears), days),
             rules,
             competence,
             book,

@@ -139,7 +139,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
             return Accept(Nothing);
         Emit(new CampaignChanged(change.Name, change.Given, change.Reason));
         NoteProgress();
-        Run.Deadlines.FollowDays("campaign", change.Reason);
+        Run.ComputedDays.FollowData("campaign", change.Reason);
         return Accept(Nothing);
     }
 

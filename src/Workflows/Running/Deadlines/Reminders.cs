@@ -18,12 +18,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
             foreach (var row in Values().At(reminder.Rows).Items.OfType<ObjectValue>())
             {
                 number++;
-                if (Value.At(row.Json, reminder.From).Day is not { } from)
-                    continue;
-                var day = Calendar.LastWorkingDayOnOrBefore(
-                    DeadlineArithmetic.Due(from, Rule(reminder.Rule, from).Duration.Duration, Calendar)
-                );
-                if (day > Today)
+                if (DayOf(reminder, row) is { } day && day > Today)
                     Remember(
                         day,
                         string.Create(CultureInfo.InvariantCulture, $"{reminder.Id}:{number}"),
@@ -32,6 +27,42 @@ internal sealed class Reminders(Run run) : RunPart(run)
             }
         }
     }
+
+    /// <summary>The day that today's calendar gives to the timer of a row; null for any other timer.</summary>
+    internal DateOnly? DayOfRow(Deadline timer, HumanStep step)
+    {
+        if (timer.Reminder?.Split(':') is not [var id, var number])
+            return null;
+        if (step.Reminders.FirstOrDefault(reminder => reminder.Id == id) is not { } drawn)
+            return null;
+        var rows = Values().At(drawn.Rows).Items.OfType<ObjectValue>();
+        var row = rows.ElementAtOrDefault(int.Parse(number, CultureInfo.InvariantCulture) - 1);
+        return row is null ? null : DayOf(drawn, row);
+    }
+
+    private DateOnly? DayOf(RowReminder reminder, ObjectValue row)
+    {
+        if (Value.At(row.Json, reminder.From).Day is not { } from)
+            return null;
+        var due = DeadlineArithmetic.Due(from, Rule(reminder.Rule, from).Duration.Duration, Calendar);
+        return Calendar.LastWorkingDayOnOrBefore(due);
+    }
+
+    internal void Move(Deadline timer, DateOnly day)
+    {
+        if (day == timer.Due)
+            return;
+        var moved = timer with
+        {
+            Due = day,
+            Next = Instant.StartOf(day) + DeadlineCounting.Morning,
+            Explanation = ExplanationOf(day),
+        };
+        Emit(new DeadlineChanged(moved, "kept", null));
+    }
+
+    private static Text ExplanationOf(DateOnly day) =>
+        new($"Nhắc ngày {day:dd/MM/yyyy}", $"A mail on {day:dd/MM/yyyy}");
 
     internal void Remember(DateOnly day, string what, WorkItem? item) =>
         Emit(
@@ -48,7 +79,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
                     Due = day,
                     OriginalDue = day,
                     Next = Instant.StartOf(day) + DeadlineCounting.Morning,
-                    Explanation = new($"Nhắc ngày {day:dd/MM/yyyy}", $"A mail on {day:dd/MM/yyyy}"),
+                    Explanation = ExplanationOf(day),
                 },
                 "started",
                 null

@@ -25,16 +25,9 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             { } own
         )
         {
-            var moved = MovedDay(own, step);
+            var moved = Run.ComputedDays.MovedByStep(own, step);
             Emit(
-                new DeadlineChanged(
-                    (moved is { } day ? Run.Counting.Afresh(DeadlineCounting.Until(own, day)) : own) with
-                    {
-                        WorkItem = item,
-                    },
-                    moved is null ? "kept" : "restarted",
-                    null
-                )
+                new DeadlineChanged((moved ?? own) with { WorkItem = item }, moved is null ? "kept" : "restarted", null)
             );
             Attach(item, own.Id);
             return;
@@ -97,20 +90,6 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         );
         Attach(item, deadline.Id);
     }
-
-    /// <summary>
-    /// Returns the new fixed day of a step that loops back to itself, if the entered data moved it. Null: the day
-    /// stays, with its extensions.
-    /// </summary>
-    private DateOnly? MovedDay(Deadline own, HumanStep step) =>
-        step.Deadline?.Due is { } fixedDay
-        && State.Parts?.ContainsKey(step.Id) != true
-        && State.Visits.GetValueOrDefault(step.Id) is { } visit
-        && step.Outcome(visit.Outcome) is { ReturnsToItself: false }
-        && fixedDay.Of(Values()).Day is { } day
-        && day != own.OriginalDue
-            ? day
-            : null;
 
     private void Attach(int item, int deadline) => Emit(new DeadlineAttached(item, deadline));
 
@@ -270,68 +249,13 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
                         reason
                     )
                 );
-            // a new length and new days off may give the same day, but the explanation names the length
-            else if (length != deadline.Length)
+            // the day stays, but its explanation names the length and says whether the calendar is provisional
+            else if (length != deadline.Length || IsProvisional(counted) != IsProvisional(deadline))
                 Emit(new DeadlineChanged(counted, "kept", null));
         }
-    }
+        Run.ComputedDays.FollowCalendar(reason);
 
-    /// <param name="head">the first segment of the paths that have changed: an event's id, or "campaign"</param>
-    internal void FollowDays(string head, string reason)
-    {
-        foreach (
-            var deadline in State.Deadlines.Values.Where(deadline =>
-                deadline is { Reminder: null, RestingWith: null, Length: null }
-            )
-        )
-            if (
-                DrawnDay(deadline) is { } drawn
-                && LooksAt(drawn, head)
-                && drawn.Of(Values()).Day is { } day
-                && day != deadline.Due
-            )
-                Emit(
-                    new DeadlineChanged(
-                        deadline.IsWait
-                            ? Run.Counting.Schedule(deadline with { Due = day })
-                            : Run.Counting.Afresh(
-                                DeadlineCounting.Until(deadline, day) with
-                                {
-                                    OriginalDue = deadline.OriginalDue,
-                                }
-                            ),
-                        "extended",
-                        reason
-                    )
-                );
-    }
-
-    private Term? DrawnDay(Deadline deadline) =>
-        deadline.IsSpan
-            ? Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of)?.Due
-            : Definition.Nodes.GetValueOrDefault(deadline.Of) switch
-            {
-                HumanStep step => step.Deadline?.Due,
-                var node => node?.WaitsUntil,
-            };
-
-    /// <summary>Whether the term, or a term that it depends on, reads a path with this first segment.</summary>
-    private bool LooksAt(Term term, string head)
-    {
-        var seen = new HashSet<string>();
-        var open = new Stack<Term>([term]);
-        while (open.TryPop(out var next))
-        {
-            if (
-                next.References.Any(reference =>
-                    !reference.IsRule && reference.Name.StartsWith($"{head}.", StringComparison.Ordinal)
-                )
-            )
-                return true;
-            foreach (var name in Definition.TermsNamedBy(next).Where(seen.Add))
-                open.Push(Definition.Terms[name]);
-        }
-        return false;
+        static bool IsProvisional(Deadline deadline) => DeadlineExplanation.SaysProvisional(deadline.Explanation);
     }
 
     /// <summary>Treats work that somebody else has reopened as newly arrived, so that a passed internal deadline gets a new day.</summary>

@@ -1,3 +1,4 @@
+using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Steps;
@@ -24,7 +25,10 @@ public sealed record WrittenRound(
     public const string Rule = "sitting.written";
 
     /// <summary>The <see cref="Deadline.Reminder"/> that closes the round.</summary>
-    internal const string Closing = "written-closing";
+    public const string Closing = "written-closing";
+
+    /// <summary>How <see cref="Until"/> is counted. Null in a round that an earlier release began.</summary>
+    public TimeToAnswer? Time { get; init; }
 
     /// <summary>The secretary and the standing deputy of a committee may ask its members.</summary>
     public static bool MayAsk(PersonId person, OrganisationId committee, OrganisationDirectory tree, DateOnly day) =>
@@ -60,6 +64,12 @@ public sealed record WrittenRound(
             sheet[VoteSheetFields.Dissent] = string.Join('\n', remarks);
         return JsonSerializer.SerializeToElement(sheet);
     }
+}
+
+/// <summary>The time that the members have: from the asking, or what was left of it when the case was resumed.</summary>
+public sealed record TimeToAnswer(DateOnly From, Duration Length)
+{
+    internal DateOnly LastDay(WorkingCalendar calendar) => DeadlineArithmetic.Due(From, Length, calendar);
 }
 
 /// <param name="Answer">null: the member has not answered</param>

@@ -1,3 +1,4 @@
+using Procedures.Deadlines;
 using Procedures.Organisations;
 using Procedures.Steps;
 
@@ -51,11 +52,16 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
 
         var form = Run.Offers.Drawn(step);
         Offers.Lay(form, ask.Data, step);
-        var until = new StepContext(Run, step, item).After(Today, WrittenRound.Rule);
+        var length = Rule(WrittenRound.Rule, Today).Duration.Duration;
+        var time = new TimeToAnswer(Today, length with { Amount = Math.Abs(length.Amount) });
+        var until = time.LastDay(Calendar);
         var members = Run
             .Bodies.BaseOf(step.Voters!, Today)
             .Counted.Select(member => new AskedMember(member.Member, member.Name));
-        var round = new WrittenRound(By, until, JsonSerializer.SerializeToElement(form), item.Assignees, [.. members]);
+        var round = new WrittenRound(By, until, JsonSerializer.SerializeToElement(form), item.Assignees, [.. members])
+        {
+            Time = time,
+        };
         RequireUsableForm(item, round);
 
         ChangeRound(
@@ -179,31 +185,69 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             )
         )
         {
-            var until = Calendar.AddWorkingDays(Today, Calendar.WorkingDaysBetween(suspendedOn, item.InWriting!.Until));
-            if (until <= item.InWriting.Until)
+            var round = item.InWriting!;
+            var daysLeft = Calendar.WorkingDaysBetween(suspendedOn, round.Until);
+            var time = new TimeToAnswer(Today, new(daysLeft, DeadlineUnit.WorkingDays));
+            var until = time.LastDay(Calendar);
+            if (until <= round.Until)
                 continue;
-            EndClosingOf(item);
-            ChangeRound(
-                item,
-                item.InWriting with
-                {
-                    Until = until,
-                },
-                new(
-                    $"Hạn cho ý kiến lùi đến {until:dd/MM/yyyy} vì hồ sơ đã tạm dừng.",
-                    $"The case was suspended, so the members may answer until {until:dd/MM/yyyy}."
-                )
+            var words = new Text(
+                $"Hạn cho ý kiến lùi đến {until:dd/MM/yyyy} vì hồ sơ đã tạm dừng.",
+                $"The case was suspended, so the members may answer until {until:dd/MM/yyyy}."
             );
-            Run.Reminders.Remember(until.AddDays(1), WrittenRound.Closing, item);
+            MoveLastDay(item, round with { Until = until, Time = time }, words);
         }
     }
 
+    /// <summary>Counts the last day for answers again. If it comes earlier, the members keep at least the next working day.</summary>
+    private void Recount(string reason)
+    {
+        var lastRunningDay = State.Suspension?.At.Day ?? Today;
+        var nextWorkingDay = Calendar.AddWorkingDays(lastRunningDay, 1);
+        foreach (var item in State.WorkItems.Values.Where(open => open.InWriting?.Until >= lastRunningDay))
+        {
+            var round = item.InWriting!;
+            var counted = round.Time?.LastDay(Calendar) ?? Calendar.FirstWorkingDayOnOrAfter(round.Until);
+            var earliest = round.Until < nextWorkingDay ? round.Until : nextWorkingDay;
+            var until = counted < earliest ? earliest : counted;
+            if (until == round.Until)
+                continue;
+            var words = new Text(
+                $"Hạn cho ý kiến nay là {until:dd/MM/yyyy} vì lịch làm việc thay đổi.",
+                $"The working calendar has changed, so the members may answer until {until:dd/MM/yyyy}."
+            );
+            MoveLastDay(item, round with { Until = until }, words, reason);
+        }
+    }
+
+    /// <summary>The members were told another day, so those who have not answered are notified.</summary>
+    private void MoveLastDay(WorkItem item, WrittenRound round, Text words, string? reason = null)
+    {
+        Emit(new WrittenRoundChanged(item with { InWriting = round }, words, reason));
+        foreach (var closing in ClosingsOf(item))
+            Run.Reminders.Move(closing, round.Until.AddDays(1));
+        if (State.Status != CaseStatus.Running)
+            return;
+        var silent = round.Members.Where(member => member.Answer is null);
+        Emit(
+            new NoticeSent(
+                item.Step,
+                [.. silent.Select(member => new Recipient(member.Person, member.Name, AsMember))],
+                new(
+                    $"Đổi hạn cho ý kiến về hồ sơ {State.Number}",
+                    $"New last day for your opinion on case {State.Number}"
+                ),
+                words
+            )
+        );
+    }
+
+    private IEnumerable<Deadline> ClosingsOf(WorkItem item) =>
+        State.Deadlines.Values.Where(timer => timer.Reminder == WrittenRound.Closing && timer.WorkItem == item.Id);
+
     private void EndClosingOf(WorkItem item)
     {
-        var closings = State.Deadlines.Values.Where(timer =>
-            timer.Reminder == WrittenRound.Closing && timer.WorkItem == item.Id
-        );
-        foreach (var closing in closings)
+        foreach (var closing in ClosingsOf(item))
             Run.Deadlines.End(closing, null, null);
     }
 
@@ -313,8 +357,8 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
 
     void IWaiting.OnResumption(DateOnly suspendedOn, string reason) => Prolong(suspendedOn);
 
-    // The committee that has asked goes on asking.
-    void IWaiting.OnMoveToCell(CellMove move) { }
+    // The committee that has asked goes on asking, but the new cell may have other days off.
+    void IWaiting.OnMoveToCell(CellMove move) => Recount(move.Reason);
 
     void IWaiting.OnMoveToVersion(WorkItem item, StepChange change)
     {
@@ -335,8 +379,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
 
     Refusal? IWaiting.RefusalToHandOver(WorkItem item) => item.InWriting is null ? null : BeingAsked;
 
-    // The members were told a last day, and it stays.
-    void IWaiting.OnCalendarChange(string reason) { }
+    void IWaiting.OnCalendarChange(string reason) => Recount(reason);
 
     void IWaiting.OnPeopleChange(WorkItem item, string reason)
     {

@@ -42,7 +42,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         if (interrupt!.GoTo is { } target)
             StartAgainAt(interrupt, target);
         else
-            Run.Deadlines.FollowDays(interrupt.Id, raise.Reason);
+            Run.ComputedDays.FollowData(interrupt.Id, raise.Reason);
         Run.Settle();
         // the tokens have settled, so the case is suspended where they are now
         if (interrupt.SuspendsUntil is { } until && !State.IsClosed)

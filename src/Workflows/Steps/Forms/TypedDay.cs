@@ -11,7 +11,7 @@ public static partial class TypedDay
     private static readonly string[] Forms = ["d/M/yyyy", "ddMMyyyy", "d-M-yyyy", "d.M.yyyy", "d M yyyy", "yyyy-MM-dd"];
 
     /// <summary>The product records no date outside these years. Any other year is a typing mistake.</summary>
-    private const int FirstYear = 1900,
+    internal const int FirstYear = 1900,
         LastYear = 2200;
 
     /// <summary>Returns the day, or null for invalid text: 31/2/2026, 10/3/1896, "hôm qua".</summary>

@@ -15,7 +15,16 @@ internal sealed class TimerChecks(Turn turn)
                 Check(@case, deadline);
             foreach (var item in @case.WorkItems.Values.Where(item => item.InWriting?.Until < turn.Today))
                 turn.Office.Findings.Add("a written round outlives its last day", $"{@case.Procedure} {item.Step}");
+            foreach (var round in @case.WorkItems.Values.Select(item => item.InWriting).OfType<WrittenRound>())
+                Check(@case, round);
         }
+    }
+
+    private void Check(CaseState @case, WrittenRound round)
+    {
+        var calendar = turn.Office.Reference.CalendarOf(@case.Organisation, turn.Today);
+        if (round.Until < DeadlineArithmetic.Due(round.Time!.From, round.Time.Length, calendar))
+            turn.Office.Findings.Add("a day off shortens a written round", $"{@case.Procedure} {round.Until:O}");
     }
 
     private void Check(CaseState @case, Deadline deadline)

@@ -23,7 +23,7 @@ internal sealed record DeadlineRow
     public DateOnly Start { get; init; }
     public DateOnly Due { get; init; }
 
-    /// <summary>The number of working days from the start. Null for another unit or a fixed day, which no calendar change moves.</summary>
+    /// <summary>The number of working days from the start. Null for another unit or the day of a formula.</summary>
     public int? WorkingDays { get; init; }
 
     /// <summary>Working days added by extensions and pauses.</summary>

@@ -1,0 +1,139 @@
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
+using Procedures.Deadlines;
+using Procedures.Rules;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Rules;
+
+/// <param name="NowOff">the days that are working days until the year is confirmed</param>
+/// <param name="NowWorked">the days that are off until the year is confirmed</param>
+public sealed record CalendarYearPreview(
+    IReadOnlyList<DateOnly> NowOff,
+    IReadOnlyList<DateOnly> NowWorked,
+    CalendarPreview Moves
+);
+
+/// <summary>Confirms the days off of a whole year from its official notice. Only an administrator of the province may.</summary>
+public sealed class CalendarYears(
+    CalendarStore store,
+    CalendarCommands days,
+    ReferenceDataCache referenceData,
+    CaseClock clock,
+    RecountService recounts
+)
+{
+    public bool MayConfirm(Viewer viewer, int year) =>
+        days.TakesDaysOf(year) && days.MayChange(viewer, organisation: null, referenceData.Current);
+
+    public async Task<CalendarYearForm> FormAsync(int year)
+    {
+        var current = await referenceData.RefreshAsync();
+        return CalendarYearForm.Of(year, current.Calendars.Province, await store.NoticeAsync(year));
+    }
+
+    /// <summary>Says which days and deadlines the notice changes. Nothing is written.</summary>
+    public async Task<(CalendarYearPreview? Preview, Refusal? Refusal)> PreviewAsync(
+        Viewer viewer,
+        CalendarYearForm form,
+        Language language
+    )
+    {
+        var current = await referenceData.RefreshAsync();
+        if (RefusalOf(viewer, form) is { } refusal)
+            return (null, refusal);
+
+        var before = current.Calendars.Province;
+        var confirmed = Confirmed(current.Calendars, form);
+        var changed = before
+            .Rows.Concat(confirmed.Province.Rows)
+            .Select(row => row.Day)
+            .Where(day => before.IsWorkingDay(day) != confirmed.Province.IsWorkingDay(day))
+            .Distinct()
+            .Order()
+            .ToLookup(before.IsWorkingDay);
+        var moves = await MovesAsync(form, confirmed, current, language);
+        return (new(NowOff: [.. changed[true]], NowWorked: [.. changed[false]], moves), null);
+    }
+
+    /// <summary>Replaces the province's days of the year in one commit, and starts the recount.</summary>
+    /// <returns>the id of the change</returns>
+    public async Task<(string? Change, Refusal? Refusal)> ConfirmAsync(Viewer viewer, CalendarYearForm form)
+    {
+        var current = await referenceData.RefreshAsync();
+        if (RefusalOf(viewer, form) is { } refusal)
+            return (null, refusal);
+
+        var moves = await MovesAsync(form, Confirmed(current.Calendars, form), current, Language.Vietnamese);
+        var change = new CalendarChange(
+            Guid.CreateVersion7().ToString("N"),
+            Organisation: null,
+            new DateOnly(form.Year, 1, 1),
+            WordsOf(form),
+            Reason: form.Entries().First().Source,
+            viewer.Name,
+            clock.Now,
+            Total: moves.Cases,
+            Recounted: 0,
+            IsDone: false
+        );
+        var entries = new List<CalendarEntry>();
+        foreach (var entry in form.Entries())
+            entries.Add(await WithOwnDocumentAsync(entry) ?? entry);
+        await store.ConfirmYearAsync(change, viewer.Person, form.Notice(), entries, Cancelled(current.Calendars, form));
+        await referenceData.RefreshAsync();
+        recounts.Wake();
+        return (change.Id, null);
+    }
+
+    private Refusal? RefusalOf(Viewer viewer, CalendarYearForm form) =>
+        MayConfirm(viewer, form.Year) ? form.Check(clock.Today) : CalendarCommands.NotYours;
+
+    /// <summary>A day that was entered from another document, such as a day off for a storm, keeps that document.</summary>
+    private async Task<CalendarEntry?> WithOwnDocumentAsync(CalendarEntry entry)
+    {
+        if (await store.EntryAsync(organisation: null, entry.Day) is not { State: Confidence.Confirmed } stored)
+            return null;
+        return stored.Kind == entry.Kind && !CalendarYearForm.HasWritten(stored) ? stored : null;
+    }
+
+    private Task<CalendarPreview> MovesAsync(
+        CalendarYearForm form,
+        Calendars confirmed,
+        ReferenceData current,
+        Language language
+    ) =>
+        days.PreviewAsync(
+            organisation: null,
+            day: null,
+            confirmed,
+            WordsOf(form),
+            current,
+            language,
+            CancellationToken.None
+        );
+
+    private static Calendars Confirmed(Calendars calendars, CalendarYearForm form) =>
+        new(
+            calendars.Files.Confirmed([form.Year]),
+            [
+                .. calendars.Edits.Where(edit => edit.Organisation is not null || edit.Day.Year != form.Year),
+                .. form.Entries().Select(entry => entry.Edit),
+                .. Cancelled(calendars, form).Select(day => new CalendarEdit(null, day, null)),
+            ]
+        );
+
+    /// <summary>The days of a shipped notice that the form leaves out. Computed days go by themselves.</summary>
+    private static IEnumerable<DateOnly> Cancelled(Calendars calendars, CalendarYearForm form) =>
+        calendars
+            .Files.Rows.Where(row => row.Day.Year == form.Year && !row.Provisional)
+            .Select(row => row.Day)
+            .Except(form.Entries().Select(entry => entry.Day));
+
+    private static Text WordsOf(CalendarYearForm form) =>
+        new(
+            $"Lịch làm việc: xác nhận lịch nghỉ năm {form.Year}",
+            $"Working calendar: the days off of {form.Year} are confirmed"
+        );
+}

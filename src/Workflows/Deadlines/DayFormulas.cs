@@ -1,0 +1,66 @@
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Deadlines;
+
+/// <summary>Says what the formulas of due days depend on.</summary>
+public static class DayFormulas
+{
+    private static readonly string[] CalendarOperations =
+    [
+        "\"addWorkingDays\":",
+        "\"lastWorkingDayOnOrBefore\":",
+        "\"firstWorkingDayOnOrAfter\":",
+    ];
+
+    /// <summary>Whether a change of the calendar can move a day of this step or span that is not given by a length.</summary>
+    public static bool MayFollowCalendar(Definition definition, string stepOrSpan)
+    {
+        var node = definition.Nodes.GetValueOrDefault(stepOrSpan);
+        var span = definition.Spans.FirstOrDefault(drawn => drawn.Id == stepOrSpan);
+        List<Term?> formulas = [span?.Due, node?.WaitsUntil];
+        if (node is HumanStep step)
+        {
+            formulas.Add(step.Deadline?.Due);
+            formulas.AddRange(step.Parts.Select(part => part.Due));
+            formulas.AddRange(step.Outcomes.Select(outcome => outcome.ByItself));
+        }
+        return formulas.Any(formula => ReadsCalendar(definition, formula));
+    }
+
+    /// <summary>Whether the step can have a timer that is counted by a rule: the end of a written vote, or a reminder of a row.</summary>
+    public static bool HasCountedTimers(Definition definition, string step) =>
+        definition.Nodes.GetValueOrDefault(step)
+            is HumanStep { Voters: not null }
+                or HumanStep { Reminders.IsEmpty: false };
+
+    /// <summary>Whether the formula counts working days, or reads another deadline, which may.</summary>
+    internal static bool ReadsCalendar(Definition definition, Term? formula) =>
+        formula is not null
+        && (Reads(definition, formula, "deadline") || WithNamedTerms(definition, formula).Any(CountsWorkingDays));
+
+    /// <summary>Whether the formula, or a term that it depends on, reads a path with this first segment.</summary>
+    internal static bool Reads(Definition definition, Term formula, string head) =>
+        WithNamedTerms(definition, formula)
+            .SelectMany(term => term.References)
+            .Any(reference => !reference.IsRule && reference.Name.StartsWith($"{head}.", StringComparison.Ordinal));
+
+    // Only the written form shows the operations inside every kind of term and condition.
+    private static bool CountsWorkingDays(Term term)
+    {
+        var written = term.ToJson()?.ToJsonString() ?? "";
+        return CalendarOperations.Any(operation => written.Contains(operation, StringComparison.Ordinal));
+    }
+
+    private static IEnumerable<Term> WithNamedTerms(Definition definition, Term formula)
+    {
+        var seen = new HashSet<string>();
+        var open = new Stack<Term>([formula]);
+        while (open.TryPop(out var term))
+        {
+            yield return term;
+            foreach (var name in definition.TermsNamedBy(term).Where(seen.Add))
+                open.Push(definition.Terms[name]);
+        }
+    }
+}
