@@ -103,6 +103,7 @@ public static class StorageRegistration
         services.AddSingleton<DueWorkStore>();
         services.AddSingleton<DigestStore>();
         services.AddSingleton<MorningStore>();
+        services.AddSingleton<DeliveryStore>();
         services.AddSingleton<CalendarStore>();
         services.AddSingleton<DeadlineMoves>();
         services.AddSingleton<UserStore>();

@@ -14,7 +14,7 @@ public sealed class GatewayTests(PostgresServer postgres)
     private readonly int port = Repository.FreePort();
 
     [Fact]
-    public Task A_message_is_signed_says_only_a_count_and_leaves_once() => SendsOnceAsync(null);
+    public Task A_message_is_signed_says_only_a_count_and_a_day_and_leaves_once() => SendsOnceAsync(null);
 
     [Fact, Trait("needs", "postgres")]
     public async Task So_it_does_on_PostgreSQL() => await SendsOnceAsync(await postgres.NewDatabaseAsync());
@@ -117,7 +117,7 @@ public sealed class GatewayTests(PostgresServer postgres)
             .GetProperty("payload")
             .GetRawText()
             .ShouldBe(
-                """{"type":"work.waiting","timestamp":"2026-01-30T07:45:00+07:00","data":{"to":"+84900000001","count":1,"link":"https://quytrinh.example/work"}}"""
+                """{"type":"work.waiting","timestamp":"2026-01-30T07:45:00+07:00","data":{"to":"+84900000001","count":1,"due":"2026-02-13","link":"https://quytrinh.example/work"}}"""
             );
     }
 

@@ -972,9 +972,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var @case = await store.GrantedAsync("88-mail");
         var outbox = store.Get<Outbox>();
-        var waiting = (
-            await new MorningStore(store.Store, TimeProvider.System, new DueWorkStore(store.Store)).WaitingAsync()
-        )
+        var waiting = (await store.Get<MorningStore>().WaitingAsync())
             .SelectMany(person => person)
             .Single(one => one.Mail.Case == @case.Id);
         (waiting.Mail.State, waiting.Mail.Model).ShouldBe(("gathering", null), "the entry says what the mail says");

@@ -28,6 +28,8 @@ internal sealed class Desk(Office office)
 
     public IssuedPapers Papers { get; } = new(office);
 
+    public MailChecks Mails => field ??= new(office, Cases);
+
     public Delivery Delivery { get; set; }
 
     /// <summary>The method and the address of every request that could write, and the code of its refusal.</summary>
@@ -111,6 +113,7 @@ internal sealed class Desk(Office office)
         {
             await new CaseChecks(office, change).RunAsync();
             await Papers.NoteAsync(change);
+            Mails.Note(change);
         }
         return changes;
     }

@@ -1,4 +1,5 @@
 using AngleSharp.Html.Parser;
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Meetings;
@@ -45,15 +46,26 @@ public abstract class MorningMailTests
                 .Select(mail => mail.QueuedAt.InVietnam.ToString("dd/MM HH:mm")),
         ];
 
+    /// <summary>What the history of the case says about its reminders.</summary>
+    private static async Task<DeliveryView[]> DeliveriesAsync(TimersHost host, CaseState @case)
+    {
+        var history = await host.Get<CaseQueries>()
+            .HistoryAsync(host.ViewerOf(TimersHost.Secretary), @case.Id, Language.English);
+        var reminders = history!.Entries.SelectMany(entry => entry.Lines).Where(line => line.Kind == "reminded");
+        return [.. reminders.SelectMany(line => line.Deliveries!)];
+    }
+
     [Theory]
-    [InlineData(MailChoice.Weekly, "02/02 09/02 23/02 02/03")]
-    [InlineData(MailChoice.UrgentOnly, "13/02 23/02")]
-    public async Task A_person_chooses_how_often_mail_comes(string rhythm, string days)
+    [InlineData(MailChoice.Weekly, "02/02 09/02 23/02 02/03", "Waiting: the recipient has chosen one email a week")]
+    [InlineData(MailChoice.UrgentOnly, "13/02 23/02", "Not sent, because the recipient has chosen urgent emails only")]
+    public async Task A_person_chooses_how_often_mail_comes(string rhythm, string days, string firstReminder)
     {
         await using var host = await StartAsync();
         (await host.Get<MailChoices>().SetAsync(host.ViewerOf(TimersHost.Secretary), rhythm, null)).ShouldBeNull();
-        await host.ReceivedAsync(ReceivedOn);
+        var @case = await host.ReceivedAsync(ReceivedOn);
 
+        await host.MoveToAsync("2026-01-30T08:00");
+        (await DeliveriesAsync(host, @case)).ShouldHaveSingleItem().Words.ShouldBe(firstReminder);
         await host.MoveToAsync("2026-03-03T08:00");
 
         Of(await MorningsAsync(host), TimersHost.Secretary).ShouldBe(days.Split(' ').Select(day => $"{day} 07:45"));
@@ -245,7 +257,7 @@ public abstract class MorningMailTests
         var run = await host.MoveToAsync("2026-02-06T08:00");
 
         var mail = (await server.MailsAsync(run.Mails)).Last(mail => mail.To[0].Name == TimersHost.Officer.Name);
-        mail.Subject.ShouldMatch("^Vừa quá hạn: Người xin vào Đảng 014 .* 1 việc quá hạn trong đơn vị$");
+        mail.Subject.ShouldMatch("^Quá hạn 1 ngày làm việc: Lễ kết nạp – Người xin vào Đảng 014 ");
         mail.Text.ShouldContain($"Chi bộ thôn 1: 1 việc\n{TimersHost.Secretary.Name}, bí thư chi bộ giữ 1 việc");
         mail.Text.ShouldContain($"Xem: https://quytrinh.example/late?organisation={DemoProvince.MainCell}");
     }
@@ -308,10 +320,18 @@ public abstract class MorningMailTests
         var run = await host.MoveToAsync("2026-01-06T08:00");
         var mail = (await server.MailsAsync(run.Mails)).Single(mail => mail.To[0].Name == TimersHost.Officer.Name);
         mail.Subject.ShouldContain("12 thông báo");
-        mail.Text.ShouldContain(
-            ": 12\nNgười 01, Người 02, Người 03 và 9 hồ sơ khác\nXem hồ sơ: https://quytrinh.example/cases\n"
-        );
-        mail.Text.ShouldNotContain("Người 04");
+        mail.Text.ShouldContain(": 12\nNgười 01; Người 02; ");
+        mail.Text.ShouldContain("Người 12\nXem tất cả: https://quytrinh.example/notices\n");
+        var onPage = await host.Get<NoticeQueries>()
+            .RecentAsync(host.ViewerOf(TimersHost.Officer), Language.Vietnamese);
+        onPage
+            .Count(notice =>
+                notice.Text.StartsWith("Chi bộ đã nhận quyết định kết nạp Người", StringComparison.Ordinal)
+            )
+            .ShouldBe(12);
+        (
+            await host.Get<NoticeQueries>().RecentAsync(host.ViewerOf(CommitteeSecretary), Language.Vietnamese)
+        ).ShouldBeEmpty();
     }
 
     private static async Task OpenAsync(TimersHost host, string name)
@@ -338,9 +358,12 @@ public abstract class MorningMailTests
         File.Copy(server.Authority, folder.File("authority.pem"));
         await server.DisposeAsync();
         await using var host = await StartAsync(settings);
-        await host.ReceivedAsync(new DateOnly(2025, 12, 25));
+        var @case = await host.ReceivedAsync(new DateOnly(2025, 12, 25));
         // the mornings of "còn 10 ngày", "còn 5 ngày" and "còn 2 ngày" pass unsent
         (await host.MoveToAsync("2026-02-05T08:00")).Mails.ShouldBe(0);
+        (await DeliveriesAsync(host, @case))
+            .Select(delivery => delivery.State)
+            .ShouldBe(["waiting", "waiting", "waiting"]);
 
         await using var back = await SmtpPeer.StartAsync(port: port);
         File.Copy(back.Authority, folder.File("authority.pem"), overwrite: true);
@@ -354,6 +377,9 @@ public abstract class MorningMailTests
             .ShouldHaveSingleItem()
             .Text.ShouldContain("Chi bộ đã nhận quyết định", customMessage: "the notice of a week ago is still news");
         all.Select(mail => mail.To[0].Name).ShouldBeUnique();
+        (await DeliveriesAsync(host, @case)).ShouldAllBe(delivery =>
+            delivery.Words == "Sent in the email of 05/02/2026"
+        );
     }
 
     private static string[] Words(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);

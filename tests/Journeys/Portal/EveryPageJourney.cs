@@ -113,6 +113,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             ("/figures/list/admitted?period=2025", null),
             ("/units/4/urge", null),
             ("/digest", null),
+            ("/notices", null),
             ("/account/contact", null),
             ("/account/sessions", null),
             ("/account/second-factor", null),

@@ -18,6 +18,7 @@ public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.D
         "/organisations",
         "/members",
         "/digest",
+        "/notices",
         "/account",
         "/my-cell",
         "/members/1",

@@ -85,8 +85,8 @@ internal sealed class CaseList(
                                 ))
                             ),
                             row.OpenedOn,
-                            row.Deadline?.Due,
-                            row.Deadline?.DaysLeft,
+                            row.BindingDeadline?.Due,
+                            row.BindingDeadline?.DaysLeft,
                             row.Outcome ?? (row.State == "running" ? null : row.StateWords),
                             line.Row.ClosedAt?.Day,
                         ];

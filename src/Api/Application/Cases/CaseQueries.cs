@@ -5,6 +5,7 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
@@ -60,6 +61,7 @@ public sealed class CaseQueries(
     Views views,
     DefinitionStore definitions,
     MemberStore members,
+    DeliveryStore deliveries,
     OfferedActs acts
 )
 {
@@ -109,7 +111,8 @@ public sealed class CaseQueries(
             found.Entries,
             found.Drawing,
             found.Drawings.Find,
-            await NamingAsync(found, views.Context(viewer, language))
+            await NamingAsync(found, views.Context(viewer, language)),
+            await deliveries.OfCaseAsync(id)
         );
     }
 
@@ -140,7 +143,12 @@ public sealed class CaseQueries(
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
         var context = await NamingAsync(found, views.Context(viewer, language));
-        var sentences = new HistorySentences(found.Drawing, found.Drawings.Find, context);
+        var sentences = new HistorySentences(
+            found.Drawing,
+            found.Drawings.Find,
+            context,
+            await deliveries.OfCaseAsync(id)
+        );
         return new Page<CaseEntryView>([.. found.Entries.Select(ViewOf)], null);
 
         CaseEntryView ViewOf(CaseEntry entry, int index)
@@ -224,7 +232,10 @@ public sealed class CaseQueries(
                 : null,
             OpenedOn: row.OpenedAt.Day,
             Faults: row.Faults
-        );
+        )
+        {
+            BindingDeadline = BindingDeadlines.OfRow(row.Waits?.Binding, row.Organisation, definition, context),
+        };
     }
 
     internal static Text NameOfResult(string result, Definition definition)

@@ -18,4 +18,8 @@ public sealed record CaseRowView(
     DeadlineView? Deadline,
     DateOnly OpenedOn,
     int Faults
-);
+)
+{
+    /// <summary>The earliest of all limits over the work: the step's own, those over several steps, and that of a written vote.</summary>
+    public DeadlineView? BindingDeadline { get; init; }
+}

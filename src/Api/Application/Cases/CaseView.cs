@@ -84,6 +84,12 @@ public sealed record OpenWorkItemView(
     bool AwaitsSecondPerson
 )
 {
+    /// <summary>The earliest of all limits over the work: the step's own, those over several steps, and that of a written vote.</summary>
+    public DeadlineView? BindingDeadline { get; init; }
+
+    /// <summary>Says that a statutory deadline over several steps is at risk or has passed.</summary>
+    public string? DeadlineWarning { get; init; }
+
     /// <summary>The part that is due, if the step is done in parts (a meeting is convened, then held). Null: the whole step.</summary>
     public string? Part { get; init; }
 

@@ -165,6 +165,8 @@ internal static class CaseViews
         )
         {
             Part = Words.Part(item.Step, item.Part, definition, context),
+            BindingDeadline = BindingDeadlines.Of(item, @case, definition, context),
+            DeadlineWarning = BindingDeadlines.Warning(item, @case, definition, context),
             CanChangeHands = item.InWriting is null && !definition.Step(item.Step).IsUnattended,
         };
 

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Mail;
 using Procedures.Definitions;
 using Procedures.Running;
 
@@ -7,15 +8,17 @@ namespace Procedures.Api.Application.Cases;
 /// <summary>Builds the history of a case: one entry for each accepted action that has something to show.</summary>
 internal static class History
 {
+    /// <param name="deliveries">null in a simulation, which sends nothing</param>
     public static HistoryView Of(
         IReadOnlyList<CaseEntry> entries,
         Definition latest,
         Func<string, Definition?> versions,
-        ViewContext context
+        ViewContext context,
+        CaseDeliveries? deliveries = null
     )
     {
         var views = new List<HistoryEntryView>();
-        var sentences = new HistorySentences(latest, versions, context);
+        var sentences = new HistorySentences(latest, versions, context, deliveries);
         foreach (var (at, entry) in entries.Index())
         {
             var lines = sentences.Describe(entry).OrderBy(line => Rank(line.Kind)).ToImmutableArray();

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Mail;
 using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -10,7 +11,12 @@ namespace Procedures.Api.Application.Cases;
 
 /// <summary>Writes the sentences of each entry. Events that only move tokens or store facts get no sentence.</summary>
 /// <param name="versions">finds a version by its id; returns null if the version is not available</param>
-internal sealed class HistorySentences(Definition latest, Func<string, Definition?> versions, ViewContext context)
+internal sealed class HistorySentences(
+    Definition latest,
+    Func<string, Definition?> versions,
+    ViewContext context,
+    CaseDeliveries? deliveries
+)
 {
     private readonly Dictionary<int, string> stepOf = [];
 
@@ -33,7 +39,12 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
             }
             else if (Describe(@event, entry) is { } line)
             {
-                yield return line;
+                yield return deliveries is null
+                    ? line
+                    : line with
+                    {
+                        Deliveries = DeliveryViews.Of(entry, @event, deliveries, context),
+                    };
             }
         }
     }
@@ -661,19 +672,26 @@ internal sealed class HistorySentences(Definition latest, Func<string, Definitio
 
     private HistoryLineView? Reminded(Reminded reminded)
     {
-        if (reminded.To.IsEmpty)
-            return null;
         var name = Name(reminded.Of);
+        if (reminded.To.IsEmpty)
+            return Line(
+                "reminded",
+                $"Không gửi được lời nhắc hạn “{name}”: không ai giữ chức vụ của người nhận.",
+                $"Nobody was reminded of “{name}”: nobody holds the recipient's post."
+            );
+        var note = reminded.Note?.In(context.Language);
         return reminded.DaysLeft < 0
             ? Line(
                 "reminded",
                 $"Nhắc việc quá hạn “{name}” tới {Names(reminded.To)}.",
-                $"Reminded {Names(reminded.To)} that “{name}” is late."
+                $"Reminded {Names(reminded.To)} that “{name}” is late.",
+                note
             )
             : Line(
                 "reminded",
                 $"Nhắc hạn “{name}” ({context.Day(reminded.Due)}) tới {Names(reminded.To)}.",
-                $"Reminded {Names(reminded.To)} of “{name}”, due {context.Day(reminded.Due)}."
+                $"Reminded {Names(reminded.To)} of “{name}”, due {context.Day(reminded.Due)}.",
+                note
             );
     }
 

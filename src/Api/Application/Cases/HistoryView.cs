@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>A case's history as sentences, oldest first; one entry is one accepted act.</summary>
@@ -20,4 +22,9 @@ public sealed record HistoryEntryView(
 /// <param name="Kind">the event's kind on disk ("work-item-completed"), for a mark beside the sentence</param>
 /// <param name="Note">a reason or remark in the person's own words</param>
 /// <param name="Step">the step it is about</param>
-public sealed record HistoryLineView(string Kind, string Sentence, string? Note, string? Step);
+public sealed record HistoryLineView(string Kind, string Sentence, string? Note, string? Step)
+{
+    /// <summary>For a reminder or notice: whether its emails wait, were sent, or have failed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<DeliveryView>? Deliveries { get; init; }
+}

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
@@ -13,7 +14,7 @@ internal static class HomeFigures
     {
         if (work.Total == 0)
             return null;
-        var due = work.Items.Count(item => item.Deadline?.Due <= context.Today);
+        var due = work.Items.Count(item => item.BindingDeadline is { State: not DeadlineViews.Paused, DaysLeft: <= 0 });
         var beside =
             due == 0 ? null : context.Say($"{due} việc đến hạn hôm nay hoặc đã quá hạn", $"{due} due today or late");
         var words = context.Say("việc chờ đồng chí", work.Total == 1 ? "item waits for you" : "items wait for you");

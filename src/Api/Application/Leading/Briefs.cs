@@ -69,14 +69,7 @@ public sealed class Briefs(
         {
             var head = heads[work.Case];
             var drawing = current.Definitions.Find(head.DefinitionVersion)!;
-            var deadline = DeadlineViews.OfRow(
-                work.Due,
-                statutory: false,
-                work.Step,
-                head.Organisation,
-                drawing,
-                context
-            );
+            var deadline = BindingDeadlines.OfRow(work.Limits.Binding, head.Organisation, drawing, context);
             return new(
                 Title: Words.Step(work.Step, drawing, context).Name,
                 Note: context.CaseName(head.SubjectName, head.Organisation),

@@ -50,7 +50,7 @@ public sealed class MailAddresses
 
     public string OfWorkItem(CaseId @case, int item) => $"{Root}/work-items/{@case}-{item}";
 
-    public string OfCases => $"{Root}/cases";
+    public string OfNotices => $"{Root}/notices";
 
     public string OfWork => $"{Root}/work";
 

@@ -74,15 +74,23 @@ internal sealed record MailSubject(
             || !Case.WorkItems.TryGetValue(item, out var found)
         )
             return null;
-        var handlers = found
-            .Assignees.Where(assignee => found.ClaimedBy is null || assignee.Person == found.ClaimedBy)
-            .DistinctBy(assignee => assignee.Person)
-            .Select(assignee =>
-                $"{assignee.Name} ({Register.Directory.Roles.NameOfHolder(assignee.Role, Language == Language.English).ToLowerInvariant()})"
-            )
-            .ToImmutableArray();
-        return handlers.IsEmpty ? null : string.Join(", ", handlers);
+        return found.Assignees.IsEmpty ? null : NamesOfHolders(found);
     }
+
+    public string NamesOfHolders(WorkItem item)
+    {
+        var names =
+            from holder in HoldersOf(item)
+            let post = Register.Directory.Roles.NameOfHolder(holder.Role, Language == Language.English)
+            select $"{holder.Name} ({post.ToLowerInvariant()})";
+        return string.Join(", ", names);
+    }
+
+    /// <summary>Whoever has claimed the work, or else all its assignees.</summary>
+    public static IEnumerable<Assignee> HoldersOf(WorkItem item) =>
+        item
+            .Assignees.Where(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy)
+            .DistinctBy(assignee => assignee.Person);
 
     /// <summary>Returns the legal basis of the deadline, with its source.</summary>
     public string? BasisOf(string? rule, DateOnly start) =>

@@ -53,6 +53,6 @@ internal static class NoticeContent
         };
 
     // a filled value may hold what somebody typed over several lines
-    private static string OneLine(string text) =>
+    public static string OneLine(string text) =>
         string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

@@ -17,7 +17,7 @@ internal static class ReminderContent
             return Hidden(reminder, about, words, stage);
         var step = about.NameOf(reminder.Of);
         var @case = about.Case;
-        if (about.Definition?.Spans.FirstOrDefault(span => span.Id == reminder.Of) is { Watch: true })
+        if (about.Definition?.Spans.FirstOrDefault(span => span.Id == reminder.Of) is { ComesByItself: true })
             return Day(reminder, about, step, words);
         var own = reminder.As == "handler" || about.WorkItemFor(reminder.Deadline) is not null;
         return new MailContent
@@ -88,6 +88,8 @@ internal static class ReminderContent
         bool own
     )
     {
+        if (reminder.Note is { } note)
+            yield return note.In(about.Language);
         if (
             own
             && (about.Definition?.Nodes.GetValueOrDefault(reminder.Of) as HumanStep)?.Instructions?.In(about.Language)

@@ -8,8 +8,24 @@ namespace Procedures.Api.Application.Mail;
 /// </summary>
 internal static class RestrictedContent
 {
-    public static MailContent Of(RestrictedMail mail, MailAddresses addresses, Language language) =>
-        Of(mail.Count, mail.Day, null, addresses, language);
+    public static MailContent Of(RestrictedMail mail, MailAddresses addresses, Language language)
+    {
+        var ofTasks = Of(mail.Count, mail.Day, null, addresses, language);
+        if (mail.Notices == 0)
+            return ofTasks;
+        var notices = new Text(
+            $"Đồng chí có {mail.Notices} thông báo cần xem",
+            $"Notices for you to read: {mail.Notices}"
+        ).In(language);
+        if (mail.Count > 0)
+            return ofTasks with { Paragraphs = [$"{notices}: {addresses.OfNotices}"] };
+        return ofTasks with
+        {
+            Subject = notices,
+            Lead = $"{notices}.",
+            Button = new(new Text("Xem thông báo", "Read the notices").In(language), addresses.OfNotices),
+        };
+    }
 
     /// <param name="due">the day that it is about</param>
     public static MailContent Of(MailSubject about, DateOnly? due) =>

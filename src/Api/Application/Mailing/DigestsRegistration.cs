@@ -11,6 +11,7 @@ internal static class DigestsRegistration
         services.AddSingleton<MailChoices>();
         services.AddSingleton<CalendarFeeds>();
         services.AddSingleton<DigestQueries>();
+        services.AddSingleton<NoticeQueries>();
         return services;
     }
 }

@@ -8,6 +8,7 @@ using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Timers;
 using Procedures.Definitions;
+using Procedures.Running;
 
 namespace Procedures.Api.Application.Mailing;
 
@@ -71,14 +72,7 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
         switch (Gathered(mail))
         {
             case MorningMail morning:
-                return MorningContent.Of(
-                    morning,
-                    heads,
-                    task => stillOpen?.Contains((mail.Person, task.Case, task.Item)) != false,
-                    referenceData.Current,
-                    addresses,
-                    language
-                );
+                return WriteMorning(Without(morning, IsDone), heads, language);
             case UrgingMail urging:
                 return UrgingWords.Mail(urging, mail.Name, addresses, language);
             case RestrictedMail restricted:
@@ -110,14 +104,7 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
         }
         if (source.Case is not { } @case)
             return null;
-        var current = referenceData.Current;
-        var definition = current.Definitions.Find(@case.DefinitionVersion);
-        var says =
-            mail.Model is { } json ? MailJson.Read(mail.Kind, json)
-            : source.Entry is { } entry
-                ? Projection.Mails(@case, entry, definition).FirstOrDefault(row => row.Key == mail.Key)?.Says
-            : null;
-        return says switch
+        return SaysOf(mail, source) switch
         {
             ReminderMail reminder => About(reminder.Of, reminder.Due, about => ReminderContent.Of(reminder, about)),
             NoticeMail notice => About(notice.Step, null, about => NoticeContent.Of(notice, about)),
@@ -129,23 +116,72 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
             _ => null,
         };
 
+        bool IsDone(MorningTask task) =>
+            !heads.ContainsKey(task.Case) || stillOpen?.Contains((mail.Person, task.Case, task.Item)) == false;
+
         MailContent About(string step, DateOnly? day, Func<MailSubject, MailContent> write)
         {
-            var about = new MailSubject(
-                @case,
-                definition,
-                current,
-                Max(mail.Class, Projection.ClassOf(step, @case.Class, definition)),
-                mail.Person,
-                mail.Name,
-                mail.QueuedAt.Day,
-                addresses,
-                language
-            );
+            var about = SubjectOf(mail, @case, step, language);
             // for a secret step the mail may give the case number, because the case is not secret; for a secret case it gives nothing
             return @case.Class.IsNeedToKnow() ? RestrictedContent.Of(about, day) : write(about);
         }
     }
+
+    /// <summary>Reads a reminder or notice for the email of a day. Returns null if its case no longer exists.</summary>
+    internal CaseNews? NewsOf(WaitingMail waiting, DateOnly today)
+    {
+        var (mail, source) = waiting;
+        if (source.Case is not { } @case || SaysOf(mail, source) is not { } says)
+            return null;
+        var step = says is ReminderMail reminder ? reminder.Of : ((NoticeMail)says).Step;
+        return new(
+            mail.Id,
+            mail.QueuedAt,
+            says,
+            SubjectOf(mail, @case, step, Language.Vietnamese) with
+            {
+                AsOf = today,
+            }
+        );
+    }
+
+    private static MailModel? SaysOf(OutboxMail mail, MailSource source)
+    {
+        if (mail.Model is { } json)
+            return MailJson.Read(mail.Kind, json);
+        return source is { Case: { } @case, Entry: { } entry }
+            ? Projection.Mails(@case, entry, definition: null).FirstOrDefault(row => row.Key == mail.Key)?.Says
+            : null;
+    }
+
+    private MailSubject SubjectOf(OutboxMail mail, CaseState @case, string step, Language language)
+    {
+        var current = referenceData.Current;
+        var definition = current.Definitions.Find(@case.DefinitionVersion);
+        var @class = Max(mail.Class, Projection.ClassOf(step, @case.Class, definition));
+        return new(@case, definition, current, @class, mail.Person, mail.Name, mail.QueuedAt.Day, addresses, language);
+    }
+
+    private MailContent? WriteMorning(
+        MorningMail mail,
+        IReadOnlyDictionary<CaseId, CaseSummary> heads,
+        Language language
+    )
+    {
+        var items = new MorningItems(mail.Day, heads, referenceData.Current, addresses, language);
+        var content = new MorningContent(mail, items, [.. mail.Units.Select(new LateUnitItems(items).Of)]);
+        return mail.Brief is { } brief
+            ? BriefContent.Of(brief, content.Sections(), addresses, language)
+            : content.Whole();
+    }
+
+    /// <summary>A task that was finished while the email waited is left out, from the subject too.</summary>
+    private static MorningMail Without(MorningMail mail, Predicate<MorningTask> isDone) =>
+        mail with
+        {
+            Tasks = mail.Tasks.RemoveAll(isDone),
+            Cause = mail.Tasks.Any(task => task.Case == mail.Cause?.Case && isDone(task)) ? null : mail.Cause,
+        };
 
     /// <summary>
     /// Makes a one-time password at the moment when its mail leaves. Each try makes a new one, and only its hash is stored. Returns null if

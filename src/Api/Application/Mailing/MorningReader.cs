@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Mail;
 using Procedures.Api.Storage.Mail;
 using Procedures.Definitions;
 using Procedures.Digests;
@@ -12,6 +13,9 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
 
     /// <summary>Reminders and notices that wait for their next mail.</summary>
     public ImmutableArray<WaitingMail> Waiting { get; init; } = [];
+
+    /// <summary>Those of <see cref="Waiting"/> that are still true, and that the person may get.</summary>
+    public ImmutableArray<CaseNews> News { get; init; } = [];
 
     /// <summary>Earlier mails that no server has taken.</summary>
     public ImmutableArray<OutboxMail> Unsent { get; init; } = [];
@@ -34,21 +38,19 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
     public bool WantsMail(IEnumerable<OwnWork> own, bool restricted)
     {
         OwnWork[] tasks = [.. own.Where(work => work.Restricted == restricted)];
-        OutboxMail[] waiting =
-        [
-            .. Waiting.Select(row => row.Mail).Where(mail => mail.Class.IsNeedToKnow() == restricted),
-        ];
+        CaseNews[] waiting = [.. News.Where(news => news.IsRestricted == restricted)];
         DigestLine[] lines = restricted ? [] : [.. Lines.Where(line => !line.Item.Secret)];
         if (Unsent.Any(mail => mail.Class.IsNeedToKnow() == restricted))
             return true;
         if (Rhythm == MailChoice.UrgentOnly)
             return tasks.Any(work => work.Due == Today || (work.IsNews && work.Due < Today))
-                || lines.Any(line => IsOwn(line) && IsNewlyLate(line));
+                || lines.Any(line => IsOwn(line) && IsNewlyLate(line))
+                || waiting.Any(news => news.IsUrgent);
         if (Rhythm == MailChoice.Weekly && !BeginsWeek)
             return false;
         return tasks.Any(work => work.IsNews)
             || lines.Any(IsNews)
-            || waiting.Any(mail => restricted || IsNews(mail, tasks, lines));
+            || waiting.Any(news => restricted || !WaitsForBrief(news, tasks));
     }
 
     /// <summary>What is different since the last mail, the most pressing first.</summary>
@@ -56,28 +58,23 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
     {
         OwnWork[] tasks = [.. own.Where(work => !work.Restricted)];
         DigestLine[] late = [.. Lines.Where(line => !line.Item.Secret && IsLate(line)).OrderByDescending(IsOwn)];
+        CaseNews[] ordinary = [.. News.Where(news => !news.IsRestricted).OrderByDescending(news => news.IsImportant)];
+        foreach (var news in ordinary.Where(news => news.IsUrgent))
+            yield return news.Cause;
         foreach (var work in tasks.Where(work => work.IsNews))
             yield return new(work.Case, new("Việc mới", "New"));
         foreach (var work in tasks.Where(work => work.Due == Today))
             yield return new(work.Case, new("Hạn hôm nay", "Due today"));
         foreach (var line in late.Where(IsNewlyLate))
             yield return new(line.Item.Case, new("Vừa quá hạn", "Just late"));
-        foreach (var row in Waiting.Where(row => row.Mail.Case is not null && !row.Mail.Class.IsNeedToKnow()))
-            yield return new(row.Mail.Case!.Value, NewsOf(row));
+        foreach (var news in ordinary)
+            yield return news.Cause;
         foreach (var item in late.Select(line => line.Item))
             yield return new(
                 item.Case,
                 new($"Quá hạn {item.DaysLate(Today)} ngày", $"{item.DaysLate(Today)} days late")
             );
     }
-
-    private Text NewsOf(WaitingMail waiting) =>
-        (waiting.Due?.DayNumber - Today.DayNumber) switch
-        {
-            null => new("Thông báo", "Notice"),
-            > 0 and var days => new($"{days} ngày nữa, {waiting.Due:dd/MM}", $"In {days} days, on {waiting.Due:dd/MM}"),
-            _ => new("Nhắc thời hạn", "Reminder"),
-        };
 
     /// <summary>A mail lists everything that is late, so all of it is repeated together a week later.</summary>
     public IEnumerable<ToldLine> MailedLines() =>
@@ -93,16 +90,12 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
         return BriefUnit is null || line.Item.IsParked || (IsOwn(line) && IsNewlyLate(line));
     }
 
-    private bool IsNews(OutboxMail waiting, OwnWork[] tasks, DigestLine[] lines)
+    /// <summary>A preset reminder of an internal deadline causes no email to a leader, unless it is about own work that is not overdue yet.</summary>
+    private bool WaitsForBrief(CaseNews news, OwnWork[] tasks)
     {
-        if (waiting.Kind != MailKinds.Reminder || BeginsWeek)
-            return true;
-        DigestLine[] ofCase = [.. lines.Where(line => line.Item.Case == waiting.Case)];
-        if (ofCase.Length > 0 && ofCase.All(line => IsLate(line) && !IsNewlyLate(line)))
+        if (BriefUnit is null || BeginsWeek || news.Reminder is null || news.IsImportant)
             return false;
-        return BriefUnit is null
-            || tasks.Any(work => work.Case == waiting.Case)
-            || ofCase.Any(line => line.Item.Statutory && IsNewlyLate(line));
+        return news.Reminder.Due < Today || !tasks.Any(news.IsAbout);
     }
 
     private bool IsOwn(DigestLine line) => line.Item.Handlers.Contains(Person);

@@ -5,8 +5,8 @@ using Procedures.Api.Application.Mail.Gateway;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
-using Procedures.Definitions;
 using Procedures.Digests;
+using Procedures.Running;
 
 namespace Procedures.Api.Application.Mailing;
 
@@ -25,7 +25,6 @@ public sealed class MorningWriter(
     MorningStore store,
     Briefs briefs,
     MailWriter writer,
-    MailAddresses addresses,
     IOptions<GatewayOptions> gateway
 )
 {
@@ -33,72 +32,111 @@ public sealed class MorningWriter(
     internal async Task<bool> WriteAsync(MorningReader reader, MorningRound round, CancellationToken cancel)
     {
         var own = await store.OwnAsync(reader.Person, cancel);
-        var tasks = own.ToLookup(work => work.Restricted);
+        var writing = Replacing(reader);
+        reader = reader with { News = SortOut(reader, own, round.Now, writing) };
         var key = MorningMails.KeyOf(reader.Person, reader.Today) + round.KeyEnd;
-        var mails =
-            new List<(string Key, string Kind, Confidentiality Class, MailModel Says, IReadOnlyList<OwnWork> Tasks)>();
 
         var brief = reader.IsBriefDue ? await BriefAsync(reader, own, round) : null;
-        var sendsOrdinary = brief is not null || reader.WantsMail(own, restricted: false);
-        if (sendsOrdinary && Compose(reader, own, brief, round) is { } says)
-            mails.Add(
-                (key, brief is null ? MailKinds.Morning : MailKinds.Brief, Confidentiality.B, says, [.. tasks[false]])
-            );
-        var sendsRestricted = reader.WantsMail(own, restricted: true);
-        if (sendsRestricted && tasks[true].ToArray() is [_, ..] restricted)
-            mails.Add(
-                (
-                    $"{key}/restricted",
-                    MailKinds.Restricted,
-                    NeedToKnow.From,
-                    new RestrictedMail(reader.Today, restricted.Length),
-                    restricted
-                )
-            );
-
-        // what this mail leaves out waits for the next mail, unless the reader wants urgent mails only
-        var isInThisMail = reader.Waiting.ToLookup(
-            row => row.Mail.Class.IsNeedToKnow() ? sendsRestricted : sendsOrdinary,
-            row => row.Mail.Id
-        );
-        long[] gathered = [.. isInThisMail[true]];
-        long[] outdated =
-        [
-            .. reader.Unsent.Select(mail => mail.Id),
-            .. reader.Rhythm == MailChoice.UrgentOnly ? isInThisMail[false] : [],
-        ];
-        if (mails.Count + gathered.Length + outdated.Length == 0)
-            return false;
-
-        var messages = mails
-            .Where(mail => gateway.Value.IsConfigured && mail.Tasks.Count > 0)
-            .SelectMany(mail => ShortMessages.Beside(mail.Key, reader.Person, mail.Class, mail.Tasks.Count));
-        var writing = new MorningStore.Writing(
-            reader.Person,
-            reader.Leader.Name,
-            reader.Today,
-            mails,
-            Lines: sendsOrdinary ? [.. reader.MailedLines()] : [],
-            gathered,
-            outdated,
-            addresses.MessageId(key)
-        )
+        if (brief is not null || reader.WantsMail(own, restricted: false))
         {
-            Messages = [.. messages],
-        };
-        return await store.WriteAsync(writing, round.Now, cancel) && mails.Count > 0;
+            writing.Lines.AddRange(reader.MailedLines());
+            if (Compose(reader, own, brief, round) is { } says)
+                Add(key, brief is null ? MailKinds.Morning : MailKinds.Brief, says);
+        }
+        if (reader.WantsMail(own, restricted: true) && CountRestricted(reader, own) is { } counts)
+            Add($"{key}/restricted", MailKinds.Restricted, counts);
+
+        ExplainTheRest(reader, writing);
+        return await store.WriteAsync(writing, round.Now, cancel) && writing.Mails.Count > 0;
+
+        void Add(string mailKey, string kind, MailModel says)
+        {
+            var restricted = says is RestrictedMail;
+            var tasks = own.FindAll(work => work.Restricted == restricted);
+            var included = reader.News.Where(news => news.IsRestricted == restricted).Select(news => news.Id);
+            var mail = new WrittenMail(mailKey, kind, says, tasks, [.. included]);
+            writing.Mails.Add(mail);
+            if (!gateway.Value.IsConfigured || tasks.Count == 0)
+                return;
+            var due = restricted ? null : tasks.Min(task => task.Due);
+            writing.Messages.AddRange(ShortMessages.Beside(mailKey, reader.Person, mail.Class, tasks.Count, due));
+        }
     }
 
     /// <summary>Drops what waits for somebody who cannot open the pages that a mail leads to.</summary>
-    internal async Task DropAsync(MorningReader reader, Instant now, CancellationToken cancel)
+    internal Task DropAsync(MorningReader reader, Instant now, CancellationToken cancel)
     {
-        long[] outdated = [.. reader.Unsent.Concat(reader.Waiting.Select(row => row.Mail)).Select(mail => mail.Id)];
-        if (outdated.Length > 0)
-            await store.WriteAsync(
-                new(reader.Person, reader.Leader.Name, reader.Today, [], [], [], outdated, ""),
-                now,
-                cancel
-            );
+        var writing = Replacing(reader);
+        foreach (var waiting in reader.Waiting)
+            writing.Dropped[waiting.Mail.Id] = MailReasons.Unreachable;
+        return store.WriteAsync(writing, now, cancel);
+    }
+
+    /// <summary>Each round replaces the emails that no server has taken.</summary>
+    private static MorningWriting Replacing(MorningReader reader)
+    {
+        var writing = new MorningWriting(reader.Person, reader.Leader.Name);
+        foreach (var unsent in reader.Unsent)
+            writing.Dropped[unsent.Id] = null;
+        return writing;
+    }
+
+    /// <summary>Returns the reminders and notices that can be sent, and drops the others with their reasons.</summary>
+    private ImmutableArray<CaseNews> SortOut(
+        MorningReader reader,
+        List<OwnWork> own,
+        Instant now,
+        MorningWriting writing
+    )
+    {
+        var sendable = ImmutableArray.CreateBuilder<CaseNews>();
+        foreach (var waiting in reader.Waiting)
+        {
+            if (writer.NewsOf(waiting, reader.Today) is not { } news)
+                writing.Dropped[waiting.Mail.Id] = MailReasons.Ended;
+            else if (news.WhyOutdated is { } reason)
+                writing.Dropped[news.Id] = reason;
+            else if (news.IsRestricted && !HasRestrictedTask(news, own) && !IsInCircle(news, now))
+                writing.Dropped[news.Id] = MailReasons.Restricted;
+            else
+                sendable.Add(news);
+        }
+        return sendable.ToImmutable();
+    }
+
+    /// <summary>Whatever is in no email of this round gets a reason, which its case shows.</summary>
+    private static void ExplainTheRest(MorningReader reader, MorningWriting writing)
+    {
+        var included = writing.Mails.SelectMany(mail => mail.Included);
+        foreach (var id in reader.News.Select(news => news.Id).Except(included))
+        {
+            if (reader.Rhythm == MailChoice.UrgentOnly)
+                writing.Dropped[id] = MailReasons.UrgentOnly;
+            else
+                writing.Postponed[id] = reader.Rhythm == MailChoice.Weekly ? MailReasons.Weekly : MailReasons.Brief;
+        }
+    }
+
+    private static RestrictedMail? CountRestricted(MorningReader reader, List<OwnWork> own)
+    {
+        var tasks = own.Count(work => work.Restricted);
+        var notices = reader.News.Count(news => news.IsRestricted && !HasRestrictedTask(news, own));
+        return tasks + notices == 0 ? null : new(reader.Today, tasks) { Notices = notices };
+    }
+
+    private static bool HasRestrictedTask(CaseNews news, List<OwnWork> own) =>
+        own.Exists(work => work.Restricted && work.Case == news.Case.Id);
+
+    private static bool IsInCircle(CaseNews news, Instant now)
+    {
+        var person = news.About.Person;
+        var posts = news.About.Register.Directory.PostsOf(person, now.Day);
+        Knower[] circle = [.. news.Case.Circle?.Values ?? []];
+        var isInvolved = circle.Any(row => row.Person == person && row.As == Knower.Involved);
+        return !isInvolved && circle.Any(row => row.KnowsAt(now) && (row.Person == person || IsOwnPost(row)));
+
+        bool IsOwnPost(Knower row) =>
+            row.Person is null && posts.Any(post => post.Role == row.Role && post.Organisation == row.Organisation);
     }
 
     /// <summary>Null when nothing is wrong, nothing has changed and nothing needs the reader.</summary>
@@ -114,11 +152,17 @@ public sealed class MorningWriter(
     }
 
     /// <summary>Null when there is nothing to say.</summary>
-    private MorningMail? Compose(MorningReader reader, List<OwnWork> own, Brief? brief, MorningRound round)
+    private static MorningMail? Compose(MorningReader reader, List<OwnWork> own, Brief? brief, MorningRound round)
     {
         var tree = round.Register.Directory;
         var plan = Morning.Of(reader.Leader, own, reader.Lines, reminded: false, tree, reader.Today);
-        ImmutableArray<MorningNotice> notices = [.. Notices(reader, own), .. reader.Unsent.SelectMany(Lasting)];
+        CaseNews[] news = [.. reader.News.Where(entry => !entry.IsRestricted)];
+        OwnWork[] listed = brief is null ? [.. plan.Tasks] : [];
+        ImmutableArray<MorningNotice> notices =
+        [
+            .. MorningNotices.Beside(listed, news),
+            .. reader.Unsent.SelectMany(Lasting),
+        ];
         if (brief is not null)
             return new(reader.Today, Tasks: [], MoreTasks: 0, Units: [], notices, plan.Parked) { Brief = brief };
 
@@ -129,7 +173,7 @@ public sealed class MorningWriter(
             return null;
         return new(
             reader.Today,
-            [.. plan.Tasks.Select(TaskOf)],
+            [.. listed.Select(work => MorningNotices.TaskOf(work, news))],
             plan.MoreTasks,
             [.. late.Take(Morning.MostUnits).Select(UnitOf)],
             notices,
@@ -139,18 +183,6 @@ public sealed class MorningWriter(
             Cause = reader.Causes(own).FirstOrDefault(),
             LateInAll = late.Sum(group => group.Items.Count),
         };
-    }
-
-    private static MorningTask TaskOf(OwnWork work)
-    {
-        var task = new MorningTask(work.Case, work.Item, work.Step, work.Due, News: null);
-        return work.Told
-            ? task
-            : task with
-            {
-                News = work.Returned ? WorkNews.Returned : WorkNews.New,
-                Came = work.Came,
-            };
     }
 
     private static MorningUnit UnitOf(LateGroup group)
@@ -163,47 +195,9 @@ public sealed class MorningWriter(
         };
     }
 
-    /// <summary>
-    /// Returns notices and reminders of other people's work. They come in addition to the reader's own work and the late work below.
-    /// </summary>
-    private IEnumerable<MorningNotice> Notices(MorningReader reader, List<OwnWork> own)
-    {
-        foreach (
-            var (mail, source) in reader.Waiting.Where(mail =>
-                mail.Mail.Case is not null && !mail.Mail.Class.IsNeedToKnow()
-            )
-        )
-        {
-            var isReminder = mail.Kind == MailKinds.Reminder;
-            if (
-                isReminder
-                && (own.Any(work => work.Case == mail.Case) || reader.Lines.Any(line => line.Item.Case == mail.Case))
-            )
-                continue;
-            if (
-                writer.Write(mail, source, ImmutableDictionary<CaseId, CaseSummary>.Empty, Language.Vietnamese)
-                    is not { } vi
-                || writer.Write(mail, source, ImmutableDictionary<CaseId, CaseSummary>.Empty, Language.English)
-                    is not { } en
-            )
-                continue;
-            // a reminder counts its days from the morning on which it was written
-            var writtenOn = isReminder && mail.QueuedAt.Day < reader.Today ? $"{mail.QueuedAt.Day:dd/MM}: " : "";
-            yield return new(
-                mail.Case!.Value,
-                new(writtenOn + vi.Subject, writtenOn + en.Subject),
-                isReminder
-                    ? new(vi.Lead, en.Lead)
-                    : new(string.Join(' ', vi.Paragraphs), string.Join(' ', en.Paragraphs)),
-                isReminder,
-                vi.Kind is { } kind ? new(kind, en.Kind ?? kind) : null
-            );
-        }
-    }
-
-    /// <summary>Returns the notices of an unsent mail that are still relevant.</summary>
+    /// <summary>Returns the notices in an unsent email of an earlier release, which did not record where its notices came from.</summary>
     private static IEnumerable<MorningNotice> Lasting(OutboxMail unsent) =>
         unsent.Model is { } json && MailJson.Read(unsent.Kind, json) is MorningMail mail
-            ? mail.Notices.Where(notice => !notice.Passing)
+            ? mail.Notices.Where(notice => notice is { Passing: false, At: null })
             : [];
 }

@@ -49,14 +49,15 @@ public sealed class CalendarFeeds(
         var latest = await store.LatestEntriesAsync(heads.Keys);
         return from task in tasks
             let head = heads[task.Case]
-            let step = referenceData.Current.Definitions.Find(head.DefinitionVersion)!.Step(task.Step)
+            let definition = referenceData.Current.Definitions.Find(head.DefinitionVersion)!
+            let why = LimitWords.Suffix(task.Limits.Binding!)
             select new CalendarMeeting(
                 Id: addresses.MessageId($"work.{task.Case}.{task.Item}"),
                 Sequence: latest[task.Case].Number,
                 SentAt: clock.Now,
                 On: task.Due!.Value,
                 At: null,
-                Title: $"Hạn: {step.Label.Vi} ({head.Number})",
+                Title: $"Hạn{why.Vi}: {definition.Step(task.Step).Label.Vi} ({head.Number})",
                 Place: null,
                 Agenda: addresses.OfWorkItem(task.Case, task.Item)
             )

@@ -74,7 +74,7 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
             : view.Organisation.Label;
         return new($"{view.Procedure.Name}: {view.Subject.Name}", $"/cases/{row.Id}", place, $"{row.Number} · {state}")
         {
-            Deadline = view.Deadline,
+            Deadline = view.BindingDeadline,
         };
     }
 }

@@ -29,6 +29,9 @@ public sealed record ViewContext(
     /// <summary>Where each procedure is in use. In a simulation, all are in use everywhere.</summary>
     public ProcedureUse InUse { get; init; } = new(Switchboard.Untouched, DefinitionBook.Empty, Organisations);
 
+    /// <summary>The province whose own rule values apply.</summary>
+    public string? Province { get; init; }
+
     public DateOnly Today => Now.Day;
     public bool English => Language == Language.English;
 

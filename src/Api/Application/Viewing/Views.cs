@@ -62,6 +62,7 @@ public sealed class Views(
         )
         {
             InUse = current.InUse,
+            Province = current.Province,
         };
     }
 }

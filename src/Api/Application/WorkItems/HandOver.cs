@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
+using Procedures.Deadlines;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.WorkItems;
@@ -176,12 +177,8 @@ public sealed class HandOver(
                 continue;
             }
             var definition = definitions.Get(@case.Procedure, @case.DefinitionVersion);
-            var due =
-                item.Deadline is { } id && @case.Deadlines.TryGetValue(id, out var deadline)
-                    ? DeadlineViews
-                        .OfRow(deadline.Due, deadline.Statutory, item.Step, @case.Organisation, definition, context)
-                        ?.Words
-                    : null;
+            var limit = WorkLimits.Of(item, @case, definition).Binding;
+            var due = BindingDeadlines.OfRow(limit, @case.Organisation, definition, context)?.Words;
             var (fate, sentence) = await fateOf(@case, item, context);
             sorted.Add(
                 (

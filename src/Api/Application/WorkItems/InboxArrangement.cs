@@ -63,8 +63,8 @@ internal sealed class InboxArrangement
 
         // late rows are not counted again as due this week
         var sunday = context.Today.AddDays((7 - (int)context.Today.DayOfWeek) % 7);
-        bool IsLate(InboxEntry row) => row.Due < context.Today;
-        bool IsThisWeek(InboxEntry row) => row.Due >= context.Today && row.Due <= sunday;
+        bool IsLate(InboxEntry row) => row.Binding?.Due < context.Today;
+        bool IsThisWeek(InboxEntry row) => row.Binding?.Due >= context.Today && row.Binding?.Due <= sunday;
         var only = new InboxOnlyView(
             found.Count(IsLate),
             found.Count(IsThisWeek),

@@ -69,8 +69,8 @@ internal sealed class InboxExport(InboxQueries inbox, Views views) : ITakenList
                             context.OrganisationWords(new(row.Case.Organisation.Id)),
                             row.Case.Number,
                             row.OpenedOn,
-                            row.Deadline?.Due,
-                            row.Deadline?.DaysLeft,
+                            row.BindingDeadline?.Due,
+                            row.BindingDeadline?.DaysLeft,
                             ListWords.Holders(row.Assignees),
                             row.DoneOn,
                         ]

@@ -20,7 +20,13 @@ internal readonly record struct InboxPlace(long First, long Second, string Name,
         {
             ByNew => new(-row.OpenedAt.Milliseconds, 0, "", row.Case.Value, row.WorkItem),
             ByName => new(0, 0, NameOrder.Of(row.SubjectName), row.Case.Value, row.WorkItem),
-            _ => new(row.Due?.DayNumber ?? int.MaxValue, row.OpenedAt.Milliseconds, "", row.Case.Value, row.WorkItem),
+            _ => new(
+                row.Binding?.Due.DayNumber ?? int.MaxValue,
+                row.OpenedAt.Milliseconds,
+                "",
+                row.Case.Value,
+                row.WorkItem
+            ),
         };
 
     public int CompareTo(InboxPlace other)

@@ -134,6 +134,7 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
             On: key.On
         )
         {
+            BindingDeadline = BindingDeadlineOf(first, context),
             OfMeeting = definitions.Published.Any(drawn =>
                 drawn.Nodes.Values.OfType<HumanStep>().Any(step => step.Agenda == key.Sheet)
             ),
@@ -182,6 +183,7 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
             DraftOn: row.DraftAt?.Day
         )
         {
+            BindingDeadline = BindingDeadlineOf(row, context),
             InPlace = row.How is not (null or Holder.AsHolder),
             Part = Words.Part(row.Step, row.Part, definition, context),
         };
@@ -191,6 +193,11 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
 
     private DeadlineView? DeadlineOf(InboxEntry row, ViewContext context) =>
         DeadlineViews.OfRow(row.Due, row.Statutory, row.Step, row.Organisation, DefinitionOf(row), context);
+
+    private DeadlineView? BindingDeadlineOf(InboxEntry row, ViewContext context) =>
+        row.IsSuspended
+            ? BindingDeadlines.Paused(DeadlineOf(row, context), context)
+            : BindingDeadlines.OfRow(row.Binding, row.Organisation, DefinitionOf(row), context);
 
     private static AssigneeView ViewOf(InboxAssignee assignee, ViewContext context)
     {

@@ -69,6 +69,9 @@ public sealed record InboxSheetView(
     DateOnly? On
 )
 {
+    /// <summary>The earliest of all limits over the work: the step's own, those over several steps, and that of a written vote.</summary>
+    public DeadlineView? BindingDeadline { get; init; }
+
     /// <summary>The name of the campaign that the rows belong to; null if they belong to none.</summary>
     public string? Campaign { get; init; }
 
@@ -104,6 +107,9 @@ public sealed record InboxRowView(
     DateOnly? DraftOn = null
 )
 {
+    /// <summary>The earliest of all limits over the work: the step's own, those over several steps, and that of a written vote.</summary>
+    public DeadlineView? BindingDeadline { get; init; }
+
     /// <summary>The viewer has the work in place of somebody else or by name, not through a post of their own.</summary>
     public bool InPlace { get; init; }
 

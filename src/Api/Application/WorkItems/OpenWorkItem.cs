@@ -79,6 +79,8 @@ internal sealed class OpenWorkItem(
             Dossier = [.. Dossier()],
             Outcomes = [.. Outcomes(hidden)],
             Deadline = OwnDeadline() ?? SpanThatEndsHere(),
+            BindingDeadline = BindingDeadlines.Of(item, @case, definition, context),
+            DeadlineWarning = BindingDeadlines.Warning(item, @case, definition, context),
             Vote = offer.Vote is { } vote ? VoteViews.Of(vote, context) : null,
             Sheet = SheetView.Of(@case, offer, context),
             InWriting = item.InWriting is { } round ? WrittenRoundView.Of(round, Viewer) : null,

@@ -87,6 +87,12 @@ public sealed record WorkItemView
     public required IReadOnlyList<OutcomeView> Outcomes { get; init; }
     public required DeadlineView? Deadline { get; init; }
 
+    /// <summary>The earliest of all limits over the work: the step's own, those over several steps, and that of a written vote.</summary>
+    public DeadlineView? BindingDeadline { get; init; }
+
+    /// <summary>Says that a statutory deadline over several steps is at risk or has passed.</summary>
+    public string? DeadlineWarning { get; init; }
+
     /// <summary>If no outcome is sent, the step computes one from the form, or finishes one of its parts.</summary>
     public bool FindsOutcome { get; init; }
 

@@ -9,6 +9,7 @@ using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Search;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
+using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
@@ -67,6 +68,9 @@ public sealed record OpenStep(string Step, DateOnly? Due, bool Statutory)
 {
     /// <summary>The number of its work item.</summary>
     public int Item { get; init; }
+
+    /// <summary>The earliest limit over it. Null while the case is suspended.</summary>
+    public TimeLimit? Binding { get; init; }
 
     /// <summary>Whether only a secret step waits. It is then shown by its neutral name.</summary>
     public bool IsSecret { get; init; }
@@ -406,39 +410,51 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
                 row.Class
             ))
             .ToListAsync(cancel);
-        var ids = page.Take(size)
-            .Where(row => row.Status is CaseStatus.Running or CaseStatus.Suspended)
-            .Select(row => row.Id)
-            .ToArray();
-        var open = ids.Length == 0 ? [] : (
-                    await db
-                        .WorkItems.Where(item => item.State == WorkItemRow.Open && ids.Contains(item.CaseId))
-                        .Select(item => new
-                        {
-                            item.CaseId,
-                            item.Item,
-                            item.Class,
-                            Step = new OpenStep(item.Step, item.Due, item.Statutory) { Item = item.Item },
-                        })
-                        .ToListAsync(cancel)
-                ).GroupBy(item => item.CaseId).ToDictionary(items => items.Key, items => items.OrderBy(item => item.Class.IsNeedToKnow()).ThenBy(item => item.Step.Due ?? DateOnly.MaxValue).ThenBy(item => item.Item).First());
+        var waiting = await WaitingStepsAsync(db.WorkItems, page.Take(size), cancel);
         return new(
-            [
-                .. page.Take(size)
-                    .Select(row =>
-                        !open.TryGetValue(row.Id, out var waits)
-                            ? row
-                            : row with
-                            {
-                                Waits =
-                                    waits.Class.IsNeedToKnow() && !row.Class.IsNeedToKnow()
-                                        ? new(waits.Step.Step, null, false) { IsSecret = true }
-                                        : waits.Step,
-                            }
-                    ),
-            ],
+            [.. page.Take(size).Select(row => row with { Waits = waiting.GetValueOrDefault(row.Id) })],
             page.Count > size ? Cursor.Write(page[size - 1].OpenedAt.Milliseconds, page[size - 1].Number) : null
         );
+    }
+
+    /// <summary>Returns the most urgent open step of each listed case. An ordinary step comes before a secret one.</summary>
+    private async Task<Dictionary<CaseId, OpenStep>> WaitingStepsAsync(
+        IQueryable<WorkItemRow> workItems,
+        IEnumerable<CaseListRow> listed,
+        CancellationToken cancel
+    )
+    {
+        var cases = listed
+            .Where(row => row.Status is CaseStatus.Running or CaseStatus.Suspended)
+            .ToDictionary(row => row.Id);
+        if (cases.Count == 0)
+            return [];
+        CaseId[] ids = [.. cases.Keys];
+        var open = await workItems
+            .Where(item => item.State == WorkItemRow.Open && ids.Contains(item.CaseId))
+            .ToListAsync(cancel);
+        var limits = await ListedLimits.ReadAsync(database, referenceData.Current, open.Select(WorkOf), cancel);
+        return open.OrderBy(item => item.Class.IsNeedToKnow())
+            .ThenBy(item => limits.Of(WorkOf(item)).Binding?.Due ?? DateOnly.MaxValue)
+            .ThenBy(item => item.Due ?? DateOnly.MaxValue)
+            .ThenBy(item => item.Item)
+            .DistinctBy(item => item.CaseId)
+            .ToDictionary(item => item.CaseId, StepOf);
+
+        ListedWork WorkOf(WorkItemRow item) =>
+            new(item.CaseId, cases[item.CaseId].DefinitionVersion, item.Item, item.Step, item.Due, item.Statutory);
+
+        OpenStep StepOf(WorkItemRow item)
+        {
+            var @case = cases[item.CaseId];
+            if (item.Class.IsNeedToKnow() && !@case.Class.IsNeedToKnow())
+                return new(item.Step, null, false) { IsSecret = true };
+            return new(item.Step, item.Due, item.Statutory)
+            {
+                Item = item.Item,
+                Binding = @case.Status == CaseStatus.Running ? limits.Of(WorkOf(item)).Binding : null,
+            };
+        }
     }
 
     /// <summary>The ordinary cases whose titles may have the words of a search. Null if the index cannot tell.</summary>

@@ -193,7 +193,7 @@ internal static class StepStatements
                 or not exists (select 1 from mail_choices where person = $5 and phone is not null)) then 'no-address'
             when $2 in ('invitation', 'question') then 'queued' else 'gathering' end
         from (select 1) one left join persons p on p.id = $5 where true
-        on conflict (key) do update set state = excluded.state, address = excluded.address, due_at = excluded.due_at
+        on conflict (key) do update set state = excluded.state, address = excluded.address, due_at = excluded.due_at, reason = null
         where outbox.state = 'outdated'
         """
     );
@@ -201,17 +201,17 @@ internal static class StepStatements
     /// <summary>Cancels the unsent mails of entries that were taken back. Reminders are checked one by one, and questions stay asked.</summary>
     public static readonly Statement OutdateMails = new(
         """
-        update outbox set state = 'outdated' where case_id = $1:case and entry >= $2:int and entry < $3:int
+        update outbox set state = 'outdated', reason = 'taken-back' where case_id = $1:case and entry >= $2:int and entry < $3:int
         and kind not in ('reminder', 'question') and state in ('gathering', 'queued', 'bounced', 'given-up', 'no-address')
         """
     );
 
     public static readonly Statement OutdateReminders = new(
-        "update outbox set state = 'outdated' where case_id = $1:case and key like $2:text and state = 'gathering'"
+        "update outbox set state = 'outdated', reason = 'moved' where case_id = $1:case and key like $2:text and state = 'gathering'"
     );
 
     public static readonly Statement OutdateRemindersAndNotices = new(
-        "update outbox set state = 'outdated' where case_id = $1:case and entry = $2:int and kind in ('reminder', 'notice')"
+        "update outbox set state = 'outdated', reason = 'switched-off' where case_id = $1:case and entry = $2:int and kind in ('reminder', 'notice')"
     );
 
     public static readonly Statement ReadNoticeReaders = new(

@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Leading;
+using Procedures.Deadlines;
 using Procedures.Digests;
 using Procedures.Running;
 
@@ -30,25 +31,38 @@ public abstract record MailModel;
 /// <summary>A rung of a deadline's ladder. The mail's text is built when it is sent, from this and the case's state at that time.</summary>
 /// <param name="As">handler, head, or the role and place of the ladder</param>
 public sealed record ReminderMail(int Deadline, string Of, int Rung, DateOnly On, DateOnly Due, int DaysLeft, string As)
-    : MailModel;
+    : MailModel
+{
+    /// <summary>The office's own sentence.</summary>
+    public Text? Note { get; init; }
+
+    /// <summary>An administrator has added this reminder to the step. It does not come from a preset.</summary>
+    public bool IsDesigned { get; init; }
+
+    public static ReminderMail From(Reminded reminded, Recipient to) =>
+        new(reminded.Deadline, reminded.Of, reminded.Rung, reminded.On, reminded.Due, reminded.DaysLeft, to.As)
+        {
+            Note = reminded.Note,
+            IsDesigned = reminded.IsDesigned,
+        };
+}
 
 /// <summary>The key that makes a reminder go out once per rung and person. If the deadline moves to another day, it goes out again.</summary>
 internal static class ReminderKey
 {
-    public static string Of(CaseId @case, int deadline, int rung, DateOnly due, PersonId to) =>
-        string.Create(CultureInfo.InvariantCulture, $"{@case}/{deadline}/{rung}/{due:yyyyMMdd}/{to}");
+    public static string Of(CaseId @case, Reminded reminded, PersonId to)
+    {
+        // another version of the procedure may have another reminder at the same position
+        var day = reminded.IsDesigned ? reminded.On.ToString(".yyyyMMdd", CultureInfo.InvariantCulture) : "";
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"{@case}/{reminded.Deadline}/{reminded.Rung}{day}/{reminded.Due:yyyyMMdd}/{to}"
+        );
+    }
 
     /// <summary>Returns a SQL pattern that matches all reminders, to anybody, about one due day of a deadline.</summary>
     public static string Any(CaseId @case, int deadline, DateOnly due) =>
         string.Create(CultureInfo.InvariantCulture, $"{@case}/{deadline}/%/{due:yyyyMMdd}/%");
-
-    public static (int Deadline, DateOnly Due) Read(string key) =>
-        key.Split('/') is [_, var deadline, _, var due, _]
-            ? (
-                int.Parse(deadline, CultureInfo.InvariantCulture),
-                DateOnly.ParseExact(due, "yyyyMMdd", CultureInfo.InvariantCulture)
-            )
-            : throw new FormatException("This is no key of a reminder.");
 }
 
 /// <summary>A notice of a step; its text was filled when the step was taken.</summary>
@@ -120,7 +134,14 @@ public sealed record MorningTask(
     DateOnly? Due,
     WorkNews? News,
     Instant? Came = null
-);
+)
+{
+    /// <summary>All limits over it. Null in emails of earlier releases.</summary>
+    public WorkLimits? Limits { get; init; }
+
+    /// <summary>The office's own sentences from this morning's reminders about it.</summary>
+    public IReadOnlyList<Text> Notes { get; init; } = [];
+}
 
 /// <summary>Why a mail mentions a work item.</summary>
 [System.Text.Json.Serialization.JsonConverter(typeof(System.Text.Json.Serialization.JsonStringEnumConverter<WorkNews>))]
@@ -142,11 +163,31 @@ public sealed record MorningUnit(OrganisationId Unit, int Late, int Days, Immuta
 }
 
 /// <param name="Passing">it is about a deadline, so it is valid only on its morning</param>
-/// <param name="Kind">the step that gave it; null for a deadline</param>
-public sealed record MorningNotice(CaseId Case, Text Title, Text Words, bool Passing, Text? Kind = null);
+/// <param name="Kind">the heading under which many like it share one line</param>
+public sealed record MorningNotice(CaseId Case, Text Title, Text Words, bool Passing, Text? Kind = null)
+{
+    /// <summary>When the case caused it. Null in emails of earlier releases.</summary>
+    public Instant? At { get; init; }
+
+    /// <summary>For a reminder: the first sentence of an email that is sent because of it.</summary>
+    public Text? Lead { get; init; }
+
+    /// <summary>For a reminder: the office's own sentences.</summary>
+    public IReadOnlyList<Text> Notes { get; init; } = [];
+
+    /// <summary>The receiver's own work item that it is about.</summary>
+    public int? Item { get; init; }
+
+    /// <summary>The receiver holds no post, so the page of the case may be closed to them.</summary>
+    public bool IsToMember { get; init; }
+}
 
 /// <summary>Work of a need-to-know case: its mail says how much there is and nothing else.</summary>
-public sealed record RestrictedMail(DateOnly Day, int Count) : MailModel;
+public sealed record RestrictedMail(DateOnly Day, int Count) : MailModel
+{
+    /// <summary>The number of reminders and notices about cases in which the receiver has no task.</summary>
+    public int Notices { get; init; }
+}
 
 /// <summary>A request waits for a second person, or has its answer.</summary>
 public sealed record AccessRequestMail(int Number, Text News, Text Title) : MailModel;

@@ -1,22 +1,26 @@
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Timers;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
 using Procedures.Digests;
 
 namespace Procedures.Api.Storage.Mail;
 
 /// <summary>A mail that a step caused and that waits for the morning.</summary>
-public sealed record WaitingMail(OutboxMail Mail, MailSource Source)
-{
-    /// <summary>The day that a reminder is about; null for a notice.</summary>
-    public DateOnly? Due =>
-        Mail is { Kind: MailKinds.Reminder, Entry: not null } ? ReminderKey.Read(Mail.Key).Due : null;
-}
+public sealed record WaitingMail(OutboxMail Mail, MailSource Source);
 
 /// <summary>The data of morning mails: who has work, what was already mailed to them, and what waits in the outbox.</summary>
-public sealed class MorningStore
+public sealed class MorningStore(
+    IDatabase database,
+    TimeProvider time,
+    DueWorkStore reads,
+    ReferenceDataCache referenceData
+)
 {
+    private const int MostOwnWork = 500;
+
     // people who can be contacted and can open the mail's links
     private static readonly Statement ReadReaders = new(
         """
@@ -38,17 +42,37 @@ public sealed class MorningStore
     private const string Work =
         $"from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id where a.box in ('mine', 'queue') and c.status = 'running'";
 
+    private const string ListedColumns = "a.case_id, c.definition_version, a.item, w.step, w.due, w.statutory";
+    private const string Unsent = "state = 'queued' and kind in ('morning', 'brief', 'restricted')";
+
     private static readonly Statement ReadUnmailed = new(
-        $"select a.person, a.organisation, w.due {Work} and not {ComesRound} and not {WasMailed}"
+        $"select {ListedColumns}, a.person, a.organisation {Work} and not {ComesRound} and not {WasMailed}"
     );
     private static readonly Statement ReadOwn = new(
-        $"select a.case_id, a.item, w.step, w.due, w.returned, w.class, case when {WasMailed} then 1 else 0 end, case when w.version = 1 then w.opened_at end, case when {ComesRound} then 1 else 0 end {Work} and a.person = $1:int order by w.due is null, w.due, w.opened_at limit 500"
+        $"""
+        select {ListedColumns}, w.returned, w.class, case when {WasMailed} then 1 else 0 end,
+            case when w.version = 1 then w.opened_at end, case when {ComesRound} then 1 else 0 end
+        {Work} and a.person = $1:int order by w.opened_at
+        """
     );
+
+    // an email that no server has taken is replaced, so what it contains waits again
     private static readonly Statement ReadWaiting = new(
-        $"select {Outbox.Columns} from outbox where state = 'gathering' order by id"
+        $"""
+        select {Outbox.Columns} from outbox where state = 'gathering'
+        union all
+        select {Outbox.Columns} from outbox where included_in in (select key from outbox where {Unsent})
+        order by 1
+        """
+    );
+    private static readonly Statement ReadIncluded = new(
+        $"""
+        select {Outbox.Columns} from outbox where included_in >= $1:text and included_in < $2:text
+        order by included_in desc, id limit $3:int
+        """
     );
     private static readonly Statement ReadUnsent = new(
-        $"select {Outbox.Columns} from outbox where state = 'queued' and kind in ('morning', 'brief', 'restricted') order by id"
+        $"select {Outbox.Columns} from outbox where {Unsent} order by id"
     );
     private static readonly Statement ReadWritten = new(
         "select 1 from outbox where key in ($1:text, $2:text, $3:text) limit 1"
@@ -75,18 +99,20 @@ public sealed class MorningStore
         "delete from digest_lines where not exists (select 1 from deadlines d where d.case_id = digest_lines.case_id and d.deadline = digest_lines.deadline)"
     );
     private static readonly Statement Gather = new(
-        "update outbox set state = 'gathered', message_id = $2:text where id = $1:long and state = 'gathering'"
+        """
+        update outbox set state = 'gathered', included_in = $2:text, reason = null
+        where id = $1:long and state in ('gathering', 'gathered')
+        """
+    );
+    private static readonly Statement Postpone = new(
+        "update outbox set reason = $2:text where id = $1:long and state = 'gathering'"
     );
     private static readonly Statement Outdate = new(
-        "update outbox set state = 'outdated' where id = $1:long and state in ('queued', 'gathering')"
+        """
+        update outbox set state = 'outdated', included_in = null, reason = $2:text
+        where id = $1:long and state in ('queued', 'gathering', 'gathered')
+        """
     );
-
-    private readonly IDatabase database;
-    private readonly TimeProvider time;
-    private readonly DueWorkStore reads;
-
-    public MorningStore(IDatabase database, TimeProvider time, DueWorkStore reads) =>
-        (this.database, this.time, this.reads) = (database, time, reads);
 
     /// <summary>People with an account, and with an address or a phone.</summary>
     public async Task<Dictionary<PersonId, string>> ReadersAsync(CancellationToken cancel = default)
@@ -101,40 +127,71 @@ public sealed class MorningStore
         CancellationToken cancel = default
     )
     {
-        var unmailed = await database.ListAsync<(PersonId Person, OrganisationId Place, DateOnly? Due)>(
+        var unmailed = await database.ListAsync(
             ReadUnmailed.With(),
-            row => (row.Person(0), row.Organisation(1), row.DayOrNull(2)),
+            row => (Listed: ListedOf(row), Person: row.Person(6), Place: row.Organisation(7)),
             cancel
         );
-        return unmailed.ToLookup(line => line.Person, line => (line.Place, line.Due));
+        var limits = await LimitsAsync(unmailed.Select(line => line.Listed), cancel);
+        return unmailed.ToLookup(line => line.Person, line => (line.Place, limits.Of(line.Listed).Binding?.Due));
     }
 
-    /// <summary>A person's open work; need-to-know work is marked and never named.</summary>
-    public async Task<List<OwnWork>> OwnAsync(PersonId person, CancellationToken cancel = default) =>
-        await database.ListAsync(
+    /// <summary>A person's open work, the most urgent first; need-to-know work is marked and never named.</summary>
+    public async Task<List<OwnWork>> OwnAsync(PersonId person, CancellationToken cancel = default)
+    {
+        var rows = await database.ListAsync(
             ReadOwn.With(person),
-            row => new OwnWork(
-                row.Case(0),
-                row.Int(1),
-                row.Text(2),
-                row.DayOrNull(3),
-                row.Flag(4),
-                ((Confidentiality)row.Int(5)).IsNeedToKnow(),
-                row.Int(6) == 1,
-                row.InstantOrNull(7)
-            )
-            {
-                ComesRound = row.Int(8) == 1,
-            },
+            row => (Listed: ListedOf(row), Work: OwnOf(row)),
             cancel
         );
+        var limits = await LimitsAsync(rows.Select(row => row.Listed), cancel);
+        var ordered =
+            from row in rows
+            let ofRow = limits.Of(row.Listed)
+            orderby ofRow.Binding?.Due ?? DateOnly.MaxValue
+            select row.Work with
+            {
+                Due = ofRow.Binding?.Due,
+                Limits = ofRow,
+            };
+        // restricted work must not push ordinary work out
+        return [.. ordered.GroupBy(work => work.Restricted).SelectMany(group => group.Take(MostOwnWork))];
+    }
 
-    /// <summary>Returns the mails that steps and deadlines have caused since the last morning, with their source data.</summary>
-    public async Task<ILookup<PersonId, WaitingMail>> WaitingAsync(CancellationToken cancel = default)
+    private Task<ListedLimits> LimitsAsync(IEnumerable<ListedWork> listed, CancellationToken cancel) =>
+        ListedLimits.ReadAsync(database, referenceData.Current, listed, cancel);
+
+    private static ListedWork ListedOf(Row row) =>
+        new(row.Case(0), row.Text(1), row.Int(2), row.Text(3), row.DayOrNull(4), row.Flag(5));
+
+    private static OwnWork OwnOf(Row row) =>
+        new(
+            Case: row.Case(0),
+            Item: row.Int(2),
+            Step: row.Text(3),
+            Due: row.DayOrNull(4),
+            Returned: row.Flag(6),
+            Restricted: ((Confidentiality)row.Int(7)).IsNeedToKnow(),
+            Told: row.Int(8) == 1,
+            Came: row.InstantOrNull(9)
+        )
+        {
+            ComesRound = row.Int(10) == 1,
+        };
+
+    /// <summary>Returns the reminders and notices that wait for a morning email, with their source data.</summary>
+    public async Task<ILookup<PersonId, WaitingMail>> WaitingAsync(CancellationToken cancel = default) =>
+        (await WithSourcesAsync(ReadWaiting.With(), cancel)).ToLookup(waiting => waiting.Mail.Person);
+
+    /// <summary>Returns the reminders and notices in the emails of a range of keys, the latest email first.</summary>
+    public Task<List<WaitingMail>> IncludedAsync(string fromKey, string beforeKey, int most) =>
+        WithSourcesAsync(ReadIncluded.With(fromKey, beforeKey, most), default);
+
+    private async Task<List<WaitingMail>> WithSourcesAsync(Call read, CancellationToken cancel)
     {
-        var mails = await database.ListAsync(ReadWaiting.With(), Outbox.Read, cancel);
+        var mails = await database.ListAsync(read, Outbox.Read, cancel);
         var sources = await reads.SourcesAsync(mails, cancel);
-        return mails.ToLookup(mail => mail.Person, mail => new WaitingMail(mail, sources[mail.Id]));
+        return mails.ConvertAll(mail => new WaitingMail(mail, sources[mail.Id]));
     }
 
     /// <summary>Returns the mails of earlier mornings that no server has accepted. Their content is out of date.</summary>
@@ -181,66 +238,51 @@ public sealed class MorningStore
     public Task ForgetAsync(CancellationToken cancel = default) =>
         database.WriteAsync([ForgetWork.With(), ForgetLines.With()], cancel);
 
-    /// <summary>What is written for one person: the mails, what they mention, and the outbox rows that they replace.</summary>
-    public sealed record Writing(
-        PersonId Person,
-        string Name,
-        DateOnly Day,
-        IReadOnlyList<(
-            string Key,
-            string Kind,
-            Confidentiality Class,
-            MailModel Says,
-            IReadOnlyList<OwnWork> Tasks
-        )> Mails,
-        IReadOnlyList<ToldLine> Lines,
-        IReadOnlyList<long> Gathered,
-        IReadOnlyList<long> Outdated,
-        string MessageId
-    )
-    {
-        /// <summary>The short messages that go with the mails.</summary>
-        public IReadOnlyList<Call> Messages { get; init; } = [];
-    }
-
     /// <summary>Writes it in one transaction. For the same keys, only the first writer succeeds.</summary>
     /// <returns>false if the mail already existed; then nothing was written</returns>
-    public async Task<bool> WriteAsync(Writing writing, Instant now, CancellationToken cancel = default)
+    public async Task<bool> WriteAsync(MorningWriting writing, Instant now, CancellationToken cancel = default)
     {
-        var (person, real) = (writing.Person, Instant.From(time.GetUtcNow()));
+        Call[] calls = [.. CallsOf(writing, now)];
         try
         {
-            await database.WriteAsync(
-                [
-                    .. writing.Mails.Select(mail =>
-                        Queue.With(
-                            mail.Key,
-                            mail.Kind,
-                            mail.Class,
-                            person,
-                            writing.Name,
-                            MailJson.Write(mail.Says),
-                            now,
-                            real
-                        )
-                    ),
-                    .. writing.Mails.SelectMany(mail =>
-                        mail.Tasks.Select(task =>
-                            InsertMailedWork.With(person, task.Case, task.Item, writing.Day, mail.Key)
-                        )
-                    ),
-                    .. writing.Messages,
-                    .. writing.Lines.Select(line => DigestStore.RememberMailed(person, line)),
-                    .. writing.Gathered.Select(id => Gather.With(id, writing.MessageId)),
-                    .. writing.Outdated.Select(id => Outdate.With(id)),
-                ],
-                cancel
-            );
+            if (calls.Length > 0)
+                await database.WriteAsync(calls, cancel);
             return true;
         }
         catch (LostRaceException)
         {
             return false;
         }
+    }
+
+    private IEnumerable<Call> CallsOf(MorningWriting writing, Instant now)
+    {
+        var person = writing.Person;
+        var real = Instant.From(time.GetUtcNow());
+        foreach (var mail in writing.Mails)
+        {
+            yield return Queue.With(
+                mail.Key,
+                mail.Kind,
+                mail.Class,
+                person,
+                writing.Name,
+                MailJson.Write(mail.Says),
+                now,
+                real
+            );
+            foreach (var task in mail.Tasks)
+                yield return InsertMailedWork.With(person, task.Case, task.Item, now.Day, mail.Key);
+            foreach (var id in mail.Included)
+                yield return Gather.With(id, mail.Key);
+        }
+        foreach (var message in writing.Messages)
+            yield return message;
+        foreach (var line in writing.Lines)
+            yield return DigestStore.RememberMailed(person, line);
+        foreach (var (id, reason) in writing.Postponed)
+            yield return Postpone.With(id, reason);
+        foreach (var (id, reason) in writing.Dropped)
+            yield return Outdate.With(id, reason);
     }
 }

@@ -36,7 +36,7 @@ public static class NewAddresses
     // Reminders are not sent late, because the next morning email lists all open work.
     private static readonly Statement Address = new(
         $"""
-        update outbox set address = {PresentAddress}, state = case
+        update outbox set address = {PresentAddress}, reason = '{MailReasons.NoAddress}', state = case
             when {ByClass.NeedToKnow} then 'outdated'
             when kind = '{MailKinds.AccessRequest}' and {RequestWaits} then 'queued'
             when kind = '{MailKinds.Question}' and {QuestionWaits} then 'queued'

@@ -3,8 +3,8 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Mail;
 
-/// <summary>The whole content of a short message: how many things wait.</summary>
-public sealed record ShortMessage(int Count) : MailModel;
+/// <summary>The whole content of a short message: how many things wait, and the earliest day that binds.</summary>
+public sealed record ShortMessage(int Count, DateOnly? Due = null) : MailModel;
 
 /// <summary>Rows of the outbox that go to the office's gateway, each beside a mail.</summary>
 public static class ShortMessages
@@ -26,6 +26,11 @@ public static class ShortMessages
     /// Returns the calls that queue a short message after the mail's own row, in the same commit. It replaces a message that still waits. A
     /// person without a phone gets none.
     /// </summary>
-    public static IEnumerable<Call> Beside(string mailKey, PersonId person, Confidentiality @class, int count) =>
-        [OutdateEarlier.With(person, @class), Insert.With(mailKey, MailJson.Write(new ShortMessage(count)))];
+    public static IEnumerable<Call> Beside(
+        string mailKey,
+        PersonId person,
+        Confidentiality @class,
+        int count,
+        DateOnly? due = null
+    ) => [OutdateEarlier.With(person, @class), Insert.With(mailKey, MailJson.Write(new ShortMessage(count, due)))];
 }

@@ -368,21 +368,13 @@ public static class Projection
             Reminded reminded => reminded
                 .To.DistinctBy(to => to.Person)
                 .Select(to => new MailRow(
-                    ReminderKey.Of(after.Id, reminded.Deadline, reminded.Rung, reminded.Due, to.Person),
+                    ReminderKey.Of(after.Id, reminded, to.Person),
                     MailKinds.Reminder,
                     after.Id,
                     ClassOf(reminded.Of, after.Class, definition),
                     to.Person,
                     to.Name,
-                    new ReminderMail(
-                        reminded.Deadline,
-                        reminded.Of,
-                        reminded.Rung,
-                        reminded.On,
-                        reminded.Due,
-                        reminded.DaysLeft,
-                        to.As
-                    )
+                    ReminderMail.From(reminded, to)
                 )),
             NoticeSent notice => notice
                 .To.DistinctBy(to => to.Person)

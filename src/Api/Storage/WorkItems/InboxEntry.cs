@@ -1,3 +1,4 @@
+using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Running;
 
@@ -56,6 +57,11 @@ public sealed record InboxEntry(
     Instant? DraftAt
 )
 {
+    /// <summary>The earliest limit over it; <see cref="Due"/> is only the step's own day. Null for done or suspended work.</summary>
+    public TimeLimit? Binding { get; init; }
+
+    public bool IsSuspended { get; init; }
+
     /// <summary>How secret the item is, taking its case into account.</summary>
     public Confidentiality Class { get; init; }
 

@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
@@ -11,13 +12,13 @@ namespace Procedures.Api.Storage.WorkItems;
 /// Reads a person's inbox with the counts of all tabs, in one round trip. Open work is read completely: one person has only so much, and it
 /// is searched, counted and grouped by texts that no table holds. Done work grows for ever and is read page by page.
 /// </summary>
-public sealed class InboxStore(IDatabase database)
+public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>The most words of a search that are used.</summary>
     private const int Words = 4;
 
     private const string Columns =
-        "c.id, c.number, c.procedure, c.definition_version, c.subject_name, c.organisation, w.item, w.version, w.step, w.due, w.statutory, w.returned, w.claimed_by, w.opened_at, w.done_at, w.outcome, c.search, w.sheet_group, w.part, w.class";
+        "c.id, c.number, c.procedure, c.definition_version, c.subject_name, c.organisation, w.item, w.version, w.step, w.due, w.statutory, w.returned, w.claimed_by, w.opened_at, w.done_at, w.outcome, c.search, w.sheet_group, w.part, w.class, c.status";
 
     // work that came through a post ends with that post, whether done or waiting; $2 holds the posts that the person has lost
     private const string OpenOnly = "!";
@@ -178,7 +179,23 @@ public sealed class InboxStore(IDatabase database)
             rows.Count > size && rows[size - 1] is { DoneAt: { } at } last
                 ? Cursor.Write(at.Milliseconds, last.Case, last.WorkItem)
                 : null;
-        return new([.. rows.Take(size)], new(mine, queue, waiting, returned, done), next);
+        var entries = await WithLimitsAsync([.. rows.Take(size)], cancel);
+        return new(entries, new(mine, queue, waiting, returned, done), next);
+    }
+
+    private async Task<ImmutableArray<InboxEntry>> WithLimitsAsync(InboxEntry[] entries, CancellationToken cancel)
+    {
+        var running = entries.Where(IsRunning).Select(WorkOf);
+        var limits = await ListedLimits.ReadAsync(database, referenceData.Current, running, cancel);
+        return [.. entries.Select(WithLimit)];
+
+        InboxEntry WithLimit(InboxEntry entry) =>
+            IsRunning(entry) ? entry with { Binding = limits.Of(WorkOf(entry)).Binding } : entry;
+
+        static bool IsRunning(InboxEntry entry) => entry is { DoneAt: null, IsSuspended: false };
+
+        static ListedWork WorkOf(InboxEntry entry) =>
+            new(entry.Case, entry.DefinitionVersion, entry.WorkItem, entry.Step, entry.Due, entry.Statutory);
     }
 
     /// <summary>Checks whether the person has work waiting on a shared sheet.</summary>
@@ -346,8 +363,8 @@ public sealed class InboxStore(IDatabase database)
             row.Int(6),
             row.Int(7),
             row.Text(8),
-            row.TextOrNull(20),
             row.TextOrNull(21),
+            row.TextOrNull(22),
             row.DayOrNull(9),
             row.Flag(10),
             row.Flag(11),
@@ -355,11 +372,12 @@ public sealed class InboxStore(IDatabase database)
             row.Instant(13),
             row.InstantOrNull(14),
             row.TextOrNull(15),
-            row.InstantOrNull(22)
+            row.InstantOrNull(23)
         )
         {
             Class = (Confidentiality)row.Int(19),
             Sheet = SheetKey.Read(row.TextOrNull(17)),
             Part = row.TextOrNull(18),
+            IsSuspended = row.Text(20) == "suspended",
         };
 }

@@ -206,7 +206,7 @@ public sealed class SimulationViews(
             shown.Form,
             shown.Dossier,
             shown.Outcomes,
-            shown.Deadline,
+            shown.BindingDeadline,
             shown.Vote,
             examples
         )

@@ -92,6 +92,7 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresse
                 {
                     to = phone,
                     count = says.Count,
+                    due = says.Due,
                     link = addresses.OfWork,
                 },
             }

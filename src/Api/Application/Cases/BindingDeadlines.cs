@@ -1,0 +1,78 @@
+using Procedures.Api.Application.Viewing;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Cases;
+
+/// <summary>Shows the limit that binds a work item, as <see cref="WorkLimits"/> finds it.</summary>
+internal static class BindingDeadlines
+{
+    public static DeadlineView? Of(WorkItem item, CaseState @case, Definition definition, ViewContext context)
+    {
+        if (WorkLimits.Of(item, @case, definition).Binding is not { } limit)
+            return null;
+        var deadline = limit.Kind switch
+        {
+            LimitKind.Step => @case.Deadlines[item.Deadline!.Value],
+            LimitKind.Span => @case.Deadlines.Values.First(span => span.IsSpan && span.Of == limit.Of),
+            LimitKind.WrittenVote => new Deadline
+            {
+                Id = 0,
+                Of = item.Step,
+                Start = item.OpenedOn,
+                Due = limit.Due,
+                Explanation = LimitWords.Name(limit, definition),
+            },
+        };
+        var view = DeadlineViews.Of(deadline, @case, definition, context);
+        return view with { Words = view.Words + context.Say(LimitWords.Suffix(limit)) };
+    }
+
+    /// <summary>Returns the short form for a row of a list.</summary>
+    public static DeadlineView? OfRow(
+        TimeLimit? limit,
+        OrganisationId organisation,
+        Definition definition,
+        ViewContext context
+    )
+    {
+        if (limit is null)
+            return null;
+        var view = DeadlineViews.OfRow(limit.Due, limit.Statutory, limit.Of, organisation, definition, context)!;
+        return view with
+        {
+            Name =
+                limit.Kind == LimitKind.Span
+                    ? context.Say(definition.Spans.First(span => span.Id == limit.Of).Name)
+                    : view.Name,
+            Explanation = context.Say(LimitWords.Name(limit, definition)),
+            Words = view.Words + context.Say(LimitWords.Suffix(limit)),
+        };
+    }
+
+    /// <summary>No day binds while a case is suspended.</summary>
+    public static DeadlineView? Paused(DeadlineView? own, ViewContext context) =>
+        own is null ? null : own with { State = DeadlineViews.Paused, Words = context.Say("Tạm dừng", "Paused") };
+
+    /// <summary>Returns a sentence about a statutory span that is at risk, ends today, or has passed. Otherwise null.</summary>
+    public static string? Warning(WorkItem item, CaseState @case, Definition definition, ViewContext context)
+    {
+        if (@case.Status != CaseStatus.Running)
+            return null;
+        var today = context.Today;
+        var limits = WorkLimits.Of(item, @case, definition);
+        var calendar = context.CalendarOf(@case.Organisation);
+        var shortfall = Shortfall.Find(item.Step, limits, definition, today, calendar, rule =>
+            context.Rules.TryAt(rule, today, out var value, context.Province) ? value : null
+        );
+        if (shortfall is not null)
+            return context.Say(shortfall.Words);
+
+        var statutory = limits.All.FirstOrDefault(limit => limit is { Kind: LimitKind.Span, Statutory: true });
+        if (statutory is null || statutory.Due > today)
+            return null;
+        var left = context.Say(LimitWords.Left(statutory.DaysLeft(today, calendar)));
+        return $"{context.Say(LimitWords.Name(statutory, definition))}: {context.Day(statutory.Due)}. {left}.";
+    }
+}

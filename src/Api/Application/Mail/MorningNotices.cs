@@ -1,0 +1,114 @@
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Projecting;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Digests;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Mail;
+
+/// <summary>Gives each reminder and notice its place in a morning email: on the line of the reader's own task, or on a line of its own.</summary>
+internal static class MorningNotices
+{
+    public static MorningTask TaskOf(OwnWork work, IEnumerable<CaseNews> news)
+    {
+        var task = new MorningTask(work.Case, work.Item, work.Step, work.Due, News: null)
+        {
+            Limits = work.Limits,
+            Notes = NotesOf(news.Where(reminder => reminder.IsAbout(work))),
+        };
+        return work.Told
+            ? task
+            : task with
+            {
+                News = work.Returned ? WorkNews.Returned : WorkNews.New,
+                Came = work.Came,
+            };
+    }
+
+    /// <summary>Returns the lines of everything that no listed task shows. Several reminders of one deadline share a line.</summary>
+    public static IEnumerable<MorningNotice> Beside(IReadOnlyList<OwnWork> listed, IReadOnlyList<CaseNews> news)
+    {
+        var reminders = news.Where(entry => entry.Reminder is not null && !listed.Any(entry.IsAbout))
+            .OrderByDescending(entry => entry.IsImportant)
+            .ThenBy(entry => entry.Reminder!.Due)
+            .GroupBy(entry => (entry.Case.Id, entry.Reminder!.Deadline))
+            .Select(ofDeadline => OfReminder(ofDeadline.Last()) with { Notes = NotesOf(ofDeadline) });
+        return reminders.Concat(news.Where(entry => entry.Reminder is null).Select(OfNotice));
+    }
+
+    private static Text[] NotesOf(IEnumerable<CaseNews> reminders) =>
+        [.. reminders.Select(entry => entry.Reminder?.Note).OfType<Text>().Distinct()];
+
+    private static MorningNotice OfNotice(CaseNews news)
+    {
+        var notice = (NoticeMail)news.Says;
+        var step = Both(news, about => about.NameOf(notice.Step));
+        return new(news.Case.Id, notice.Subject, notice.Body, Passing: false, step)
+        {
+            At = news.At,
+            IsToMember = IsToMember(news),
+        };
+    }
+
+    /// <summary>Counts the days anew, because the reminder may have waited.</summary>
+    private static MorningNotice OfReminder(CaseNews news)
+    {
+        var today = news.About.AsOf;
+        var work = news.Work.Where(item => !IsSecret(item, news)).ToArray();
+        // the step's own day must not hide an earlier limit
+        var limit =
+            news.Limit!.Kind == LimitKind.Step && work is [var only]
+                ? WorkLimits.Of(only, news.Case, news.About.Definition!).Binding!
+                : news.Limit;
+        var daysLeft = limit.DaysLeft(today, news.About.Register.CalendarOf(news.Case.Organisation, today));
+        var reminder = news.Reminder! with { Due = limit.Due, DaysLeft = daysLeft };
+        var own = work.FirstOrDefault(item =>
+            MailSubject.HoldersOf(item).Any(holder => holder.Person == news.About.Person)
+        );
+        return new(
+            news.Case.Id,
+            Title: Both(news, about => ReminderContent.Of(reminder, about).Subject),
+            Words: Both(news, about => string.Join('\n', Details(about))),
+            Passing: true,
+            Kind: Both(news, about => $"{about.NameOf(reminder.Of)} ({Deadline(about)})")
+        )
+        {
+            At = news.At,
+            Lead = news.IsOfWatchedDay ? null : Both(news, about => ReminderContent.Of(reminder, about).Lead),
+            Item = own?.Id,
+            IsToMember = IsToMember(news),
+        };
+
+        string Deadline(MailSubject about) =>
+            news.IsOfWatchedDay
+                ? $"{limit.Due:dd/MM/yyyy}"
+                : $"{LimitWords.Name(limit, about.Definition).In(about.Language)}: {limit.Due:dd/MM/yyyy}";
+
+        IEnumerable<string> Details(MailSubject about)
+        {
+            yield return $"{about.ProcedureName}, {about.Organisation}";
+            var calendarDays = limit.Due.DayNumber - today.DayNumber;
+            if (!news.IsOfWatchedDay)
+                yield return Deadline(about);
+            else if (calendarDays > 0)
+                yield return about.Say($"{calendarDays} ngày nữa", $"Days to go: {calendarDays}");
+            foreach (var item in work)
+                yield return $"{about.Say("Đang chờ", "Waiting for")} {about.NamesOfHolders(item)}: {about.NameOf(item.Step)}";
+        }
+    }
+
+    private static bool IsSecret(WorkItem item, CaseNews news) =>
+        Projection.ClassOf(item.Step, news.Case.Class, news.About.Definition).IsNeedToKnow();
+
+    private static bool IsToMember(CaseNews news) =>
+        news.About.WorkItemFor(null) is null
+        && !news.About.Register.Directory.PostsOf(news.About.Person, news.About.AsOf).Any();
+
+    private static Text Both(CaseNews news, Func<MailSubject, string> write) =>
+        new(
+            write(news.About with { Language = Language.Vietnamese }),
+            write(news.About with { Language = Language.English })
+        );
+}

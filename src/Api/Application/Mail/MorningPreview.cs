@@ -1,0 +1,65 @@
+using Procedures.Api.Storage.Mail;
+using Procedures.Deadlines;
+using Procedures.Digests;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Mail;
+
+/// <summary>For the designer: the morning email of somebody for whom one reminder is the only news.</summary>
+internal static class MorningPreview
+{
+    /// <param name="about">the case while the reminder's deadline runs</param>
+    public static MailContent Of(Reminded reminded, Recipient to, MailSubject about)
+    {
+        var @case = about.Case;
+        var news = new CaseNews(Id: 0, Instant.StartOf(about.AsOf), ReminderMail.From(reminded, to), about);
+        OwnWork[] tasks = [.. news.Work.Where(IsOwn).Select(TaskOf)];
+        if (news.IsRestricted)
+        {
+            var counts = new RestrictedMail(about.AsOf, tasks.Length) { Notices = tasks.Length == 0 ? 1 : 0 };
+            return RestrictedContent.Of(counts, about.Addresses, about.Language);
+        }
+        if (news.Limit is null)
+            return ReminderContent.Of(news.Reminder!, about);
+
+        var mail = new MorningMail(
+            about.AsOf,
+            Tasks: [.. tasks.Select(task => MorningNotices.TaskOf(task, [news]))],
+            MoreTasks: 0,
+            Units: [],
+            Notices: [.. MorningNotices.Beside(tasks, [news])],
+            Parked: []
+        )
+        {
+            Cause = news.Cause,
+        };
+        var cases = new Dictionary<CaseId, CaseSummary>
+        {
+            [@case.Id] = new(@case.Id, @case.Number, @case.Name, @case.DefinitionVersion, @case.Organisation),
+        };
+        var items = new MorningItems(about.AsOf, cases, about.Register, about.Addresses, about.Language)
+        {
+            Draft = about.Definition,
+        };
+        return new MorningContent(mail, items, lateUnits: []).Whole()!;
+
+        bool IsOwn(WorkItem item) => MailSubject.HoldersOf(item).Any(holder => holder.Person == to.Person);
+
+        OwnWork TaskOf(WorkItem item)
+        {
+            var limits = WorkLimits.Of(item, @case, about.Definition!);
+            return new(
+                @case.Id,
+                item.Id,
+                item.Step,
+                limits.Binding?.Due,
+                Returned: false,
+                news.IsRestricted,
+                Told: true
+            )
+            {
+                Limits = limits,
+            };
+        }
+    }
+}

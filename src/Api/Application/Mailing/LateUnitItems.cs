@@ -1,0 +1,38 @@
+using Procedures.Api.Application.Leading;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Storage.Mail;
+
+namespace Procedures.Api.Application.Mailing;
+
+/// <summary>The lines of a morning email about overdue work in the units below its reader.</summary>
+internal sealed class LateUnitItems(MorningItems morning)
+{
+    private readonly bool english = morning.Language == Language.English;
+
+    public MailItem Of(MorningUnit unit)
+    {
+        var tasks = Say($"{unit.Late} việc", unit.Late == 1 ? "1 task" : $"{unit.Late} tasks");
+        var list = new LateFilter(unit.Unit) { Itself = unit.Itself };
+        return new(
+            Lead: $"{morning.Register.Directory.NameOf(unit.Unit, english)}: {tasks}",
+            Text: unit is { Holders: [var most, ..], Held: { } count }
+                ? $"{Holder(most)} {Say($"giữ {count} việc", $"holds {count}")}"
+                : "",
+            Button: new(Say("Xem", "Look"), morning.Addresses.Of(list.Address)),
+            State: unit.Late == 1
+                ? Say($"{unit.Days} ngày", $"{unit.Days} days")
+                : Say($"Lâu nhất {unit.Days} ngày", $"The longest {unit.Days} days"),
+            Pressing: true
+        );
+    }
+
+    private string Holder(PersonId person)
+    {
+        var directory = morning.Register.Directory;
+        var post = directory.PostsOf(person, morning.Day).FirstOrDefault();
+        var name = directory.NameOf(person) ?? Say("một đồng chí", "somebody");
+        return post is null ? name : $"{name}, {directory.Roles.NameOf(post.Role, english).ToLowerInvariant()}";
+    }
+
+    private string Say(string vi, string en) => english ? en : vi;
+}

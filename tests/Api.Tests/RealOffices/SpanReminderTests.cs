@@ -1,0 +1,210 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Procedures.Api.Application.Mailing;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Tests.Designer;
+using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Leading;
+using Procedures.Api.Tests.Mail;
+using Procedures.Api.Tests.Records;
+using Procedures.Api.Tests.Ways;
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.RealOffices;
+
+/// <summary>In the real office, each limit over several steps runs out while nobody works, and the emails are read.</summary>
+public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<WalkedRealOffice>
+{
+    private readonly Log log = new() { Way = "a limit runs out" };
+
+    public static IEnumerable<TheoryDataRow<string>> WithSpans =>
+        WayTests
+            .Shipped.Where(row => HasSpans(row.Data))
+            .Select(row => row.Data == "admission" ? row : row.WithTrait("part", "office"));
+
+    [Theory, MemberData(nameof(WithSpans))]
+    public async Task A_limit_over_several_steps_runs_out_and_its_reminders_arrive(string procedure)
+    {
+        await office.BeginAsync();
+        var walker = NewWalker();
+        var id = await StartAsync(walker, PlannedCase.Of(procedure));
+
+        var tried = new HashSet<int>();
+        while (
+            await walker.CarryAsync(id, state => Untried(state) is not null)
+            && Untried((await office.ReadAsync(id)).State) is { } limit
+        )
+        {
+            tried.Add(limit.Id);
+            using var moment = office.Remember();
+            await RunOutAsync(id, limit);
+            await office.ReturnToAsync(moment);
+        }
+
+        tried.ShouldNotBeEmpty();
+
+        Deadline? Untried(CaseState @case) =>
+            @case.Deadlines.Values.FirstOrDefault(deadline => deadline.IsSpan && !tried.Contains(deadline.Id));
+    }
+
+    [Fact]
+    public async Task A_statutory_limit_that_ends_before_the_deadline_of_the_step_binds_everywhere()
+    {
+        await office.BeginAsync();
+        var walker = NewWalker();
+        var id = await StartAsync(walker, PlannedCase.Of("admission"));
+        await walker.CarryAsync(id, state => state.Deadlines.Values.Any(deadline => deadline.IsSpan));
+        var lastDay = (await office.ReadAsync(id)).State.Deadlines.Values.Single(deadline => deadline.IsSpan).Due;
+        await MorningAsync(office.Reference.Calendars.Province.AddWorkingDays(lastDay, -1));
+        await walker.MoveAsync(id);
+        await office.WaitUntilAsync(lastDay);
+        var work = (await walker.WorkInAsync(id)).Single();
+        var holder = work.Item.Assignees[0];
+        var browser = await office.BrowserOfAsync(holder.Person);
+        var page = new Screen(browser, _ => { });
+
+        var ofApi = await browser.GetAsync($"/api{work.Address}").JsonAsync();
+        ofApi.GetProperty("deadline").GetProperty("daysLeft").GetInt32().ShouldBe(9);
+        ofApi.GetProperty("bindingDeadline").Text("due").ShouldBe($"{lastDay:O}");
+        (await TextAtAsync("/work")).ShouldContain("Hôm nay (pháp định)");
+        (await TextAtAsync("/cases?procedure=admission")).ShouldContain("Hôm nay (pháp định)");
+        (await TextAtAsync(work.Address)).ShouldContain("Hạn hôm nay (pháp định)");
+        page.TextOf("p.note")!.ShouldContain("Có thể trễ hạn pháp định “Quyết định kết nạp”");
+        (await TextAtAsync($"/cases/{id}?tab=history")).ShouldContain("Chờ thư sáng");
+
+        var mail = (await MorningAsync(lastDay)).Single(mail => mail.Name == holder.Name);
+        mail.Text.ShouldContain($"Hạn pháp định “Quyết định kết nạp”: {lastDay:dd/MM/yyyy}");
+        mail.Text.ShouldNotContain("Còn 9 ngày");
+        (await TextAtAsync($"/cases/{id}?tab=history")).ShouldContain($"Có trong thư ngày {lastDay:dd/MM/yyyy}");
+        (await TextAtAsync("/notices")).ShouldContain("Hôm nay đến hạn: Quyết định kết nạp");
+
+        await page.OpenAsync("/digest");
+        await page.ActAsync("renew");
+        var feed = await office.Anonymous.GetStringAsync(Regex.Match(page.Html, @"/calendar\.ics\?token=\w+").Value);
+        feed.Split("BEGIN:VEVENT")
+            .Single(entry => entry.Contains("Hạn (pháp định)"))
+            .ShouldContain($"DTSTART;VALUE=DATE:{lastDay:yyyyMMdd}");
+
+        async Task<string> TextAtAsync(string address)
+        {
+            await page.OpenAsync(address);
+            return Screen.Words(page.Main);
+        }
+    }
+
+    private Walker NewWalker() => new(office, log) { HasExamples = false, Period = $"{RealOffice.FirstDay.Year - 1}" };
+
+    private async Task<CaseId> StartAsync(Walker walker, PlannedCase planned)
+    {
+        var (organisation, member) = await office.FindAsync(planned.About);
+        foreach (var earlier in planned.After)
+            await walker.CarryAsync(await StartAsync(walker, PlannedCase.Of(earlier)));
+        var drawing = office.Reference.Definitions.LatestDrawn(planned.Procedure)!;
+        return (await walker.StartAsync(drawing, organisation, member)).ShouldNotBeNull();
+    }
+
+    private async Task RunOutAsync(CaseId id, Deadline limit)
+    {
+        var found = await office.ReadAsync(id);
+        var span = found.Drawing.Spans.Single(drawn => drawn.Id == limit.Of);
+        var calendar = office.Reference.CalendarOf(found.State.Organisation, office.Today);
+        var mails = await MorningAsync(office.Today);
+        var before = found.Entries.Length;
+        while (found.State.Deadlines.GetValueOrDefault(limit.Id)?.Next is { } next)
+        {
+            var day = next.Day > office.Today ? next.Day : office.Today.AddDays(1);
+            mails.AddRange(await MorningAsync(calendar.FirstWorkingDayOnOrAfter(day)));
+            found = await office.ReadAsync(id);
+        }
+        // an internal limit reaches a leader with the weekly brief
+        mails.AddRange(await MorningAsync(calendar.AddWorkingDays(office.Today, 5)));
+
+        var reminders =
+            from entry in found.Entries.Skip(before)
+            from reminded in entry.Events.OfType<Reminded>()
+            where reminded.Deadline == limit.Id
+            select (entry, reminded);
+        foreach (var (entry, reminded) in reminders)
+            await ShouldHaveArrivedAsync(found, span, entry, reminded, mails);
+
+        var aboutCase = mails.SelectMany(mail => mail.Items()).Where(item => item.Contains($"{id}")).ToArray();
+        if (found.State.Class.IsNeedToKnow())
+            aboutCase.ShouldBeEmpty();
+        if (span.ComesByItself)
+            aboutCase.ShouldNotContain(item => item.Contains(span.Name.Vi) && item.Contains("Quá hạn"));
+        else
+            reminders.ShouldContain(sent => sent.reminded.DaysLeft < 0, $"Nobody hears that {span.Id} has passed.");
+    }
+
+    private async Task ShouldHaveArrivedAsync(
+        FoundCase found,
+        Span span,
+        CaseEntry entry,
+        Reminded reminded,
+        List<RenderedMail> mails
+    )
+    {
+        reminded.To.ShouldNotBeEmpty(span.Id);
+        var mayWait = !span.Statutory || span.ComesByItself;
+        foreach (var to in reminded.To)
+        {
+            var why = $"{span.Id} to {to.Name} ({to.As}) on {entry.At.Day:O}";
+            var own = mails.FindAll(mail =>
+                mail.Name == to.Name && (mail.QueuedAt.Day == entry.At.Day || (mayWait && mail.QueuedAt > entry.At))
+            );
+            if (found.State.Class.IsNeedToKnow())
+            {
+                var delivery = (await Get<DeliveryStore>().OfCaseAsync(found.State.Id)).Of(entry, reminded, to.Person)!;
+                var hasWork = found.State.WorkItems.Values.Any(item =>
+                    item.Assignees.Any(holder => holder.Person == to.Person)
+                );
+                if (hasWork || delivery.Reason != MailReasons.Restricted)
+                    own.ShouldContain(mail => mail.GivesOnlyCounts(), why);
+                log.Report("span-emails", $"--- {why}: {delivery.Reason ?? "a count"}");
+                continue;
+            }
+            var item = own.Select(mail => mail.ItemAbout(reminded, found.State, found.Drawing))
+                .OfType<string>()
+                .FirstOrDefault()
+                .ShouldNotBeNull(why);
+            log.Report("span-emails", $"--- {why}\n{item}");
+            item.ShouldContain($"{reminded.Due:dd/MM/yyyy}");
+            if (mayWait)
+                continue;
+            item.ShouldContain("pháp định");
+            item.ShouldContain(DaysInWords(entry.At.Day, reminded));
+        }
+    }
+
+    private static string DaysInWords(DateOnly today, Reminded reminded)
+    {
+        if (today > reminded.Due)
+            return $"quá hạn {Math.Max(1, -reminded.DaysLeft)} ngày";
+        return reminded.DaysLeft == 0 ? "hôm nay" : $"còn {reminded.DaysLeft} ngày";
+    }
+
+    private async Task<List<RenderedMail>> MorningAsync(DateOnly day)
+    {
+        await office.WaitUntilAsync(day);
+        await Get<MorningMails>().RunDueAsync(Get<CaseClock>().Now);
+        await Get<OutboxSender>().SendDueAsync();
+        return await office.MailsSinceAsync(day);
+    }
+
+    private static bool HasSpans(string procedure)
+    {
+        var workflow = JsonNode.Parse(
+            File.ReadAllText(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json"))
+        )!;
+        return workflow["customProperties"]!["procedure"]!["spans"] is JsonArray { Count: > 0 };
+    }
+
+    private T Get<T>()
+        where T : notnull => office.Factory.Services.GetRequiredService<T>();
+}
