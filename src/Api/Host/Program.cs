@@ -88,6 +88,7 @@ try
     app.MapChecks();
     app.MapSimulator();
     app.MapPaperFields();
+    app.MapReminderPreview();
     app.MapCases();
     app.MapClosings();
     app.MapWorkItems();

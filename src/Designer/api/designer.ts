@@ -43,6 +43,13 @@ export type PaperPlace = { readonly step: string } | { readonly index: number };
 export const previewPaper = (definition: Workflow, place: PaperPlace): Promise<PaperPreview> =>
   post('/api/designer/paper-preview', { definition, ...place });
 
+export type ReminderPreview = Schema<'DraftReminderView'>;
+/** `of` is a step or a span. `outcomes` lead a simulated case there. */
+export const previewReminder = (
+  definition: Workflow,
+  reminder: { readonly of: string; readonly row: number; readonly outcomes: Readonly<Record<string, string>> },
+): Promise<ReminderPreview> => post('/api/designer/reminder-preview', { definition, ...reminder });
+
 export type StepTotal = Schema<'StepTotalView'>;
 export const stepTotals = (procedure: string): Promise<readonly StepTotal[]> =>
   get(`/api/statistics/step-totals?${of({ procedure })}`);

@@ -1,3 +1,4 @@
+import type { JsonObject } from '../model/json';
 import type { Kinds, Option } from '../model/kinds';
 import type { Text } from '../model/text';
 import { get } from './http';
@@ -52,6 +53,8 @@ interface RuleValue {
   readonly short?: Text | null;
   /** Only a length of time has it. */
   readonly length?: { readonly amount: number; readonly unit: string } | null;
+  /** Only a reminder preset has them. */
+  readonly rungs?: readonly JsonObject[] | null;
   readonly from: string;
   readonly to: string | null;
   readonly state: 'confirmed' | 'reported' | 'assumed';

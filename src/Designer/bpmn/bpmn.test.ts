@@ -54,6 +54,12 @@ describe('our own export', () => {
     expect(exported(shipped('admission'))).toMatch(/sourceRef="(Step_\d+)_interrupt_0" targetRef="\1"/);
   });
 
+  it('keeps the reminder rows of a step', () => {
+    const rows = [{ offset: 2, to: ['committee-secretary@commune'], note: { vi: 'Đôn đốc\n{case.number}' } }];
+    const designed = withProperty('cv', ['deadline', 'schedule'], rows)(shipped('admission'));
+    expect(activityOf(imported(exported(designed)).workflow, 'cv')).toHaveProperty('deadline.schedule', rows);
+  });
+
   it('keeps any name as text', () => {
     const odd = withProperty(
       'cv',

@@ -4,13 +4,14 @@ import { Icon } from '../icons/Icon';
 import { isLongText, isShortText } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
 import { isObject, objectsOf } from '../model/json';
+import { ScheduleEditor } from '../reminders/ScheduleEditor';
 import { conditionWords } from '../words/sentences';
 import { t } from '../words/say';
 import { ConditionField } from './ConditionEditor';
 import { CheckField, SelectField } from './fields';
 import type { Edits } from './frame';
 import { at, useFrame } from './frame';
-import { LengthField, OtherLengths, RemindEditor, usualOf, withUsual } from './LengthEditor';
+import { LengthField, OtherLengths, usualOf, withUsual } from './LengthEditor';
 import { ListEditor } from './ListEditor';
 import { RuleField } from './picks';
 import { RealDates } from './RealDates';
@@ -148,7 +149,7 @@ function Drawn({ edits, value }: { readonly edits: Edits; readonly value: JsonOb
         )}
         edits={{ ...at(own, 'statutory'), change: (next) => edits.change({ ...value, statutory: next === true }) }}
       />
-      <Reminders own={own} />
+      <ScheduleEditor edits={own} />
       <SelectField
         label={t('Trường ghi lý do quá hạn', 'Field for the reason of a delay')}
         edits={at(own, 'breachReason')}
@@ -189,31 +190,6 @@ function Start({ own }: { readonly own: Edits<JsonObject> }) {
           )}
         />
       </div>
-    </>
-  );
-}
-
-/** Reminders follow the ladder of a rule, or days that the office chooses. */
-function Reminders({ own }: { readonly own: Edits<JsonObject> }) {
-  const value = own.value ?? {};
-  const { ladder: _ladder, remind: _remind, ...others } = value;
-  const days = value['remind'] !== undefined;
-  return (
-    <>
-      <CheckField
-        label={t('Tự đặt ngày nhắc', 'Reminders on days of our own')}
-        edits={{
-          value: days,
-          path: `${own.path}.own`,
-          change: (next) =>
-            own.change(next === true ? { ...others, remind: [-2, 0, 2] } : { ...others, ladder: 'ladder.internal' }),
-        }}
-      />
-      {days ? (
-        <RemindEditor edits={at(own, 'remind')} />
-      ) : (
-        <RuleField label={t('Mốc nhắc', 'Reminders')} edits={at(own, 'ladder')} kinds={['ladder']} />
-      )}
     </>
   );
 }

@@ -1,11 +1,10 @@
-import { useId } from 'react';
 import type { Json, JsonObject } from '../model/json';
-import { isList, isObject, listOf, objectsOf, stringOf } from '../model/json';
+import { isList, isObject, objectsOf, stringOf } from '../model/json';
 import { lengthWords, unitWords } from '../words/describe';
 import { conditionWords } from '../words/sentences';
 import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
-import { CheckField, Field } from './fields';
+import { Field } from './fields';
 import type { Edits } from './frame';
 import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
@@ -124,69 +123,5 @@ export function OtherLengths({ edits }: { readonly edits: Edits }) {
         </p>
       )}
     </>
-  );
-}
-
-/** Edits the days, chosen by the office, on which the handler gets a reminder. */
-export function RemindEditor({ edits }: { readonly edits: Edits }) {
-  const days = listOf(edits.value).filter((day) => typeof day === 'number');
-  const take = (next: readonly number[]) => edits.change([...new Set(next)].sort((a, b) => a - b));
-  return (
-    <div data-path={edits.path}>
-      <DaysField
-        label={t('Nhắc trước hạn (số ngày làm việc)', 'Reminds before (working days)')}
-        value={days
-          .filter((day) => day < 0)
-          .map((day) => -day)
-          .reverse()}
-        change={(next) => take([...next.map((day) => -day), ...days.filter((day) => day >= 0)])}
-      />
-      <CheckField
-        label={t('Nhắc đúng ngày hết hạn', 'Reminds on the due day')}
-        edits={{
-          value: days.includes(0),
-          path: `${edits.path}.due`,
-          change: (next: Json | undefined) => take(next === true ? [...days, 0] : days.filter((day) => day !== 0)),
-        }}
-      />
-      <DaysField
-        label={t('Nhắc sau hạn (số ngày làm việc)', 'Reminds after (working days)')}
-        value={days.filter((day) => day > 0)}
-        change={(next) => take([...days.filter((day) => day <= 0), ...next])}
-      />
-    </div>
-  );
-}
-
-/** Whole numbers, separated by commas; taken when the field is left. */
-function DaysField({
-  label,
-  value,
-  change,
-}: {
-  readonly label: string;
-  readonly value: readonly number[];
-  readonly change: (value: readonly number[]) => void;
-}) {
-  const { locked } = useFrame();
-  const id = useId();
-  const written = value.join(', ');
-  return (
-    <div className="f">
-      <label htmlFor={id}>{label}</label>
-      <input
-        key={written}
-        id={id}
-        type="text"
-        inputMode="numeric"
-        defaultValue={written}
-        readOnly={locked}
-        placeholder={t('ví dụ 5, 2', 'for example 5, 2')}
-        onBlur={(event) => {
-          const next = (event.target.value.match(/\d+/g) ?? []).map(Number).filter((day) => day > 0);
-          if (next.join() !== value.join()) change(next);
-        }}
-      />
-    </div>
   );
 }

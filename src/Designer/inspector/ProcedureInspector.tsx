@@ -8,6 +8,7 @@ import { isObject, objectOf, objectsOf, stringOf, stringsOf } from '../model/jso
 import { free, textOf } from '../model/text';
 import { matterOf, procedureOf, withoutOverrides, withProcedure } from '../model/workflow';
 import { PaperButtons } from '../papers/PaperButtons';
+import { ScheduleEditor } from '../reminders/ScheduleEditor';
 import { deadlineWords, whoWords } from '../words/describe';
 import { t, words } from '../words/say';
 import { conditionWords } from '../words/sentences';
@@ -364,7 +365,7 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
                 label={t('Chỉ để nhắc, không tính quá hạn', 'Only a day to be reminded of')}
                 edits={at(item, 'watch')}
               />
-              <RuleField label={t('Mốc nhắc', 'Reminders')} edits={at(item, 'ladder')} kinds={['ladder']} />
+              <ScheduleEditor edits={item} />
               <RuleField label={t('Gia hạn theo', 'Extended by')} edits={at(item, 'extension')} kinds={['extension']} />
               <div className="f">
                 <span className="label">{t('Ai được gia hạn', 'Who may extend it')}</span>

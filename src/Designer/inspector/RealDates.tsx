@@ -11,12 +11,13 @@ import { day, t, words } from '../words/say';
 import { useFrame } from './frame';
 
 /** The properties that decide the due day. If the deadline counts from one date of the case, the example date replaces it. */
-const asked = ({ rule, due, lasts, from, ladder, remind, statutory }: JsonObject): JsonObject => ({
+const asked = ({ rule, due, lasts, from, ladder, remind, schedule, statutory }: JsonObject): JsonObject => ({
   ...(stringOf(rule) === '' ? {} : { rule }),
   ...(due === undefined || due === null ? {} : { due }),
   ...(lasts === undefined ? {} : { lasts }),
   ...(isObject(from) ? { from } : {}),
   ...(remind === undefined ? (stringOf(ladder) === '' ? {} : { ladder }) : { remind }),
+  ...(schedule === undefined ? {} : { schedule }),
   statutory: statutory === true,
 });
 

@@ -184,7 +184,7 @@ function One({
 }
 
 /** Who holds the post today in the chosen unit, and in how many units nobody does. */
-function Holders({
+export function Holders({
   role,
   place,
   unit,

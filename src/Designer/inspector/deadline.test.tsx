@@ -1,4 +1,4 @@
-import { fireEvent, render, screen } from '@testing-library/react';
+import { fireEvent, render, screen, within } from '@testing-library/react';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { SessionContext, SurroundingsContext } from '../editor/context';
 import { nothingFound } from '../editor/problems';
@@ -59,22 +59,64 @@ describe('a deadline', () => {
     });
   });
 
-  it('has another length under a condition, which is asked first, and reminds on days of the office’s own', () => {
+  it('has another length under a condition, which is asked first', () => {
     const session = show('duyet');
     fireEvent.change(screen.getByLabelText('Phải xong trong'), { target: { value: '15' } });
     fireEvent.click(screen.getByRole('button', { name: 'Thêm thời gian khác' }));
-    fireEvent.click(screen.getByLabelText('Tự đặt ngày nhắc'));
-    const before = screen.getByLabelText('Nhắc trước hạn (số ngày làm việc)');
-    fireEvent.change(before, { target: { value: '5, 1' } });
-    fireEvent.blur(before);
     expect(deadline(session)).toEqual({
       lasts: [
         { amount: 5, unit: 'working-days', when: { field: '', op: 'is', value: '' } },
         { amount: 15, unit: 'working-days' },
       ],
       statutory: false,
-      remind: [-5, -1, 0, 2],
+      ladder: 'ladder.internal',
     });
+  });
+});
+
+describe('a reminder schedule', () => {
+  const early = { offset: -2, unit: 'working-days', to: ['handler'] };
+  const late = { offset: 2, unit: 'working-days', to: ['handler', 'head'], repeat: '5 working-days digest' };
+  const click = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
+  const dialog = () => within(screen.getByRole('dialog'));
+  const fill = (label: string | RegExp, value: string) =>
+    fireEvent.change(dialog().getByLabelText(label), { target: { value } });
+  const rows = (session: Session) => valueAt(deadline(session), ['schedule']);
+
+  function withPreset(): Session {
+    const session = show('duyet');
+    fireEvent.change(screen.getByLabelText('Phải xong trong'), { target: { value: '15' } });
+    return session;
+  }
+
+  it('keeps every row of the preset when a row is added', () => {
+    const session = withPreset();
+    click('Thêm lần nhắc');
+    fill('Bao lâu', '3');
+    fireEvent.click(dialog().getByText('Thêm chức danh'));
+    fill('Chức danh', 'clerk');
+    fill('Cấp', 'grassroots');
+    fill(/Lời nhắc trong thư/, 'Đề nghị đôn đốc.');
+    const added = { offset: 3, unit: 'working-days', to: ['clerk@grassroots'], note: { vi: 'Đề nghị đôn đốc.' } };
+    expect(rows(session)).toEqual([early, late, added]);
+    expect(deadline(session)).not.toHaveProperty('ladder');
+  });
+
+  it('stays a preset until a row is moved, and then shows the rows in their new order', () => {
+    const session = withPreset();
+    click(/^Quá hạn 2 ngày làm việc/);
+    expect(rows(session)).toBeUndefined();
+    fill('Nhắc khi', '-1');
+    fill('Bao lâu', '');
+    fill('Bao lâu', '5');
+    expect(rows(session)).toEqual([early, { ...late, offset: -5 }]);
+    expect(dialog().getAllByRole('listitem')[0]?.textContent).toContain('Trước hạn 5 ngày làm việc');
+  });
+
+  it('loses only the row that is removed', () => {
+    const session = withPreset();
+    click('Bỏ lần nhắc: Trước hạn 2 ngày làm việc');
+    expect(rows(session)).toEqual([late]);
   });
 });
 

@@ -305,7 +305,10 @@ export function RemindersEditor({ edits, name }: { readonly edits: Edits; readon
         mail: { subject: { vi: '' }, text: { vi: '' } },
       })}
       addLabel={t('Thêm việc nhắc', 'Add a reminder')}
-      empty={t('Không nhắc theo dòng.', 'No reminders by row.')}
+      empty={t(
+        'Không nhắc theo dòng. Nhắc trước và sau hạn đặt ở mục “Thời hạn”.',
+        'No reminders by row. Reminders before and after the due day are under “Deadline”.',
+      )}
       body={(item, reminder) => (
         <>
           <PathField

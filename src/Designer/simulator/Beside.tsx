@@ -1,14 +1,19 @@
 import type { ReactNode } from 'react';
-import { useState } from 'react';
 import type { Simulation } from '../api/simulator';
 import { Icon } from '../icons/Icon';
 import { day, t } from '../words/say';
 
-type Tab = 'drawing' | 'mails' | 'papers' | 'deadlines' | 'history';
+export type Tab = 'drawing' | 'mails' | 'papers' | 'deadlines' | 'history';
+
+interface BesideProps {
+  readonly simulation: Simulation;
+  readonly drawing: ReactNode;
+  readonly tab: Tab;
+  readonly setTab: (tab: Tab) => void;
+}
 
 /** Shows the results of the case so far: its path, mails, papers, deadlines and history. */
-export function Beside({ simulation, drawing }: { readonly simulation: Simulation; readonly drawing: ReactNode }) {
-  const [tab, setTab] = useState<Tab>('drawing');
+export function Beside({ simulation, drawing, tab, setTab }: BesideProps) {
   const tabs: readonly (readonly [Tab, string, number | undefined])[] = [
     ['drawing', t('Sơ đồ', 'Flowchart'), undefined],
     ['mails', t('Thư', 'Mails'), simulation.mails.length],

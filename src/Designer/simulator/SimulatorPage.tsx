@@ -18,6 +18,7 @@ import { activitiesOf, activityOf, labelOf, procedureOf } from '../model/workflo
 import { Drawing } from '../picture/Drawing';
 import type { Mark } from '../picture/svg';
 import { day, t, words } from '../words/say';
+import type { Tab } from './Beside';
 import { Beside } from './Beside';
 import { Interrupt } from './Interrupt';
 import { RunTo } from './RunTo';
@@ -77,6 +78,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
   const [covered, setCovered] = useState<Coverage>();
   const [interrupt, setInterrupt] = useState<Simulation['interrupts'][number]>();
   const [until, setUntil] = useState('');
+  const [tab, setTab] = useState<Tab>('drawing');
 
   /** A refused step is not added to the story. The typed values stay, and the form shows the reason. */
   const take = useCallback(
@@ -298,7 +300,10 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
                   type="button"
                   className="button small"
                   disabled={busy}
-                  onClick={() => act({ do: 'wait', until: 'mail' })}
+                  onClick={() => {
+                    act({ do: 'wait', until: 'mail' });
+                    setTab('mails');
+                  }}
                 >
                   {t('Đến thư tiếp theo', 'To the next mail')}
                 </button>
@@ -391,6 +396,8 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
             )}
           </div>
           <Beside
+            tab={tab}
+            setTab={setTab}
             simulation={simulation}
             drawing={
               <>

@@ -143,6 +143,24 @@ const vocabulary: Vocabulary = {
         },
       ],
     },
+    {
+      id: 'ladder.internal',
+      label: { vi: 'Nhắc nội bộ' },
+      kind: 'ladder',
+      values: [
+        {
+          words: { vi: 'Nhắc nội bộ' },
+          rungs: [
+            { offset: -2, unit: 'working-days', to: ['handler'], repeat: null },
+            { offset: 2, unit: 'working-days', to: ['handler', 'head'], repeat: '5 working-days digest' },
+          ],
+          from: '2020-01-01',
+          to: null,
+          state: 'assumed',
+          basis: null,
+        },
+      ],
+    },
   ],
   effects: [
     {

@@ -71,7 +71,8 @@ export function lengthWords(value: Json | undefined): string {
     : value;
   if (!isObject(length) || typeof length['amount'] !== 'number') return '';
   const unit = unitWords[stringOf(length['unit'])];
-  return `${length['amount']} ${unit === undefined ? '' : words(unit)}`;
+  const name = unit === undefined ? '' : words(unit);
+  return `${length['amount']} ${length['amount'] === 1 ? name.replace(/s$/, '') : name}`;
 }
 
 /** How long a step may take; empty without a deadline. */

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Tests.Disturbances;
@@ -34,6 +35,32 @@ public sealed class OnePublicationTests(SharedOffice shared) : IClassFixture<Sha
         paper.Text("template").ShouldBe(shared.Office.Reference.Shipped.Templates["paper"]);
         paper.Text("html").ShouldStartWith("<p>Lễ tại [Nơi làm lễ], vì Mẫu");
         paper.Items("fields").ShouldContain(field => field.Text("name") == "Nơi làm lễ");
+    }
+
+    [Fact]
+    public async Task A_reminder_saved_through_Elsa_is_previewed_as_the_email_to_its_post_with_the_filled_sentence()
+    {
+        var model = await EditedAsync("admission", drawing =>
+        {
+            var appraisal = drawing["root"]!["activities"]!
+                .AsArray()
+                .Single(step => (string?)step!["id"] == "dossier-appraisal")!;
+            appraisal["deadline"] = JsonNode.Parse(
+                """
+                {"rule":"sla.admission.dossier-appraisal",
+                 "schedule":[{"offset":2,"to":["committee-secretary@commune"],"note":{"vi":"Đôn đốc <b> {subject.name}"}}]}
+                """
+            );
+        });
+        await PostAsync("/elsa/api/workflow-definitions", new { model, publish = false });
+        var definition = await EditedAsync("admission", _ => { });
+
+        var preview = await PostAsync("/api/designer/reminder-preview", new { definition, of = "dossier-appraisal" });
+
+        var email = preview.Items("emails").ShouldHaveSingleItem();
+        email.Text("to").ShouldContain("Bí thư đảng ủy");
+        email.Text("html").ShouldNotContain("<b>");
+        WebUtility.HtmlDecode(email.Text("html")).ShouldContain("Đôn đốc <b> Người xin vào Đảng");
     }
 
     [Theory]

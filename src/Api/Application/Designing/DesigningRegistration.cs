@@ -19,6 +19,7 @@ public static class DesigningRegistration
             .AddSingleton<Patterns>()
             .AddSingleton<DraftChecks>()
             .AddSingleton<DraftPapers>()
+            .AddSingleton<DraftReminders>()
             .AddSingleton<BundleExport>()
             .AddSingleton<BundleImport>()
             .AddSingleton<ScenarioReview>()

@@ -6,7 +6,6 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Papers;
-using Procedures.Running;
 using Procedures.Simulation;
 using Procedures.Steps;
 
@@ -122,45 +121,13 @@ public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache 
 
     private static Scenario Story(Definition definition, HumanStep step, PrintedPaper paper, DateOnly today)
     {
-        var daily = definition.Start.Daily is not null;
-        var done = new JsonObject { ["do"] = "complete", ["step"] = step.Id };
         // An outcome that the step computes cannot be requested.
-        if (paper.Outcomes.FirstOrDefault(outcome => step.Outcome(outcome) is { Computed: false }) is { } outcome)
-            done["outcome"] = outcome;
-        var story = new JsonObject
-        {
-            ["specification"] = 0,
-            ["name"] = "paper",
-            ["procedure"] = definition.Id,
-            ["cases"] = new JsonArray(
-                new JsonObject
-                {
-                    ["name"] = "paper",
-                    ["given"] = new JsonObject
-                    {
-                        ["clock"] = Written(today),
-                        ["subject"] =
-                            daily ? new JsonObject { ["joinDate"] = Written(today.AddMonths(-11)) }
-                            : definition.SubjectKind == Subject.Member ? new JsonObject { ["official"] = 5 }
-                            : new JsonObject(),
-                    },
-                    ["steps"] = new JsonArray(
-                        daily
-                            ? new JsonObject { ["at"] = Written(today.AddMonths(1)) }
-                            : new JsonObject { ["do"] = "open" },
-                        new JsonObject
-                        {
-                            ["do"] = "go",
-                            ["to"] = step.Id,
-                            ["until"] = "task",
-                        },
-                        done
-                    ),
-                }
-            ),
-        };
-        return Scenario.Read(story.ToJsonString());
+        var outcome = paper.Outcomes.FirstOrDefault(id => step.Outcome(id) is { Computed: false });
+        return SampleScenario.Of(
+            definition,
+            today,
+            SampleScenario.GoTo(step.Id),
+            SampleScenario.Complete(step.Id, outcome)
+        );
     }
-
-    private static string Written(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 }

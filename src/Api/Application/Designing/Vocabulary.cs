@@ -36,6 +36,10 @@ public sealed record RuleValueView(
 {
     /// <summary>Null unless the value is a length of time.</summary>
     public Duration? Length { get; init; }
+
+    /// <summary>Null unless the value is a preset of reminders.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<LadderRung>? Rungs { get; init; }
 }
 
 /// <summary>Everything that a designer may choose from: posts, places, classes, rule values with their source, effects, paths. The designer keeps it under its ETag.</summary>
@@ -183,6 +187,7 @@ public sealed record Vocabulary(
                 )
                 {
                     Length = (value.Content as DurationRule)?.Duration,
+                    Rungs = (value.Content as LadderRule)?.Ladder.Rungs,
                 }),
             ]
         )

@@ -3,8 +3,6 @@ using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
-using Procedures.Api.Storage.Mail;
-using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
 using Procedures.Deadlines;
 using Procedures.Definitions;
@@ -218,83 +216,9 @@ public sealed class SimulationViews(
         };
     }
 
-    /// <summary>Each receiver's mail as the outbox would write it that day.</summary>
-    private IEnumerable<SimulatedMailView> Mails(SimulatedMail mail)
-    {
-        var referenceData = new ReferenceData(
-            0,
-            Simulated.Organisations,
-            Calendars.Of(Simulated.Calendar),
-            Simulated.Rules,
-            Simulated.Competence,
-            DefinitionBook.Empty,
-            current.Province
-        )
-        {
-            Shipped = current.Shipped,
-            Own = current.Own,
-        };
-        var @class = Projection.ClassOf(mail.Of, mail.State.Class, mail.Case.Definition);
-        return mail
-            .To.DistinctBy(to => to.Person)
-            .Select(to =>
-            {
-                var about = new MailSubject(
-                    mail.State,
-                    mail.Case.Definition,
-                    referenceData,
-                    @class,
-                    to.Person,
-                    to.Name,
-                    mail.On,
-                    addresses,
-                    language
-                );
-                var content = mail.Event switch
-                {
-                    Reminded reminded when mail.State.Class.IsNeedToKnow() => RestrictedContent.Of(about, reminded.Due),
-                    MeetingCalled called when mail.State.Class.IsNeedToKnow() => RestrictedContent.Of(about, called.On),
-                    _ when mail.State.Class.IsNeedToKnow() => RestrictedContent.Of(about, null),
-                    Reminded reminded => ReminderContent.Of(
-                        new ReminderMail(
-                            reminded.Deadline,
-                            reminded.Of,
-                            reminded.Rung,
-                            reminded.On,
-                            reminded.Due,
-                            reminded.DaysLeft,
-                            to.As
-                        ),
-                        about
-                    ),
-                    NoticeSent notice => NoticeContent.Of(
-                        new NoticeMail(notice.Step, to.As, notice.Subject, notice.Body),
-                        about
-                    ),
-                    MeetingCalled called => InvitationContent.Of(
-                        new InvitationMail(called, 0, mail.State.OpenedAt),
-                        about
-                    ),
-                    _ => throw new InvalidOperationException($"{mail.Event.GetType().Name} sends no mail."),
-                };
-                return new SimulatedMailView(
-                    mail.On,
-                    $"{to.Name}{Post(to)}",
-                    content.Subject,
-                    content.ToPlainText(),
-                    mail.Of
-                );
-            });
-    }
-
-    private string Post(Recipient to)
-    {
-        var tree = Simulated.Organisations;
-        if (tree.PostsOf(to.Person, Simulated.Today).FirstOrDefault() is not { } post)
-            return "";
-        var english = language == Language.English;
-        return $" ({tree.Roles.NameOf(post.Role, english)}, {tree.NameOf(post.Organisation, english)})";
-    }
+    private IEnumerable<SimulatedMailView> Mails(SimulatedMail mail) =>
+        from email in new SimulatedEmails(Simulated, current, addresses, language).Of(mail)
+        select new SimulatedMailView(mail.On, email.To, email.Content.Subject, email.Content.ToPlainText(), mail.Of);
 
     private SimulatedPaperView[] Papers(SimulatedCase @case, ViewContext context)
     {

@@ -11,6 +11,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Deadlines;
 using Procedures.Organisations;
+using Procedures.Publishing;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
@@ -47,6 +48,7 @@ internal static class EditingEndpoints
         public JsonElement? Lasts { get; init; }
         public JsonElement? From { get; init; }
         public JsonElement? Remind { get; init; }
+        public JsonElement? Schedule { get; init; }
         public ImmutableSortedDictionary<string, JsonElement>? Given { get; init; }
     }
 
@@ -220,31 +222,11 @@ internal static class EditingEndpoints
                     [
                         .. tried.Reminders.Select(reminder => new ReminderView(
                             reminder.On,
-                            TextView.Of(
-                                new Text(
-                                    To(reminder.Rung, current.Directory.Roles, english: false),
-                                    To(reminder.Rung, current.Directory.Roles, english: true)
-                                )
-                            )
+                            TextView.Of(new ReminderWords(current.Directory.Roles).Recipients(reminder.Rung))
                         )),
                     ],
                     tried.Asks
                 )
             );
     }
-
-    private static string To(LadderRung rung, Roles roles, bool english) =>
-        string.Join(
-            ", ",
-            rung.To.Select(to =>
-                to switch
-                {
-                    "handler" => english ? "who handles it" : "người xử lý",
-                    "head" => english ? "the head of the unit" : "người đứng đầu đơn vị xử lý",
-                    _ when to.Split('@') is [var role, var of] =>
-                        $"{roles.NameOf(role, english)} ({(Places.All.FirstOrDefault(place => place.Id == of).Name is { } name ? english ? name.En : name.Vi : of)})",
-                    _ => roles.NameOf(to, english),
-                }
-            )
-        );
 }

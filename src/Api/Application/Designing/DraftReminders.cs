@@ -1,0 +1,126 @@
+using Procedures.Api.Application.Designing.Simulator;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Storage.History;
+using Procedures.Definitions;
+using Procedures.Simulation;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Designing;
+
+/// <summary>The emails that a simulated case sends on the day of a reminder row.</summary>
+/// <param name="WhyNone">set if there is no email</param>
+public sealed record DraftReminderView(IReadOnlyList<DraftEmailView> Emails, string? WhyNone);
+
+public sealed record DraftEmailView(DateOnly On, string To, string Subject, string Html);
+
+/// <param name="Of">a step or a span</param>
+/// <param name="Row">its place in the schedule or the preset</param>
+/// <param name="Outcomes">the outcomes, by step, that lead a case there</param>
+public sealed record DraftReminder(string Of, int Row, IReadOnlyDictionary<string, string>? Outcomes);
+
+/// <summary>Previews a reminder of a draft by letting a simulated case wait for it. Nothing is written.</summary>
+public sealed class DraftReminders(
+    Simulations simulations,
+    MailAddresses addresses,
+    CaseClock clock,
+    IServiceScopeFactory scopes,
+    ILoggerFactory loggers,
+    DraftChecks checks
+)
+{
+    private static readonly Text NotReached = new(
+        "Hồ sơ mẫu không đến được lần nhắc này. Đồng chí xem thư ở trang “Chạy thử”.",
+        "The sample case does not reach this reminder. See its email in the simulator."
+    );
+    private static readonly Text TooEarly = new(
+        "Ở hồ sơ mẫu, ngày nhắc này đã qua khi việc đến, nên không có thư.",
+        "In the sample case this reminder’s time has passed when the work arrives, so there is no email."
+    );
+    private static readonly Text NoRecipient = new(
+        "Ở hồ sơ mẫu, không có ai nhận lần nhắc này.",
+        "In the sample case nobody gets this reminder."
+    );
+
+    /// <returns>null if the drawing has no such step or span</returns>
+    public async Task<DraftReminderView?> OfAsync(
+        WorkflowDocument document,
+        DraftReminder reminder,
+        Language language,
+        CancellationToken cancel
+    )
+    {
+        var draft = document.ToDefinition() with { VersionId = "draft" };
+        var span = draft.Spans.FirstOrDefault(drawn => drawn.Id == reminder.Of);
+        if (span is null && draft.Nodes.GetValueOrDefault(reminder.Of) is not HumanStep)
+            return null;
+        if (checks.Errors(document).FirstOrDefault(error => IsInTheWay(error, reminder)) is { } fault)
+            return None(fault.Sentence);
+
+        foreach (var (definition, steps) in PathsTo(reminder, span, draft))
+        {
+            var arrived = await RunAsync(definition, steps, cancel);
+            if (arrived?.Case?.DeadlineOf(reminder.Of) is not { } deadline)
+                continue;
+            if (arrived.Province.DayOfReminder(deadline, reminder.Row) is not { } day)
+                return null;
+            if (day <= arrived.Province.Today)
+                return None(TooEarly);
+            if (await RunAsync(definition, [.. steps, SampleScenario.WaitUntil(day)], cancel) is not { } waited)
+                continue;
+            var sent = waited
+                .Province.Mails.Where(mail => mail.Of == reminder.Of && mail.On == day && mail.Due == deadline.Due)
+                .ToArray();
+            if (sent.Length == 0)
+                continue;
+            var writer = new SimulatedEmails(waited.Province, simulations.DataFor(draft), addresses, language);
+            // sentences and leaders are named last, and they are what the author wants to see first
+            var emails = sent.SelectMany(writer.Of).Reverse().ToArray();
+            return emails.Length == 0 ? None(NoRecipient) : new(await RenderAsync(emails, day), null);
+        }
+        return None(NotReached);
+
+        DraftReminderView None(Text why) => new([], why.In(language));
+    }
+
+    /// <summary>Reminders can be designed while other steps and lines of the drawing are unfinished.</summary>
+    private static bool IsInTheWay(DefinitionProblem error, DraftReminder reminder) =>
+        error.Check is "unreadable" or "endless-term"
+        || error.Path.StartsWith("spans", StringComparison.Ordinal)
+        || (error.Node == reminder.Of && error.Path.StartsWith("deadline", StringComparison.Ordinal));
+
+    /// <summary>The path from the start, and then a short cut for a step to which example values do not lead.</summary>
+    private static IEnumerable<(Definition Definition, JsonObject[] Steps)> PathsTo(
+        DraftReminder reminder,
+        Span? span,
+        Definition draft
+    )
+    {
+        var goal = span is null ? reminder.Of : span.StartsAt;
+        if (goal is null)
+        {
+            yield return (draft, []);
+            yield break;
+        }
+        JsonObject[] atGoal = span is null ? [] : [SampleScenario.Complete(goal)];
+        yield return (draft, [SampleScenario.GoTo(goal, reminder.Outcomes), .. atGoal]);
+        if (draft.Nodes.ContainsKey(goal))
+            yield return (draft with { First = goal }, atGoal);
+    }
+
+    private async Task<ScenarioRun?> RunAsync(Definition definition, JsonObject[] steps, CancellationToken cancel)
+    {
+        var scenario = SampleScenario.Of(definition, clock.Today, steps);
+        var (simulation, _) = await simulations.RunAsync(scenario, scenario.Cases[0], definition, cancel);
+        return simulation?.Run is { Cause: null } run ? run : null;
+    }
+
+    private async Task<List<DraftEmailView>> RenderAsync((string To, MailContent Content)[] emails, DateOnly day)
+    {
+        await using var scope = scopes.CreateAsyncScope();
+        await using var renderer = new MailRenderer(scope.ServiceProvider, loggers);
+        List<DraftEmailView> views = [];
+        foreach (var (to, content) in emails)
+            views.Add(new(day, to, content.Subject, await renderer.HtmlAsync(content)));
+        return views;
+    }
+}

@@ -1,0 +1,43 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Designing;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Host.Endpoints.Designing;
+
+/// <summary>The email of a reminder, in a drawing that need not be saved yet.</summary>
+internal static class ReminderPreviewEndpoints
+{
+    /// <param name="Of">the id of a step or a span</param>
+    /// <param name="Row">the reminder's place in the schedule or the preset, from 0</param>
+    /// <param name="Outcomes">the outcomes, by step, that lead a case there</param>
+    public sealed record DraftReminderRequest(
+        JsonElement? Definition,
+        string? Of,
+        int Row = 0,
+        Dictionary<string, string>? Outcomes = null
+    );
+
+    public static void MapReminderPreview(this IEndpointRouteBuilder routes) =>
+        routes
+            .MapPost("/api/designer/reminder-preview", Preview)
+            .RequireAuthorization(Policies.Administrator)
+            .WithTags("Designer")
+            .WithMetadata(LargeDrawing.Limit)
+            .Describe("PreviewDraftReminder", "The emails of a reminder, written for a simulated case");
+
+    private static async Task<Results<Ok<DraftReminderView>, ProblemHttpResult>> Preview(
+        DraftReminderRequest request,
+        DraftReminders reminders,
+        Asking asking
+    )
+    {
+        if (SentDrawing.Read(request.Definition, out var document) is { } refused)
+            return asking.Refuse(refused);
+        var reminder = new DraftReminder(request.Of ?? "", request.Row, request.Outcomes);
+        var preview = await reminders.OfAsync(document!, reminder, asking.Language, asking.Aborted);
+        return preview is null ? asking.Refuse(Refusals.NotFound) : TypedResults.Ok(preview);
+    }
+}

@@ -1,0 +1,112 @@
+import { useState } from 'react';
+import type { Unit } from '../api/designer';
+import { Picker } from '../editor/Picker';
+import { AddButton, RemoveButton } from '../inspector/buttons';
+import { CheckField, SelectField } from '../inspector/fields';
+import type { Edits } from '../inspector/frame';
+import { useFrame } from '../inspector/frame';
+import { pathChoices } from '../inspector/picks';
+import { Holders } from '../inspector/WhoEditor';
+import { stringOf } from '../model/json';
+import { t } from '../words/say';
+import { recipientWords, usualRecipients } from './schedule';
+import { Problems } from './Timeline';
+
+/** The holders at these places depend on the case, so the designer cannot look them up. */
+const placesOfCase = ['above', 'former'];
+
+/** Edits who gets a reminder: the assignee, their head, posts at a level, and people of the case. */
+export function Recipients({ chosen, edits }: { readonly chosen: readonly string[]; readonly edits: Edits }) {
+  const frame = useFrame();
+  const [picking, setPicking] = useState(false);
+  const tick = (to: string, isOn: boolean) =>
+    edits.change([...chosen.filter((other) => other !== to), ...(isOn ? [to] : [])]);
+  const others = [...chosen.entries()].filter(([, to]) => !(to in usualRecipients));
+  return (
+    <div className="f" role="group" aria-label={t('Người nhận', 'Recipients')}>
+      <span className="label">{t('Người nhận', 'Recipients')}</span>
+      {Object.entries(usualRecipients).map(([to, label]) => (
+        <CheckField
+          key={to}
+          label={label}
+          edits={{ value: chosen.includes(to), path: `${edits.path}.${to}`, change: (next) => tick(to, next === true) }}
+        />
+      ))}
+      {others.map(([index, to]) => {
+        const name = recipientWords(to, frame.vocabulary, frame.paths);
+        return (
+          <div key={index} className="reminder-recipient">
+            {to.includes('@') ? (
+              <Post
+                to={to}
+                path={`${edits.path}[${index}].post`}
+                change={(next) => edits.change(chosen.with(index, next))}
+              />
+            ) : (
+              <span>{name}</span>
+            )}
+            {!frame.locked && (
+              <RemoveButton
+                label={t(`Bỏ ${name}`, `Remove ${name}`)}
+                remove={() => edits.change(chosen.toSpliced(index, 1))}
+              />
+            )}
+          </div>
+        );
+      })}
+      {!frame.locked && (
+        <div className="reminder-pair">
+          <AddButton onClick={() => tick('@commune', true)}>{t('Thêm chức danh', 'Add a post')}</AddButton>
+          <AddButton onClick={() => setPicking(true)}>
+            {t('Thêm người trong hồ sơ', 'Add a person of the case')}
+          </AddButton>
+        </div>
+      )}
+      <Problems found={frame.problems.filter((problem) => problem.path?.startsWith(edits.path))} />
+      {picking && (
+        <Picker
+          title={t('Người trong hồ sơ', 'A person of the case')}
+          placeholder={t('Tên trường hoặc tên bước', 'Name of a field or step')}
+          choices={pathChoices(frame, (type) => type === 'member')}
+          close={() => setPicking(false)}
+          choose={(path) => {
+            tick(path, true);
+            setPicking(false);
+          }}
+        />
+      )}
+    </div>
+  );
+}
+
+interface PostProps {
+  readonly to: string;
+  readonly path: string;
+  readonly change: (to: string) => void;
+}
+
+function Post({ to, path, change }: PostProps) {
+  const { roles, places } = useFrame().vocabulary;
+  const [unit, setUnit] = useState<Unit>();
+  const [role = '', place = ''] = to.split('@');
+  // a reminder has no step before it
+  const levels = places.filter(({ id }) => id !== 'handler');
+  const hasKnownHolders = levels.some(({ id }) => id === place) && !placesOfCase.includes(place);
+  return (
+    <div>
+      <div className="reminder-pair">
+        <SelectField
+          label={t('Chức danh', 'Post')}
+          options={roles}
+          edits={{ value: role, path, change: (next) => change(`${stringOf(next)}@${place}`) }}
+        />
+        <SelectField
+          label={t('Cấp', 'Level')}
+          options={levels}
+          edits={{ value: place, path, change: (next) => change(`${role}@${stringOf(next)}`) }}
+        />
+      </div>
+      {hasKnownHolders && <Holders role={role} place={place} unit={unit} setUnit={setUnit} />}
+    </div>
+  );
+}

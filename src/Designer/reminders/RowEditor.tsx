@@ -1,0 +1,83 @@
+import { useState } from 'react';
+import { NumberField, SelectField } from '../inspector/fields';
+import type { Edits } from '../inspector/frame';
+import { at, useFrame, withProperty } from '../inspector/frame';
+import { LengthField } from '../inspector/LengthEditor';
+import { MergeText } from '../inspector/MergeText';
+import type { Json, JsonObject } from '../model/json';
+import { objectOf, stringOf } from '../model/json';
+import { t } from '../words/say';
+import { Recipients } from './Recipients';
+import { noteOf, offsetOf, recipientsOf, unitOf } from './schedule';
+
+/** Each id is the sign of the offset. */
+const sides = [
+  { id: '-1', label: { vi: 'Trước hạn', en: 'Before the due day' } },
+  { id: '0', label: { vi: 'Đúng ngày đến hạn', en: 'On the due day' } },
+  { id: '1', label: { vi: 'Quá hạn', en: 'After the due day' } },
+];
+
+/** Edits one reminder: its day, its recipients and its sentence. */
+export function RowEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
+  const { english } = useFrame();
+  const row = edits.value ?? {};
+  const note = at(edits, 'note');
+  const noteIn = (language: 'vi' | 'en'): Edits => ({
+    value: noteOf(row)[language],
+    path: language === 'vi' ? note.path : `${note.path}.en`,
+    change: (typed, burst) => {
+      const filled = Object.entries({ ...noteOf(row), [language]: stringOf(typed) }).filter(([, text]) => text !== '');
+      note.change(filled.length === 0 ? undefined : Object.fromEntries(filled), burst);
+    },
+  });
+  return (
+    <div className="reminder-row">
+      <When edits={edits} />
+      <Recipients chosen={recipientsOf(row)} edits={at(edits, 'to')} />
+      <MergeText
+        label={t('Lời nhắc trong thư (nếu cần)', 'Your sentence in the email (optional)')}
+        edits={noteIn('vi')}
+      />
+      {english && (
+        <MergeText label={t('Lời nhắc – tiếng Anh', 'The sentence in English')} edits={noteIn('en')} rows={2} />
+      )}
+    </div>
+  );
+}
+
+function When({ edits }: { readonly edits: Edits<JsonObject> }) {
+  const { onDay, ...row } = edits.value ?? {};
+  // kept here, because an emptied number has no sign
+  const [sign, setSign] = useState(row['offset'] === undefined ? 1 : Math.sign(offsetOf(row)));
+  const [isDayOfMonth, setIsDayOfMonth] = useState(onDay !== undefined);
+  const amount = row['offset'] === undefined ? null : Math.abs(offsetOf(row));
+
+  const changeSide = (side: Json | undefined) => {
+    setSign(Number(side));
+    setIsDayOfMonth(false);
+    edits.change({ ...row, offset: Number(side) * Math.max(1, amount ?? 1) });
+  };
+  const changeDistance = (distance: Json | undefined, burst?: string) => {
+    const { amount: typed, unit } = objectOf(distance);
+    const offset = typeof typed === 'number' ? sign * Math.abs(typed) : undefined;
+    edits.change(withProperty({ ...row, unit: stringOf(unit) }, 'offset', offset), burst);
+  };
+  return (
+    <div className="reminder-pair">
+      <SelectField
+        label={t('Nhắc khi', 'When')}
+        edits={{ value: `${sign}`, path: `${edits.path}.side`, change: changeSide }}
+        options={sides}
+      />
+      {isDayOfMonth && (
+        <NumberField label={t('Ngày trong tháng', 'Day of the month')} edits={at(edits, 'onDay')} min={1} />
+      )}
+      {!isDayOfMonth && sign !== 0 && (
+        <LengthField
+          label={t('Bao lâu', 'By how long')}
+          edits={{ value: { amount, unit: unitOf(row) }, path: `${edits.path}.offset`, change: changeDistance }}
+        />
+      )}
+    </div>
+  );
+}
