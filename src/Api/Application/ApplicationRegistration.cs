@@ -59,6 +59,7 @@ public static class ApplicationRegistration
             .AddSingleton<DemoDoors>()
             .AddSingleton<DemoBarQueries>()
             .AddSingleton<DemoClock>()
+            .AddSingleton<DemoEscalations>()
             .AddSingleton<WarmUp>()
             .AddHostedService(provider => provider.GetRequiredService<WarmUp>())
             .AddSingleton<SearchQueries>()

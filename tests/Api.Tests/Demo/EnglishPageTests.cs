@@ -126,12 +126,12 @@ public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper
         return texts.Concat(labels.OfType<string>()).Select(words => words.Trim());
     }
 
-    /// <summary>The links of a page, and the addresses in the text of a mail.</summary>
+    /// <summary>The links of a page, and the addresses in a mail.</summary>
     private static IEnumerable<string> LinksOf(IDocument page)
     {
-        var inMails = page.QuerySelectorAll(".mailbody").SelectMany(mail => Address().Matches(mail.TextContent));
+        var inMails = page.QuerySelectorAll(".mailbody").SelectMany(mail => Address().Matches(mail.InnerHtml));
         var links = page.QuerySelectorAll("a[href^='/']").Select(link => link.GetAttribute("href")!.Split('#')[0]);
-        return links.Concat(inMails.Select(address => address.Groups[1].Value));
+        return links.Concat(inMails.Select(address => WebUtility.HtmlDecode(address.Groups[1].Value)));
     }
 
     /// <summary>All that the demo's officials have typed, the longest first.</summary>
@@ -166,6 +166,6 @@ public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper
     )]
     private static partial Regex NameOrCitation();
 
-    [GeneratedRegex(@"https?://[^/\s]+(/\S*)")]
+    [GeneratedRegex(@"https?://[^/\s]+(/[^\s""<]*)")]
     private static partial Regex Address();
 }

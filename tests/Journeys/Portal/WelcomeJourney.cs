@@ -36,9 +36,11 @@ public sealed class WelcomeJourney(Browser browser)
         await LookAroundAsync(page, tutorial["Open his page"], "Overview", picture: "leader");
         await LookAroundAsync(page, tutorial["Read his brief"], "Weekly brief", picture: "brief");
         await LookAroundAsync(page, tutorial["Move the clock 3 days"], "Move the demo's clock");
-        await PressAsync(page, tutorial["Read the newest reminder"]);
+        await PressAsync(page, tutorial["Read the leader's email"]);
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("08/01/2026");
-        await Assertions.Expect(page.Locator(".mailbody")).ToContainTextAsync("Open this task");
+        await Assertions.Expect(page.Locator("main")).ToContainTextAsync("bithu.congty");
+        await Assertions.Expect(page.Locator("h1")).ToContainTextAsync("Người xin vào Đảng 044");
+        await Assertions.Expect(page.Locator(".mailbody")).ToContainTextAsync("07/01/2026");
         await page.PictureAsync("reminder");
         tutorial.ShouldHaveBeenFollowed();
 

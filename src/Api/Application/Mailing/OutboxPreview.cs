@@ -17,6 +17,7 @@ public sealed record RenderedMail(
 )
 {
     public required Language Language { get; init; }
+    public required MailContent Content { get; init; }
 }
 
 /// <summary>
@@ -72,6 +73,7 @@ public sealed class OutboxPreview(
         )
         {
             Language = language,
+            Content = content,
         };
     }
 }

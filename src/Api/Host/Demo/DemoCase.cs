@@ -30,6 +30,9 @@ internal sealed record DemoCase(
     /// <summary>Chi bộ thôn 5. Its secretary is away on the first day.</summary>
     public static readonly OrganisationId SisterCell = new(8);
 
+    /// <summary>Each of its steps takes one day.</summary>
+    public bool IsBrisk { get; init; }
+
     public string Applicant => $"Người xin vào Đảng {Number.ToString("000", CultureInfo.InvariantCulture)}";
 
     /// <summary>The case that the start page's first link opens. It waits for the vote of its cell.</summary>
@@ -110,7 +113,8 @@ internal sealed record DemoCase(
         new(41, new(12), 25, "verification-results", 2, CertifyAgain),
         new(42, new(13), 50),
         new(43, new(13), 42, "submit-to-body", 2),
-        new(44, DemoProvince.DelegatedCell, 52),
+        // it misses its statutory limit when a visitor first moves the clock
+        new(44, DemoProvince.DelegatedCell, 52, "member-record", 28) { IsBrisk = true },
         new(45, DemoProvince.DelegatedCell, 38, "opinions", 30),
         new(46, DemoProvince.GrassrootsCell, 50),
         new(47, DemoProvince.GrassrootsCell, 23, "dossier-appraisal", 4),

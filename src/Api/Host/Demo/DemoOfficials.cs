@@ -101,6 +101,8 @@ internal sealed class DemoOfficials(
                     + item.Step.Sum(letter => letter)
             ) % Pace.Length
         ];
+        if (story is { IsBrisk: true })
+            pace = 1;
         var takesTime = story is null && @case.Procedure != CatchingUp;
         if (day.DayNumber - item.OpenedOn.DayNumber < (takesTime ? Slowly * pace : pace))
             return false;

@@ -25,7 +25,8 @@ public static class DemoForms
         HttpContext http,
         [FromForm] DemoDoor door,
         DemoDoors doors,
-        DemoClock clock
+        DemoClock clock,
+        DemoEscalations escalations
     )
     {
         if (await doors.SeatAsync(door, http.Language()) is not { } seat)
@@ -33,7 +34,7 @@ public static class DemoForms
         var address = door switch
         {
             DemoDoor.Clock when clock.IsMovable => ClockPage.AddressAfter(await clock.MoveOnAsync()),
-            DemoDoor.Reminder => await clock.NewestReminderAsync() ?? seat.Address,
+            DemoDoor.Reminder => await escalations.NewestAsync() ?? await clock.NewestReminderAsync() ?? seat.Address,
             _ => seat.Address,
         };
         return await SignInAsync(http, seat with { Address = address });
