@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Designing;
@@ -54,7 +55,11 @@ internal static class DemoSeeding
             Console.WriteLine("Đang dựng hồ sơ của những tháng trước … / The months before are being lived through …");
             await past.LiveAsync(day => ShowProgress(day, past.From, clock.FirstDay), withJobs: !demo.Full, cancel);
             if (demo.Full)
+            {
                 await services.GetRequiredService<DemoMeetings>().HoldAsync(cancel);
+                // This past ran no morning round. The first call only schedules one, so the first day gets its emails.
+                await services.GetRequiredService<MorningMails>().RunDueAsync(Instant.StartOf(clock.FirstDay), cancel);
+            }
             await past.EndAsync(cancel);
         }
         // a movable clock runs no jobs by itself, so run what is due on the first day before the first visitor comes
