@@ -1,5 +1,5 @@
 import './simulator.css';
-import { useCallback, useEffect, useId, useMemo, useState } from 'react';
+import { useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { loadSurroundings, openDraft } from '../api/definitions';
 import type { Unit, Version } from '../api/designer';
 import { versions as versionsOf } from '../api/designer';
@@ -91,7 +91,10 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
     },
     [id],
   );
+  // a slow first answer must not undo what the user has chosen meanwhile
+  const hasActed = useRef(false);
   const replay = (next: Story, adding: boolean): void => {
+    hasActed.current = true;
     setBusy(true);
     setWrong(undefined);
     simulate(id, workflow.id, next)
@@ -107,7 +110,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
     let gone = false;
     simulate(id, workflow.id, first).then(
       (answer) => {
-        if (!gone) take(first, answer, false);
+        if (!gone && !hasActed.current) take(first, answer, false);
       },
       (reason: unknown) => {
         if (!gone) setWrong(sentenceOf(reason));

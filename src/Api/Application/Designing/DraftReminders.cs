@@ -33,8 +33,8 @@ public sealed class DraftReminders(
         "The sample case does not reach this reminder. See its email in the simulator."
     );
     private static readonly Text TooEarly = new(
-        "Ở hồ sơ mẫu, ngày nhắc này đã qua khi việc đến, nên không có thư.",
-        "In the sample case this reminder’s time has passed when the work arrives, so there is no email."
+        "Ở hồ sơ mẫu, ngày nhắc này đã qua khi việc đến, nên không xem trước được thư.",
+        "In the sample case this reminder’s time has passed when the work arrives, so there is no preview."
     );
     private static readonly Text NoRecipient = new(
         "Ở hồ sơ mẫu, không có ai nhận lần nhắc này.",
@@ -56,6 +56,7 @@ public sealed class DraftReminders(
         if (checks.Errors(document).FirstOrDefault(error => IsInTheWay(error, reminder)) is { } fault)
             return None(fault.Sentence);
 
+        var whyNone = NotReached;
         foreach (var (definition, steps) in PathsTo(reminder, span, draft))
         {
             var arrived = await RunAsync(definition, steps, cancel);
@@ -64,7 +65,10 @@ public sealed class DraftReminders(
             if (arrived.Province.DayOfReminder(deadline, reminder.Row) is not { } day)
                 return null;
             if (day <= arrived.Province.Today)
-                return None(TooEarly);
+            {
+                whyNone = TooEarly;
+                continue;
+            }
             if (await RunAsync(definition, [.. steps, SampleScenario.WaitUntil(day)], cancel) is not { } waited)
                 continue;
             var sent = waited
@@ -77,7 +81,7 @@ public sealed class DraftReminders(
             var emails = sent.SelectMany(writer.Of).Reverse().ToArray();
             return emails.Length == 0 ? None(NoRecipient) : new(await RenderAsync(emails, day), null);
         }
-        return None(NotReached);
+        return None(whyNone);
 
         DraftReminderView None(Text why) => new([], why.In(language));
     }
@@ -88,7 +92,7 @@ public sealed class DraftReminders(
         || error.Path.StartsWith("spans", StringComparison.Ordinal)
         || (error.Node == reminder.Of && error.Path.StartsWith("deadline", StringComparison.Ordinal));
 
-    /// <summary>The path from the start, and then a short cut for a step to which example values do not lead.</summary>
+    /// <summary>The path from the start, and then short cuts: straight to the step, and without the conditions for opening a case.</summary>
     private static IEnumerable<(Definition Definition, JsonObject[] Steps)> PathsTo(
         DraftReminder reminder,
         Span? span,
@@ -96,15 +100,15 @@ public sealed class DraftReminders(
     )
     {
         var goal = span is null ? reminder.Of : span.StartsAt;
-        if (goal is null)
+        JsonObject[] toGoal = goal is null ? [] : [SampleScenario.GoTo(goal, reminder.Outcomes)];
+        JsonObject[] atGoal = span?.StartsAt is { } start ? [SampleScenario.Complete(start)] : [];
+        Definition[] drawings = [draft, draft with { Start = new StartRule([], null) }];
+        foreach (var drawing in drawings)
         {
-            yield return (draft, []);
-            yield break;
+            yield return (drawing, [.. toGoal, .. atGoal]);
+            if (goal is not null && drawing.Nodes.ContainsKey(goal))
+                yield return (drawing with { First = goal }, atGoal);
         }
-        JsonObject[] atGoal = span is null ? [] : [SampleScenario.Complete(goal)];
-        yield return (draft, [SampleScenario.GoTo(goal, reminder.Outcomes), .. atGoal]);
-        if (draft.Nodes.ContainsKey(goal))
-            yield return (draft with { First = goal }, atGoal);
     }
 
     private async Task<ScenarioRun?> RunAsync(Definition definition, JsonObject[] steps, CancellationToken cancel)
