@@ -4,15 +4,14 @@ using Procedures.Rules;
 namespace Procedures.Deadlines;
 
 /// <summary>The early warning: if each remaining step takes the time that it is allowed, the case misses a statutory limit.</summary>
-/// <param name="DaysLeft">working days until the limit</param>
 /// <param name="DaysNeeded">working days that this step still has, and those of the later steps on the quickest main path</param>
-public sealed record Shortfall(Span Span, DateOnly Due, int DaysLeft, int DaysNeeded)
+public sealed record Shortfall(TimeLimit Limit, int DaysNeeded)
 {
-    /// <summary>The warning as a sentence.</summary>
+    /// <summary>The warning, to be shown after the name and the day of the limit.</summary>
     public Text Words =>
         new(
-            $"Có thể trễ hạn pháp định “{Span.Name.Vi}” ({Due:dd/MM/yyyy}): việc này và các bước sau thường cần {DaysNeeded} ngày làm việc. Đề nghị làm sớm.",
-            $"The statutory deadline “{Span.Name.En}” ({Due:dd/MM/yyyy}) is at risk: this task and the later steps usually take {DaysNeeded} working days. Please act early."
+            $"Có thể trễ hạn pháp định: việc này và các bước sau thường cần {DaysNeeded} ngày làm việc.",
+            $"The statutory deadline is at risk: this task and the later steps usually take {DaysNeeded} working days."
         );
 
     /// <summary>Returns the first statutory span that is at risk. Null if all fit, or if no later step waits for this one.</summary>
@@ -37,7 +36,7 @@ public sealed record Shortfall(Span Span, DateOnly Due, int DaysLeft, int DaysNe
             var paths = new SpanPaths(definition, span, rule => (ruleInForce(rule)?.Content as DurationRule)?.Duration);
             var daysAfter = (int)paths.DaysAfter(step).DefaultIfEmpty().Min();
             if (daysAfter > 0 && daysOfStep + daysAfter > daysLeft)
-                return new(span, limit.Due, daysLeft, daysOfStep + daysAfter);
+                return new(limit, daysOfStep + daysAfter);
         }
         return null;
     }

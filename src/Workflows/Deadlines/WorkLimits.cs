@@ -32,14 +32,12 @@ public sealed record WorkLimits(ImmutableArray<TimeLimit> All)
     public static WorkLimits Of(string step, IEnumerable<TimeLimit> running, Definition definition)
     {
         var ordered = running
-            .Where(limit => limit.Kind != LimitKind.Span || IsCoveredBy(limit.Of))
+            .Where(limit => limit.Kind != LimitKind.Span || definition.SpanCovers(limit.Of, step))
             .OrderBy(limit => limit.Due)
             .ThenByDescending(limit => limit.Statutory)
             .ThenBy(limit => limit.Kind)
             .ThenBy(limit => limit.Of, StringComparer.Ordinal);
         return new([.. ordered]);
-
-        bool IsCoveredBy(string id) => definition.Spans.Any(span => span.Id == id && span.Covers(step, definition));
     }
 
     /// <summary>Returns the limit that the deadline of a step or span sets.</summary>

@@ -107,6 +107,10 @@ public sealed record Definition
 
     public HumanStep Step(string id) => (HumanStep)Nodes[id];
 
+    /// <summary>Checks whether the span with this id limits the work of a step. See <see cref="Span.Covers"/>.</summary>
+    public bool SpanCovers(string span, string step) =>
+        Spans.Any(drawn => drawn.Id == span && drawn.Covers(step, this));
+
     /// <summary>
     /// Checks whether only posts of this place may do the step or raise the interrupt. If so, its handler is always that place.
     /// </summary>

@@ -123,6 +123,12 @@ internal static class AnInstallation
         drawing.Step("request")["fields"]!
             .AsArray()
             .Add(JsonNode.Parse("""{ "id": "scan", "type": "file", "vi": "Bản chụp", "en": "Scan" }"""));
+        drawing.Step("decide")["deadline"] = JsonNode.Parse(
+            """
+            { "lasts": { "amount": 5, "unit": "working-days" },
+              "schedule": [{ "offset": 2, "to": ["handler", "head"], "note": { "vi": "Đề nghị xét {case.number}." } }] }
+            """
+        );
         await administrator.SaveAsync(drawing, publish: true).SavedAsync();
 
         var secretary = await host.AsAsync(host.Secretary);

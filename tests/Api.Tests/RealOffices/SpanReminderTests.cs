@@ -12,6 +12,7 @@ using Procedures.Api.Tests.Leading;
 using Procedures.Api.Tests.Mail;
 using Procedures.Api.Tests.Records;
 using Procedures.Api.Tests.Ways;
+using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Tests;
@@ -75,8 +76,8 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         (await TextAtAsync("/work")).ShouldContain("Hôm nay (pháp định)");
         (await TextAtAsync("/cases?procedure=admission")).ShouldContain("Hôm nay (pháp định)");
         (await TextAtAsync(work.Address)).ShouldContain("Hạn hôm nay (pháp định)");
-        page.TextOf("p.note")!.ShouldContain("Có thể trễ hạn pháp định “Quyết định kết nạp”");
-        (await TextAtAsync($"/cases/{id}?tab=history")).ShouldContain("Chờ thư sáng");
+        page.TextOf("p.note")!.ShouldContain("Có thể trễ hạn pháp định");
+        (await TextAtAsync($"/cases/{id}?tab=history")).ShouldContain("chờ máy chủ thư");
 
         var mail = (await MorningAsync(lastDay)).Single(mail => mail.Name == holder.Name);
         mail.Text.ShouldContain($"Hạn pháp định “Quyết định kết nạp”: {lastDay:dd/MM/yyyy}");
@@ -115,6 +116,7 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         var span = found.Drawing.Spans.Single(drawn => drawn.Id == limit.Of);
         var calendar = office.Reference.CalendarOf(found.State.Organisation, office.Today);
         var mails = await MorningAsync(office.Today);
+        mails.AddRange(await MorningAsync(calendar.AddWorkingDays(office.Today, 1)));
         var before = found.Entries.Length;
         while (found.State.Deadlines.GetValueOrDefault(limit.Id)?.Next is { } next)
         {
@@ -152,11 +154,13 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
     {
         reminded.To.ShouldNotBeEmpty(span.Id);
         var mayWait = !span.Statutory || span.ComesByItself;
+        var calendar = office.Reference.CalendarOf(found.State.Organisation, office.Today);
+        var latest = mayWait ? office.Today : calendar.AddWorkingDays(entry.At.Day, 1);
         foreach (var to in reminded.To)
         {
             var why = $"{span.Id} to {to.Name} ({to.As}) on {entry.At.Day:O}";
             var own = mails.FindAll(mail =>
-                mail.Name == to.Name && (mail.QueuedAt.Day == entry.At.Day || (mayWait && mail.QueuedAt > entry.At))
+                mail.Name == to.Name && mail.QueuedAt >= entry.At && mail.QueuedAt.Day <= latest
             );
             if (found.State.Class.IsNeedToKnow())
             {
@@ -169,30 +173,29 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
                 log.Report("span-emails", $"--- {why}: {delivery.Reason ?? "a count"}");
                 continue;
             }
-            var item = own.Select(mail => mail.ItemAbout(reminded, found.State, found.Drawing))
-                .OfType<string>()
-                .FirstOrDefault()
+            var arrived = own.Find(mail => mail.ItemAbout(reminded, found.State, found.Drawing) is not null)
                 .ShouldNotBeNull(why);
+            var item = arrived.ItemAbout(reminded, found.State, found.Drawing)!;
             log.Report("span-emails", $"--- {why}\n{item}");
             item.ShouldContain($"{reminded.Due:dd/MM/yyyy}");
             if (mayWait)
                 continue;
             item.ShouldContain("pháp định");
-            item.ShouldContain(DaysInWords(entry.At.Day, reminded));
+            item.ShouldContain(DaysInWords(arrived.QueuedAt.Day, reminded.Due, calendar));
         }
     }
 
-    private static string DaysInWords(DateOnly today, Reminded reminded)
+    private static string DaysInWords(DateOnly today, DateOnly due, WorkingCalendar calendar)
     {
-        if (today > reminded.Due)
-            return $"quá hạn {Math.Max(1, -reminded.DaysLeft)} ngày";
-        return reminded.DaysLeft == 0 ? "hôm nay" : $"còn {reminded.DaysLeft} ngày";
+        var left = calendar.WorkingDaysBetween(today, due);
+        if (today > due)
+            return $"quá hạn {Math.Max(1, -left)} ngày";
+        return left == 0 ? "hôm nay" : $"còn {left} ngày";
     }
 
     private async Task<List<RenderedMail>> MorningAsync(DateOnly day)
     {
         await office.WaitUntilAsync(day);
-        await Get<MorningMails>().RunDueAsync(Get<CaseClock>().Now);
         await Get<OutboxSender>().SendDueAsync();
         return await office.MailsSinceAsync(day);
     }

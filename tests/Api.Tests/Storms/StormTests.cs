@@ -24,6 +24,8 @@ public sealed class StormTests(PostgresServer postgres)
         var failure = await BlowAsync(desk, seed: 1, ShortStorm);
 
         failure.ShouldBeNull();
+        desk.Mails.Sought.ShouldBeGreaterThan(100);
+        desk.Mails.Compared.ShouldBeGreaterThan(100);
         var unsent = office
             .Routes.Where(route => !route.IsPage && LeftOut.ReasonFor(route.Pattern) is null)
             .SelectMany(

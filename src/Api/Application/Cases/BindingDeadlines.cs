@@ -66,13 +66,13 @@ internal static class BindingDeadlines
         var shortfall = Shortfall.Find(item.Step, limits, definition, today, calendar, rule =>
             context.Rules.TryAt(rule, today, out var value, context.Province) ? value : null
         );
-        if (shortfall is not null)
-            return context.Say(shortfall.Words);
-
-        var statutory = limits.All.FirstOrDefault(limit => limit is { Kind: LimitKind.Span, Statutory: true });
-        if (statutory is null || statutory.Due > today)
+        var reached = limits.All.FirstOrDefault(span =>
+            span is { Kind: LimitKind.Span, Statutory: true } && span.Due <= today
+        );
+        if ((shortfall?.Limit ?? reached) is not { } limit)
             return null;
-        var left = context.Say(LimitWords.Left(statutory.DaysLeft(today, calendar)));
-        return $"{context.Say(LimitWords.Name(statutory, definition))}: {context.Day(statutory.Due)}. {left}.";
+        var name = context.Say(LimitWords.Name(limit, definition));
+        var left = context.Say(LimitWords.Left(limit.DaysLeft(today, calendar))).ToLowerInvariant();
+        return $"{name}: {context.Day(limit.Due)}, {left}. {shortfall?.Words.In(context.Language)}".TrimEnd();
     }
 }

@@ -39,6 +39,13 @@ public sealed record LateFilter(OrganisationId Unit)
 
     public string HandOverAddress => AddressOf("/late/hand-over");
 
+    internal Text PlaceName(string unitName)
+    {
+        if (HeldAbove)
+            return new("Đang chờ cấp trên", "Waiting at a higher level");
+        return Itself ? new($"Cán bộ của {unitName}", $"Officials of {unitName}") : new(unitName);
+    }
+
     internal static string StepOf(LateItem item) => $"{item.Procedure}/{item.Of}";
 
     internal bool Keeps(LateItem item) =>

@@ -31,13 +31,8 @@ internal sealed record LateGroup(LateFilter Filter, IReadOnlyList<LateItem> Item
 {
     public HeldWork? MostHeld => HeldWork.Of(Items).FirstOrDefault();
 
-    public string PlaceName(ViewContext context)
-    {
-        if (Filter.HeldAbove)
-            return context.Say("Đang chờ cấp trên", "Waiting at a higher level");
-        var name = context.Organisation(Filter.Unit).Name;
-        return Filter.Itself ? context.Say($"Cán bộ của {name}", $"Officials of {name}") : name;
-    }
+    public string PlaceName(ViewContext context) =>
+        context.Say(Filter.PlaceName(context.Organisation(Filter.Unit).Name));
 }
 
 /// <summary>The late work of a unit and of every unit below it, at one moment.</summary>

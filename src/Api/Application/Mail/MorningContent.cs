@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Mail;
+using Procedures.Deadlines;
 using Procedures.Mails;
 
 namespace Procedures.Api.Application.Mail;
@@ -49,7 +50,7 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
     }
 
     /// <summary>The reminder because of which the email is sent, if it has a line of its own.</summary>
-    private MorningNotice? MainReminder =>
+    public MorningNotice? MainReminder =>
         mail.Notices.FirstOrDefault(notice => notice.Lead is not null && notice.Case == mail.Cause?.Case);
 
     private string Cause =>
@@ -59,7 +60,11 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
 
     private string Subject(ImmutableArray<MailSection> sections)
     {
-        if (mail.Tasks is [var task] && sections is [{ Items: [{ State.Length: > 0 } only] }])
+        // the days of the step alone would hide a reminder of a later limit
+        if (
+            mail.Tasks is [{ Limits: not { All: [{ Kind: LimitKind.Step }, _, ..] } } task]
+            && sections is [{ Items: [{ State.Length: > 0 } only] }]
+        )
             return words.Say(
                 "subject",
                 ("step", only.Lead),

@@ -33,9 +33,7 @@ internal sealed record MorningItems(
         var calendar = Register.CalendarOf(head.Organisation, Day);
         var limits = task.Limits
             ?? new(task.Due is { } due ? [new(LimitKind.Step, task.Step, due, Statutory: false)] : []);
-        var left = limits.Binding is { } binding
-            ? Left(binding, calendar) + LimitWords.Suffix(binding).In(Language)
-            : null;
+        var left = limits.Binding is { } binding ? Left(binding, calendar) + SuffixOf(limits) : null;
         string?[] details =
         [
             Where(head),
@@ -111,6 +109,12 @@ internal sealed record MorningItems(
         );
         return shortfall?.Words.In(Language);
     }
+
+    /// <summary>Beside several limits, the days left say to which one they belong.</summary>
+    private string SuffixOf(WorkLimits limits) =>
+        limits.All is [{ Kind: LimitKind.Step }, _, ..]
+            ? Say(" (riêng bước này)", " (this step)")
+            : LimitWords.Suffix(limits.Binding!).In(Language);
 
     private string Left(TimeLimit limit, WorkingCalendar calendar) =>
         LimitWords.Left(limit.DaysLeft(Day, calendar)).In(Language);

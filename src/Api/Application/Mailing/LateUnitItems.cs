@@ -12,9 +12,15 @@ internal sealed class LateUnitItems(MorningItems morning)
     public MailItem Of(MorningUnit unit)
     {
         var tasks = Say($"{unit.Late} việc", unit.Late == 1 ? "1 task" : $"{unit.Late} tasks");
-        var list = new LateFilter(unit.Unit) { Itself = unit.Itself };
+        var list = new LateFilter(unit.Unit)
+        {
+            Itself = unit.Itself,
+            WhereHeld = unit.WhereHeld,
+            HeldAbove = unit.HeldAbove,
+        };
+        var place = list.PlaceName(morning.Register.Directory.NameOf(unit.Unit, english));
         return new(
-            Lead: $"{morning.Register.Directory.NameOf(unit.Unit, english)}: {tasks}",
+            Lead: $"{place.In(morning.Language)}: {tasks}",
             Text: unit is { Holders: [var most, ..], Held: { } count }
                 ? $"{Holder(most)} {Say($"giữ {count} việc", $"holds {count}")}"
                 : "",

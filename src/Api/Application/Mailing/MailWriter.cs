@@ -170,9 +170,15 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
     {
         var items = new MorningItems(mail.Day, heads, referenceData.Current, addresses, language);
         var content = new MorningContent(mail, items, [.. mail.Units.Select(new LateUnitItems(items).Of)]);
-        return mail.Brief is { } brief
-            ? BriefContent.Of(brief, content.Sections(), addresses, language)
-            : content.Whole();
+        if (mail.Brief is null)
+            return content.Whole();
+        var brief = BriefContent.Of(mail.Brief, content.Sections(), addresses, language);
+        return content.MainReminder is { } urgent
+            ? brief with
+            {
+                Subject = $"{urgent.Title.In(language)}. {mail.Brief.Week}",
+            }
+            : brief;
     }
 
     /// <summary>A task that was finished while the email waited is left out, from the subject too.</summary>

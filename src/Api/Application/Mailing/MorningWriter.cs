@@ -164,11 +164,18 @@ public sealed class MorningWriter(
             .. reader.Unsent.SelectMany(Lasting),
         ];
         if (brief is not null)
-            return new(reader.Today, Tasks: [], MoreTasks: 0, Units: [], notices, plan.Parked) { Brief = brief };
+            return new(reader.Today, Tasks: [], MoreTasks: 0, Units: [], notices, plan.Parked)
+            {
+                Brief = brief,
+                Cause = news.FirstOrDefault(entry => entry.IsUrgent)?.Cause,
+            };
 
         var leads = reader.Leader.Leads;
         var highest = leads.Where(unit => !tree.AncestorsAt(unit, reader.Today).Any(leads.Contains));
-        LateGroup[] late = plan.Units.IsEmpty || round.Late is null ? [] : [.. highest.SelectMany(round.Late.Below)];
+        LateGroup[] late =
+            plan.Units.IsEmpty || round.Late is null
+                ? []
+                : [.. highest.SelectMany(unit => round.Late.ByHoldingUnit(new(unit)))];
         if (plan.Tasks.Length + late.Length + plan.Parked.Length + notices.Length == 0)
             return null;
         return new(
@@ -192,6 +199,8 @@ public sealed class MorningWriter(
         {
             Held = most?.Items.Count,
             Itself = group.Filter.Itself,
+            WhereHeld = group.Filter.WhereHeld,
+            HeldAbove = group.Filter.HeldAbove,
         };
     }
 

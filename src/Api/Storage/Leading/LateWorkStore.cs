@@ -12,7 +12,7 @@ public sealed record LateHolder(PersonId Person, string Name, string Role, Organ
 
 /// <summary>A deadline that has passed.</summary>
 /// <param name="Of">the step or the span</param>
-/// <param name="Holders">for a span: everybody who has ordinary work in the case</param>
+/// <param name="Holders">for a span: everybody who has ordinary work that it covers</param>
 public sealed record LateItem(
     CaseSummary Case,
     int Deadline,
@@ -76,7 +76,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
             select c.id, c.number, c.subject_name, c.definition_version, c.organisation,
                 c.procedure, d.unit_path, c.subject_person, c.parent,
                 d.deadline, d."of", d.due, d.is_span, a.person, a.role, a.organisation, a.item,
-                coalesce((select name from persons where id = a.person), ''), w.opened_at
+                coalesce((select name from persons where id = a.person), ''), w.opened_at, w.step
             from deadlines d
             join {CaseRows.ForAnybody} c on c.id = d.case_id
             left join work_items w on w.case_id = d.case_id and w.state = 'open' and w.{ByClass.Open}
@@ -125,6 +125,9 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
             if (row.PersonOrNull(13) is not { } person)
                 return;
             if (HasJustArrived(items[^1], row.Instant(18).Day, today))
+                return;
+            var definition = referenceData.Current.Definitions.Find(row.Text(3));
+            if (row.Flag(12) && definition?.SpanCovers(row.Text(10), row.Text(19)) == false)
                 return;
             var holder = new LateHolder(person, row.Text(17), row.Text(14), row.Organisation(15), row.Int(16));
             items[^1] = items[^1] with { Holders = items[^1].Holders.Add(holder) };

@@ -28,10 +28,10 @@ public sealed record OpenItem(DigestItem Item, CaseSummary Case, string Of, int?
 /// </summary>
 public sealed class DigestStore
 {
-    // a span belongs to everybody who currently has work in the case
+    // a span belongs to everybody who currently has work that it covers
     private const string Items = $"""
         select d.case_id, d.deadline, d."of", d.class, d.statutory, d.due, d.work_item, d.is_span,
-            c.number, c.subject_name, c.definition_version, c.organisation, c.unit_path, c.class, a.person, a.organisation, c.period, c.procedure
+            c.number, c.subject_name, c.definition_version, c.organisation, c.unit_path, c.class, a.person, a.organisation, c.period, c.procedure, w.step
         from deadlines d join {CaseRows.ForSystem} c on c.id = d.case_id
         left join work_items w on w.case_id = d.case_id and w.state = 'open' and (d.is_span or w.item = d.work_item)
         left join work_item_assignees a on a.case_id = w.case_id and a.item = w.item and a.box in ('mine', 'queue')
@@ -239,7 +239,9 @@ public sealed class DigestStore
         public void Add(Row row)
         {
             var (id, deadline) = (row.Case(0), row.Int(1));
-            var (person, place) = (row.PersonOrNull(14), row.OrganisationOrNull(15));
+            var isHolder = !row.Flag(7) || IsCovered(row.Text(10), row.Text(2), row.TextOrNull(18));
+            var person = isHolder ? row.PersonOrNull(14) : null;
+            var place = isHolder ? row.OrganisationOrNull(15) : null;
             if (Found.Count > 0 && Found[^1] is { } last && last.Item.Case == id && last.Item.Deadline == deadline)
             {
                 if (person is not null)
@@ -286,6 +288,9 @@ public sealed class DigestStore
                 )
             );
         }
+
+        private bool IsCovered(string version, string span, string? step) =>
+            step is not null && referenceData.Definitions.Find(version)?.SpanCovers(span, step) != false;
 
         public void AddParked(Row row)
         {

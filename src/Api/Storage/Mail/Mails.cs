@@ -160,6 +160,12 @@ public sealed record MorningUnit(OrganisationId Unit, int Late, int Days, Immuta
 
     /// <summary>Only the unit's own cases are counted.</summary>
     public bool Itself { get; init; }
+
+    /// <summary>The work is counted where it waits. Earlier releases counted it at the unit of its case.</summary>
+    public bool WhereHeld { get; init; }
+
+    /// <summary>The cases are the unit's, but the work waits at a higher level.</summary>
+    public bool HeldAbove { get; init; }
 }
 
 /// <param name="Passing">it is about a deadline, so it is valid only on its morning</param>

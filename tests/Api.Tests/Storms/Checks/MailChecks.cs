@@ -25,6 +25,12 @@ internal sealed partial class MailChecks(Office office, CaseBook cases)
     /// <summary>A line of a history that names a recipient.</summary>
     private sealed record Promise(CaseId Case, CaseEntry Entry, CaseEvent Sent, PersonId To, bool WasRestricted);
 
+    /// <summary>How many reminders and notices were looked for in an email.</summary>
+    public int Sought { get; private set; }
+
+    /// <summary>How many tasks in emails were compared with their cases.</summary>
+    public int Compared { get; private set; }
+
     private Instant Morning => Instant.StartOf(office.Today) + TimeSpan.FromHours(7.75);
 
     public void Note(CaseChange change) =>
@@ -74,6 +80,7 @@ internal sealed partial class MailChecks(Office office, CaseBook cases)
     private void CheckText(Promise promise, RenderedMail[] mails)
     {
         var @case = cases[promise.Case];
+        Sought++;
         var isNamed = mails.Any(mail => mail.ItemAbout(promise.Sent, @case, DefinitionOf(@case)) is not null);
         var isCounted =
             (promise.WasRestricted || IsRestricted(@case, promise.Sent)) && mails.Any(mail => mail.GivesOnlyCounts());
@@ -125,7 +132,8 @@ internal sealed partial class MailChecks(Office office, CaseBook cases)
 
     private void CheckAgainstCases(RenderedMail mail)
     {
-        foreach (var text in mail.Items())
+        // the first item comes with the opening lines, which may be about another case
+        foreach (var text in mail.Items().Select(item => item.Split("\n\n")[^1]))
         {
             if (Link().Match(text) is not { Success: true } link)
                 continue;
@@ -139,6 +147,7 @@ internal sealed partial class MailChecks(Office office, CaseBook cases)
             if (item is null)
                 continue;
 
+            Compared++;
             var calendar = office.Reference.CalendarOf(@case.Organisation, office.Today);
             var daysLeft = WorkLimits
                 .Of(item, @case, definition)
@@ -171,7 +180,7 @@ internal sealed partial class MailChecks(Office office, CaseBook cases)
     [GeneratedRegex(@"còn (?<left>\d+) ngày|quá hạn (?<late>\d+) ngày|hôm nay", RegexOptions.IgnoreCase)]
     private static partial Regex Days();
 
-    [GeneratedRegex(@"/(cases|work-items)/(?<case>[0-9a-f-]{36})(-(?<item>\d+))?")]
+    [GeneratedRegex(@"/(cases|work-items)/(?<case>[0-9a-f]{32})(-(?<item>\d+))?")]
     private static partial Regex Link();
 
     private Task<List<(long Id, PersonId To, Instant At)>> MailsSinceAsync(Instant since) =>
