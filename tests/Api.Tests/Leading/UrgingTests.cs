@@ -202,6 +202,8 @@ public abstract class UrgingTests(AHost host)
         await head.PostAsync("answer", ("urged-on", "2026-01-05"), ("answer", "Thiếu nguồn"), ("day", "20/1/2026"));
         await leader.OpenAsync($"/units/{unit}/urgings");
         leader.Text.ShouldMatch("Thiếu nguồn ?Hẹn 20/01");
+        await leader.OpenAsync($"/units/{unit}");
+        leader.Text.ShouldContain("1 đã trả lời");
 
         await leader.OpenAsync(form);
         await leader.PostAsync("urge", [.. typed, ("figures", "board/admitted")]);

@@ -124,9 +124,17 @@ internal static class DeadlineViews
             0,
             0,
             false,
-            left == 0 ? context.Say("Hôm nay", "Today") : context.Say(LimitWords.Left(left))
+            Briefly(state, left, context)
         );
     }
+
+    private static string Briefly(string state, int left, ViewContext context) =>
+        state switch
+        {
+            Late => context.Say($"Quá hạn {-left} ngày", $"{Days(-left, "day")} late"),
+            _ when left == 0 => context.Say("Hôm nay", "Today"),
+            _ => context.Say($"Còn {left} ngày", $"{Days(left, "day")} left"),
+        };
 
     /// <summary>The deadline that a case's clock shows: a late one first, then the statutory one, then the nearest.</summary>
     public static DeadlineView? Leading(IEnumerable<DeadlineView> deadlines) =>
@@ -152,5 +160,5 @@ internal static class DeadlineViews
             _ => context.Say($"Còn {left} ngày làm việc", $"{Days(left)} left"),
         };
 
-    private static string Days(int days) => days == 1 ? "1 working day" : $"{days} working days";
+    private static string Days(int days, string unit = "working day") => days == 1 ? $"1 {unit}" : $"{days} {unit}s";
 }

@@ -79,9 +79,14 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? before)
     /// <summary>The unit with most late work, then the campaigns that are not on schedule, then further units.</summary>
     private IEnumerable<BriefLine> NeedsBelow(PersonId reader)
     {
+        // among equals, the order is that of the headlines
+        var byWeakness = situation.Heat.UnitsByWeakness().ToList();
+        var ordered = lateUnits
+            .OrderByDescending(group => group.Items.Count)
+            .ThenBy(group => byWeakness.IndexOf(group.Filter.Unit));
         BriefLine[] units =
         [
-            .. lateUnits.Where(group => !group.Items.All(item => item.IsHeldBy(reader))).Take(MostNeeds).Select(LineOf),
+            .. ordered.Where(group => !group.Items.All(item => item.IsHeldBy(reader))).Take(MostNeeds).Select(LineOf),
         ];
         var delayed =
             from campaign in campaigns
@@ -95,12 +100,13 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? before)
     {
         var count = Written.Number(group.Items.Count);
         var state = context.Say(
-            $"{count} việc quá hạn, lâu nhất {group.Days} ngày",
-            $"{count} late, the oldest by {group.Days} days"
+            $"{count} việc quá hạn, lâu nhất {group.Days} ngày làm việc",
+            $"{count} late, the oldest by {group.Days} working days"
         );
+        var followUp = group.Filter.Unit == overview.Unit ? null : situation.Urgings.NoteOn(group.Filter.Unit);
         return new(
             group.PlaceName(context),
-            LateWords.CauseOf(group, overview.Late, context),
+            SituationWords.Joined(LateWords.CauseOf(group, overview.Late, context), followUp),
             state,
             group.Filter.HeldAbove ? OpenLabel : context.Say("Đôn đốc", "Urge"),
             group.Filter.Address,

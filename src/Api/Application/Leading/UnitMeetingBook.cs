@@ -144,7 +144,10 @@ internal sealed class UnitMeetingBook(
             name,
             isKnown ? new(Paused(unit).Count()) : FigureNumber.Unknown,
             $"/units/{unit}/lists/{UnitFigure.Paused}"
-        );
+        )
+        {
+            Note = isKnown ? null : new("cần hai tháng đã hết hạn ghi mới tính được", "two closed months are needed"),
+        };
     }
 
     [MemberNotNullWhen(true, nameof(Earlier))]

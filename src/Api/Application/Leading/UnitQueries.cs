@@ -126,7 +126,10 @@ public sealed class UnitQueries(
             var isOfMeetings = query.Figure is UnitFigure.Met or UnitFigure.NotMet or UnitFigure.Paused;
             var since = isOfMeetings ? book.Meetings.NotMetSince(row) : null;
             var head = context.LeadersOf(row).FirstOrDefault();
+            // cells of one name differ by their committee
+            var parent = context.Organisations.ParentAt(row, context.Today);
             return SituationWords.Joined(
+                parent is { } committee && committee != unit ? context.Organisation(committee).Name : null,
                 head is null ? null : $"{head.Name}, {context.RoleWithin(head.Role)}",
                 since is null ? null : context.Say($"chưa họp từ {since.Name.Vi}", $"no meeting since {since.Name.En}")
             );

@@ -80,6 +80,7 @@ public static class UrgingWords
             $"Đồng chí {urging.LeaderName} đôn đốc {mail.Count} việc quá hạn",
             $"{urging.LeaderName} urges you about late work ({mail.Count})"
         );
+        var button = urging.Asks == UrgingAsks.Nothing ? Say("Xem", "Read") : Say("Xem và trả lời", "Read and answer");
         var content = new MailContent
         {
             Language = language,
@@ -87,7 +88,7 @@ public static class UrgingWords
             Greeting = Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
             Lead = $"{lead}.",
             Paragraphs = [urging.Message, $"{Asks(urging.Asks).In(language)}."],
-            Button = new(Say("Xem việc và trả lời", "See the work and answer"), addresses.Of("/urgings")),
+            Button = new(button, addresses.Of("/urgings")),
             Footer = Say(
                 "Lời đôn đốc và câu trả lời được ghi vào hồ sơ.",
                 "The urging and the answer are recorded in the cases."
@@ -100,10 +101,7 @@ public static class UrgingWords
             Subject = Say($"Đôn đốc {first.Words}", $"Follow-up for {first.Words}"),
             Lead = Say($"Đồng chí {urging.LeaderName} đôn đốc về:", $"{urging.LeaderName} follows up on:"),
             Paragraphs = [.. urging.Figures.Select(figure => $"- {figure.Words}"), .. content.Paragraphs],
-            Button = new(
-                Say("Xem và trả lời", "Read and answer"),
-                addresses.Of($"/urgings?day={Written.Iso(urging.Day)}")
-            ),
+            Button = new(button, addresses.Of($"/urgings?day={Written.Iso(urging.Day)}")),
             Footer = Say(
                 "Đề nghị trả lời trong hệ thống, không trả lời thư này.",
                 "Please answer in the system, not by email."

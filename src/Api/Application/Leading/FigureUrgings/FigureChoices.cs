@@ -36,14 +36,17 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
         return [.. first.Concat(troubles).Concat(others).DistinctBy(choice => choice.Id)];
     }
 
-    /// <summary>The units directly below, each with its own number where that is at hand.</summary>
+    /// <summary>The units directly below, each with its own number, or else with its worst trouble.</summary>
     internal static IEnumerable<CountLink> Below(Situation situation, FigureUrgingQuery query)
     {
         var context = situation.Top.Context;
         return from unit in situation.Heat.UnitsByWeakness()
             let figure = Find(situation, unit, query)
             let name = context.Organisation(unit).Name
-            let words = figure is null ? name : $"{name} · {ChoiceOf(figure, situation.Top).Words}"
+            let number = figure is null
+                ? situation.Heat.TroublesOf(unit).FirstOrDefault()?.Words
+                : ChoiceOf(figure, situation.Top).Words
+            let words = number is null ? name : $"{name} · {number}"
             orderby figure?.Score ?? decimal.MaxValue
             select new CountLink(words, (query with { Unit = unit.Value }).Address);
     }

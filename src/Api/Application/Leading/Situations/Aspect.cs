@@ -5,13 +5,13 @@ using Procedures.Figures;
 namespace Procedures.Api.Application.Leading.Situations;
 
 /// <summary>How a unit stands in one aspect.</summary>
-/// <param name="Gap">from 0 to 1: how much is missing. It orders units that have the same signal</param>
-internal readonly record struct Judgement(Signal Signal, double Gap = 0)
+/// <param name="Gap">how many cells, people or tasks are missing. It orders units that have the same signal</param>
+internal readonly record struct Judgement(Signal Signal, long Gap = 0)
 {
     public bool IsTrouble => Signal >= Signal.Watch;
 
     public static Judgement Of(Signal signal, FigureNumber share) =>
-        new(signal, signal >= Signal.Watch ? 1 - (double)share.N!.Value / share.Of!.Value : 0);
+        new(signal, signal >= Signal.Watch ? share.Of!.Value - share.N!.Value : 0);
 }
 
 /// <summary>One side by which units are judged. It is a column of the heat table, and it writes its own news.</summary>

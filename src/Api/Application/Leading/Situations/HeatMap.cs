@@ -82,7 +82,7 @@ internal sealed partial class HeatMap
         return new(
             Signal.Poor,
             Context.Say($"{name}: {poor} đơn vị kém ({duties})", $"{name}: {poor} units are poor ({duties})"),
-            "",
+            Context.Say("một đơn vị có thể kém nhiều mặt", "a unit can be poor in several duties"),
             Context.Say($"Xem {poor} đơn vị", "See the table"),
             $"/units/{top.Unit}/below?only={Signal.Poor.Id()}"
         );
@@ -103,7 +103,9 @@ internal sealed partial class HeatMap
         var worst = troubles[0];
         return worst.AsNewsOf(unit, Context) with
         {
-            Detail = SituationWords.Joined(troubles.Skip(1).Select(other => other.Words).Prepend(worst.Detail)),
+            Detail = SituationWords.Joined(
+                troubles.Skip(1).Select(other => other.Words).Prepend(worst.Detail).Append(urgings.NoteOn(unit))
+            ),
             Button = Context.Say("Xem và đôn đốc", "Follow up"),
             Address = worst.Figure == UnitFigure.Late ? worst.Address : new FigureUrgingQuery(unit.Value).Address,
         };
@@ -150,7 +152,7 @@ internal sealed partial class HeatMap
     {
         public Signal Signal { get; } = Cells.Max(cell => cell.Signal);
 
-        public (int Poor, int Watched, double Gap) Weakness { get; } =
+        public (int Poor, int Watched, long Gap) Weakness { get; } =
             (
                 Cells.Count(cell => cell.Signal == Signal.Poor),
                 Cells.Count(cell => cell.Signal == Signal.Watch),

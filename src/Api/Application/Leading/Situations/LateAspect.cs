@@ -32,7 +32,7 @@ internal sealed class LateAspect(Overview top, DutyUse use, IReadOnlyList<WeekFi
             return new(use.UsesAnything(unit) ? Signal.Fine : Signal.NotInUse);
         var count = held.Items.Count;
         var signal = Thresholds.OfLate(count, held.Days, Context.CellsIn(unit));
-        return new(signal, Gap: (double)count / (count + Thresholds.LatePoor));
+        return new(signal, Gap: count);
     }
 
     public override UnitFigure FigureOf(OrganisationId unit) => (Top with { Unit = unit }).HeldLateFigure;

@@ -53,6 +53,12 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
     public FollowUpView? FollowUpOf(OrganisationId unit) =>
         Within(unit) is [{ State: not State.NoLongerLate } worst, ..] ? Describe(worst, AddressOf(unit)) : null;
 
+    /// <summary>The same as part of a sentence about the unit.</summary>
+    public string? NoteOn(OrganisationId unit) =>
+        FollowUpOf(unit) is { } state
+            ? $"{context.Say("lần đôn đốc trước", "earlier follow-up")}: {state.Words.ToLowerInvariant()}"
+            : null;
+
     public IEnumerable<UrgedPersonView> PeopleOf(OrganisationId unit) =>
         from result in Within(unit)
         let place = PlaceOf(result.Latest, unit)
