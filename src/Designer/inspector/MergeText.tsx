@@ -21,12 +21,15 @@ export function MergeText({
   edits,
   rows = 3,
   extra = [],
+  offers = () => true,
 }: {
   readonly label: string;
   readonly help?: string;
   readonly edits: Edits;
   readonly rows?: number;
   readonly extra?: readonly { readonly id: string; readonly label: string }[];
+  /** Narrows the fields that can be inserted. */
+  readonly offers?: (field: Choice) => boolean;
 }) {
   const frame = useFrame();
   const id = useId();
@@ -67,7 +70,7 @@ export function MergeText({
         <Picker
           title={t('Chèn trường', 'Insert a field')}
           placeholder={t('Tên trường hoặc tên bước', 'Name of a field or step')}
-          choices={[...extra, ...pathChoices(frame, fitsInSentence), ...ruleChoices(frame)]}
+          choices={[...extra, ...pathChoices(frame, fitsInSentence).filter(offers), ...ruleChoices(frame)]}
           choose={put}
           close={() => setPicking(false)}
         />

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import type { Choice } from '../editor/Picker';
 import { NumberField, SelectField } from '../inspector/fields';
 import type { Edits } from '../inspector/frame';
 import { at, useFrame, withProperty } from '../inspector/frame';
@@ -6,6 +7,7 @@ import { LengthField } from '../inspector/LengthEditor';
 import { MergeText } from '../inspector/MergeText';
 import type { Json, JsonObject } from '../model/json';
 import { objectOf, stringOf } from '../model/json';
+import { stepGroup } from '../words/paths';
 import { t } from '../words/say';
 import { Recipients } from './Recipients';
 import { noteOf, offsetOf, recipientsOf, unitOf } from './schedule';
@@ -16,6 +18,9 @@ const sides = [
   { id: '0', label: { vi: 'Đúng ngày đến hạn', en: 'On the due day' } },
   { id: '1', label: { vi: 'Quá hạn', en: 'After the due day' } },
 ];
+
+/** A reminder is sent before its step is completed, so the step's own fields and its outcome are empty. */
+const isKnownWhileOpen = (field: Choice): boolean => field.group !== stepGroup && field.id !== 'outcome';
 
 /** Edits one reminder: its day, its recipients and its sentence. */
 export function RowEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
@@ -37,9 +42,15 @@ export function RowEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
       <MergeText
         label={t('Lời nhắc trong thư (nếu cần)', 'Your sentence in the email (optional)')}
         edits={noteIn('vi')}
+        offers={isKnownWhileOpen}
       />
       {english && (
-        <MergeText label={t('Lời nhắc – tiếng Anh', 'The sentence in English')} edits={noteIn('en')} rows={2} />
+        <MergeText
+          label={t('Lời nhắc – tiếng Anh', 'The sentence in English')}
+          edits={noteIn('en')}
+          rows={2}
+          offers={isKnownWhileOpen}
+        />
       )}
     </div>
   );

@@ -11,7 +11,7 @@ export type Rows = readonly JsonObject[];
 
 export const usualRecipients: Readonly<Record<string, string>> = {
   handler: t('Người xử lý', 'Assignee'),
-  head: t('Người đứng đầu đơn vị xử lý', 'Head of the unit'),
+  head: t('Người đứng đầu đơn vị xử lý (bí thư)', 'Head of the unit'),
 };
 
 export const hasOwnRows = (deadline: JsonObject): boolean => Boolean(deadline['schedule'] ?? deadline['remind']);

@@ -200,7 +200,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
           <p>
             {real
               ? (unit?.name ?? simulation?.case?.organisation.name ?? t('đơn vị thật', 'a real unit'))
-              : t('Tổ chức mẫu có sẵn', 'The built-in sample')}
+              : t('Tổ chức mẫu có sẵn', 'The built-in sample')}{' '}
             {real && (
               <button type="button" className="quiet" onClick={() => place(undefined)}>
                 {t('Dùng tổ chức mẫu', 'Use the sample')}
