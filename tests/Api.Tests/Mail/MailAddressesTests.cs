@@ -19,6 +19,15 @@ public sealed class MailAddressesTests
     }
 
     [Fact]
+    public void Before_the_host_listens_a_link_has_the_configured_port()
+    {
+        var settings = Settings();
+        settings["urls"] = "http://*:5420;http://*:5421";
+
+        new MailAddresses(settings, () => null).OfWork.ShouldBe("http://localhost:5420/work");
+    }
+
+    [Fact]
     public void The_public_address_comes_first() =>
         new MailAddresses(Settings("https://quytrinh.tinhuy.example/"), () => "http://localhost:5801").OfWork.ShouldBe(
             "https://quytrinh.tinhuy.example/work"

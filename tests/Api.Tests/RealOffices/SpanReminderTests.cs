@@ -92,6 +92,9 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
             .Single(entry => entry.Contains("Hạn (pháp định)"))
             .ShouldContain($"DTSTART;VALUE=DATE:{lastDay:yyyyMMdd}");
 
+        await office.WaitUntilAsync(lastDay.AddDays(1));
+        (await TextAtAsync($"/cases/{id}?tab=history")).ShouldContain("“Quyết định kết nạp” đã quá hạn");
+
         async Task<string> TextAtAsync(string address)
         {
             await page.OpenAsync(address);

@@ -95,7 +95,7 @@ public sealed class SimulatorTests(AHost host, ITestOutputHelper output) : IClas
             """ { "do": "open" }, { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" }, { "do": "complete", "step": "cv" }, { "do": "wait", "until": "mail" } """
         );
         var mail = told.Items("mails").ShouldHaveSingleItem();
-        mail.Text("subject").ShouldBe("Xác định người, nơi cần thẩm tra, Người xin vào Đảng 001: Còn 2 ngày");
+        mail.Text("subject").ShouldBe("Xác định người, nơi cần thẩm tra, Người xin vào Đảng 001: Còn 2 ngày làm việc");
         mail.Text("text").ShouldContain("Người xin vào Đảng 001");
         mail.Text("to").ShouldContain("Cán bộ tổ chức");
         told = await TellAsync(

@@ -36,11 +36,11 @@ public class ClockAdvanceTests
             .ShouldBe(
                 [
                     ("23/02 07:45", above, "Thông báo: Người xin vào Đảng 014 (TL 2026/0001). 1 thông báo"),
-                    ("20/03 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 10 ngày"),
-                    ("27/03 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 5 ngày"),
-                    ("01/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 2 ngày"),
+                    ("20/03 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 10 ngày làm việc"),
+                    ("27/03 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 5 ngày làm việc"),
+                    ("01/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 2 ngày làm việc"),
                     ("03/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Hạn hôm nay"),
-                    ("06/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Quá hạn 1 ngày"),
+                    ("06/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Quá hạn 1 ngày làm việc"),
                     ("06/04 07:45", above, "Tuần 06/04: 1 việc cần đồng chí. Việc quá hạn: 0 → 1"),
                 ],
                 ignoreOrder: true

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using AngleSharp.Html.Parser;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Mail;
@@ -217,7 +218,7 @@ public abstract class MorningMailTests
             mails.Last(mail => mail.To[0].Name == TimersHost.Secretary.Name),
             mails.Last(mail => mail.To[0].Name == CommitteeSecretary.Name)
         );
-        own.Subject.ShouldBe("Lễ kết nạp, <b>Người</b> xin 016: Quá hạn 1 ngày");
+        own.Subject.ShouldBe("Lễ kết nạp, <b>Người</b> xin 016: Quá hạn 1 ngày làm việc");
         own.MessageId.ShouldBe($"<morning.{TimersHost.Secretary.Person}.20260223@tinhuy.example>");
         own.Text.ShouldMatch("Mở việc: https://quytrinh\\.example/work-items/");
         above.Subject.ShouldBe("Tuần 23/02: 1 việc cần đồng chí. Việc quá hạn: 0 → 1");
@@ -260,6 +261,37 @@ public abstract class MorningMailTests
         mail.Subject.ShouldMatch("^Quá hạn 1 ngày làm việc: Lễ kết nạp – Người xin vào Đảng 014 ");
         mail.Text.ShouldContain($"Chi bộ thôn 1: 1 việc\n{TimersHost.Secretary.Name}, bí thư chi bộ giữ 1 việc");
         mail.Text.ShouldContain($"Xem: https://quytrinh.example/late?organisation={DemoProvince.MainCell}");
+    }
+
+    [Fact]
+    public async Task A_designed_reminder_reaches_a_leader_in_mid_week_and_the_case_shows_when_one_fails()
+    {
+        const string Designed = """
+            "lasts": { "amount": 1, "unit": "working-days" }, "schedule": [
+              { "offset": 2, "to": ["committee-secretary@commune"], "note": { "vi": "Đôn đốc {case.number}.\n<b>Gấp</b>" } },
+              { "offset": 3, "to": ["committee-secretary@commune"] } ] }
+            """;
+        await using var server = await SmtpPeer.StartAsync();
+        await using var host = await StartAsync(server.Settings());
+        var workflow = Regex.Replace(SmallProcedures.CeremonyJson(), "\"rule\": \"ceremony.hold.*}", Designed);
+        await host.Get<DefinitionStore>()
+            .ImportAsync(
+                workflow.Replace(SmallProcedures.Ceremony, "designed").Replace("\"TL\"", "\"TN\""),
+                publish: true
+            );
+        var @case = await host.ReceivedAsync(ReceivedOn, procedure: "designed");
+
+        var run = await host.MoveToAsync("2026-01-08T08:00");
+
+        var leader = TimersHost.As(Roles.CommitteeSecretary, DemoProvince.Commune);
+        var mail = (await server.MailsAsync(run.Mails)).Single(mail => mail.To[0].Name == leader.Name);
+        mail.Subject.ShouldStartWith("Quá hạn 2 ngày làm việc: Lễ kết nạp");
+        mail.Text.ShouldContain($"Đôn đốc {@case.Number}.\n<b>Gấp</b>");
+        mail.Html!.ShouldNotContain("<b>Gấp");
+
+        await server.RefuseAllAsync("recipient", "550 5.1.1 No such user");
+        await host.MoveToAsync("2026-01-09T08:00");
+        (await DeliveriesAsync(host, @case)).Select(delivery => delivery.State).ShouldBe(["sent", "failed"]);
     }
 
     [Fact]
@@ -372,7 +404,7 @@ public abstract class MorningMailTests
         run.Waiting.ShouldBe(0);
         var all = await back.MailsAsync(run.Sent);
         var mails = all.Where(mail => mail.To[0].Name == TimersHost.Secretary.Name).ToArray();
-        mails.ShouldHaveSingleItem().Subject.ShouldStartWith("Lễ kết nạp, Người xin vào Đảng 014: Còn 1 ngày");
+        mails.ShouldHaveSingleItem().Subject.ShouldStartWith("Lễ kết nạp, Người xin vào Đảng 014: Còn 1 ngày làm việc");
         all.Where(mail => mail.To[0].Name == TimersHost.Officer.Name)
             .ShouldHaveSingleItem()
             .Text.ShouldContain("Chi bộ đã nhận quyết định", customMessage: "the notice of a week ago is still news");

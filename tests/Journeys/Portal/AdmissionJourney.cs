@@ -68,7 +68,7 @@ public sealed class AdmissionJourney(Browser browser)
             ).Page;
             await reader.GotoAsync("/administration/outbox");
             await reader.Locator("main table a[href^='/administration/outbox/']").First.ClickAsync();
-            await Assertions.Expect(reader.Locator("main")).ToContainTextAsync("Mỗi ngày làm việc một thư");
+            await Assertions.Expect(reader.Locator("main")).ToContainTextAsync("Thư chỉ gửi vào ngày làm việc");
             await reader.ShouldFitItsWidthAsync();
             await reader.ShouldBeAccessibleAsync();
         }

@@ -40,8 +40,8 @@ public sealed class MailWordingTests
     [InlineData(
         "morning.footer",
         2,
-        "Nút chỉ mở trang, chưa quyết định gì. Mỗi ngày làm việc một thư, chỉ khi có việc. Đổi thư này: /d",
-        "A button opens a page and decides nothing. One mail a working day, only when there is something. Change it: /d"
+        "Nút chỉ mở trang, chưa quyết định gì. Thư chỉ gửi vào ngày làm việc, khi có việc. Đổi thư này: /d",
+        "A button opens a page and decides nothing. Emails come only on working days with news. Change it: /d"
     )]
     [InlineData("reminder.greeting", 2, "Kính gửi đồng chí An,", "Dear comrade An,")]
     [InlineData("reminder.subject", 2, "S: Họp – Bình (KN-1)", "S: Họp – Bình (KN-1)")]

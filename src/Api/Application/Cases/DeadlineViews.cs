@@ -155,9 +155,7 @@ internal static class DeadlineViews
                 $"Paused, {Days(-left)} late"
             ),
             Paused => context.Say($"Tạm dừng, còn {left} ngày làm việc", $"Paused, {Days(left)} left"),
-            Late => context.Say($"Quá hạn {-left} ngày làm việc", $"{Days(-left)} late"),
-            _ when left == 0 => context.Say("Hạn hôm nay", "Due today"),
-            _ => context.Say($"Còn {left} ngày làm việc", $"{Days(left)} left"),
+            _ => context.Say(LimitWords.Left(left)),
         };
 
     private static string Days(int days, string unit = "working day") => days == 1 ? $"1 {unit}" : $"{days} {unit}s";

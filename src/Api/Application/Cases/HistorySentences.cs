@@ -632,6 +632,14 @@ internal sealed class HistorySentences(
                 $"Thời hạn “{Name(deadline)}” chạy tiếp: hạn {context.Day(deadline.Due)}",
                 $"The deadline “{Name(deadline)}” goes on: due {context.Day(deadline.Due)}"
             ),
+            "passed" => (
+                $"“{Name(deadline)}” đã quá hạn {context.Day(deadline.Due)}",
+                $"“{Name(deadline)}” is overdue: it was due on {context.Day(deadline.Due)}"
+            ),
+            "reached" => (
+                $"“{Name(deadline)}”: đã qua ngày {context.Day(deadline.Due)}",
+                $"“{Name(deadline)}”: {context.Day(deadline.Due)} has passed"
+            ),
             "extended" => (
                 $"Gia hạn “{Name(deadline)}” đến {context.Day(deadline.Due)}",
                 $"“{Name(deadline)}” was extended to {context.Day(deadline.Due)}"

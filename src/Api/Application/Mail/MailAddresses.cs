@@ -14,12 +14,14 @@ public sealed class MailAddresses
     public const string PaperCodePath = "/q";
     private static readonly string[] Everywhere = ["0.0.0.0", "[::]", "+", "*"];
     private readonly Func<string?> find;
+    private readonly string fallback;
     private string? root;
 
     /// <param name="listening">returns an address on which the host listens, once it has started</param>
     public MailAddresses(IConfiguration configuration, Func<string?> listening)
     {
         find = () => (configuration["Public:Url"] is { Length: > 0 } url ? url : Reachable(listening()))?.TrimEnd('/');
+        fallback = Reachable(configuration["urls"]?.Split(';')[0])?.TrimEnd('/') ?? "http://localhost:5080";
         // use the sender's domain: it belongs to us and stays the same after a restart
         Domain =
             configuration["Smtp:From"] is { } from && Mailbox.IsAddress(from)
@@ -32,7 +34,7 @@ public sealed class MailAddresses
     /// <summary>
     /// The fallback is not cached. So a mail written before the host listens, as in a demo's past, does not fix the address of later mails.
     /// </summary>
-    private string Root => (root ??= find()) ?? "http://localhost:5080";
+    private string Root => (root ??= find()) ?? fallback;
 
     /// <summary>Replaces a wildcard address with localhost.</summary>
     private static string? Reachable(string? listening) =>

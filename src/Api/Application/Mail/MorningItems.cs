@@ -39,7 +39,7 @@ internal sealed record MorningItems(
             Where(head),
             .. limits.All.Where(limit => limit.Kind != LimitKind.Step).Select(LineOf),
             definition is null ? null : Warning(task.Step, limits, definition, calendar),
-            .. task.Notes.Select(note => note.In(Language)),
+            .. task.Notes.Select(NoteLine),
         ];
         return new(
             Lead: definition?.Nodes.GetValueOrDefault(task.Step)?.Label.In(Language) ?? task.Step,
@@ -61,7 +61,7 @@ internal sealed record MorningItems(
             .GroupBy(notice => (notice.Kind, Notes: NotesOf(notice)))
             .SelectMany(alike => alike.Count() <= MostOfAKind ? alike.Select(OfNotice) : [OfMany([.. alike])]);
 
-    public MailItem OfNotice(MorningNotice notice) =>
+    private MailItem OfNotice(MorningNotice notice) =>
         new(
             Lead: NoticeContent.OneLine(notice.Title.In(Language)),
             Text: Joined("\n", NotesOf(notice), notice.Words.In(Language).Trim().ReplaceLineEndings("\n")),
@@ -100,7 +100,9 @@ internal sealed record MorningItems(
             _ => new(Say("Mở hồ sơ", "Open the case"), Addresses.OfCase(notice.Case)),
         };
 
-    private string NotesOf(MorningNotice notice) => string.Join('\n', notice.Notes.Select(note => note.In(Language)));
+    private string NotesOf(MorningNotice notice) => string.Join('\n', notice.Notes.Select(NoteLine));
+
+    private string NoteLine(Text note) => $"{Say("Lời nhắc", "Note")}: {note.In(Language)}";
 
     private string? Warning(string step, WorkLimits limits, Definition definition, WorkingCalendar calendar)
     {

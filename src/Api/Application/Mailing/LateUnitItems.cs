@@ -25,9 +25,7 @@ internal sealed class LateUnitItems(MorningItems morning)
                 ? $"{Holder(most)} {Say($"giữ {count} việc", $"holds {count}")}"
                 : "",
             Button: new(Say("Xem", "Look"), morning.Addresses.Of(list.Address)),
-            State: unit.Late == 1
-                ? Say($"{unit.Days} ngày", $"{unit.Days} days")
-                : Say($"Lâu nhất {unit.Days} ngày", $"The longest {unit.Days} days"),
+            State: Say($"Lâu nhất {unit.Days} ngày làm việc", $"The longest: {unit.Days} working days"),
             Pressing: true
         );
     }

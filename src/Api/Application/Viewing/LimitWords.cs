@@ -24,8 +24,11 @@ internal static class LimitWords
     public static Text Left(int days) =>
         days switch
         {
-            < 0 => new($"Quá hạn {-days} ngày", days == -1 ? "1 day late" : $"{-days} days late"),
+            < 0 => new(
+                $"Quá hạn {-days} ngày làm việc",
+                days == -1 ? "1 working day late" : $"{-days} working days late"
+            ),
             0 => new("Hạn hôm nay", "Due today"),
-            _ => new($"Còn {days} ngày", days == 1 ? "1 day left" : $"{days} days left"),
+            _ => new($"Còn {days} ngày làm việc", days == 1 ? "1 working day left" : $"{days} working days left"),
         };
 }

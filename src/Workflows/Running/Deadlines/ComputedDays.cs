@@ -125,16 +125,14 @@ internal sealed class ComputedDays(Run run) : RunPart(run)
     {
         if (!timer.IsSpan)
             return timer.Start;
-        var visit = SpanOf(timer)?.StartsAt is { } step ? State.Visits.GetValueOrDefault(step) : null;
+        var visit = Run.Spans.Drawn(timer)?.StartsAt is { } step ? State.Visits.GetValueOrDefault(step) : null;
         return (visit?.At ?? State.OpenedAt).Day;
     }
-
-    private Span? SpanOf(Deadline deadline) => Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of);
 
     private Term? FormulaOf(Deadline deadline)
     {
         if (deadline.IsSpan)
-            return SpanOf(deadline)?.Due;
+            return Run.Spans.Drawn(deadline)?.Due;
         var node = Definition.Nodes.GetValueOrDefault(deadline.Of);
         if (node is not HumanStep step)
             return node?.WaitsUntil;

@@ -31,6 +31,12 @@ internal static class AdministrationActs
         new("lock-figures", 1, turn => OnFiguresAsync(turn, "forms/lock")),
         new("reopen-figures", 1, turn => OnFiguresAsync(turn, "forms/reopen")),
         // it happens once in every storm, since a start costs as much as a hundred other acts
+        new(
+            "design-reminders",
+            3,
+            turn => PublishAsync(turn, turn.Case.Procedure, drawing => DesignReminders(turn, drawing)),
+            @case => @case.WorkItems.Values.Any(item => item.Deadline is not null)
+        ),
         new("restart", 0, turn => turn.Office.RestartAsync()),
     ];
 
@@ -94,6 +100,25 @@ internal static class AdministrationActs
                 move,
             }
         );
+    }
+
+    /// <summary>Gives the open steps of the case their own reminders, one of them with a sentence to a leader.</summary>
+    private static void DesignReminders(Turn turn, JsonNode drawing)
+    {
+        var open = drawing["root"]!["activities"]!
+            .AsArray()
+            .Where(step => turn.Case.WorkItems.Values.Any(item => item.Step == (string?)step!["id"]));
+        foreach (var deadline in open.Select(step => step!["deadline"]).OfType<JsonObject>())
+        {
+            deadline.Remove("ladder");
+            deadline["schedule"] = JsonNode.Parse(
+                $$"""
+                [{ "offset": {{-turn.Dice.Between(0, 2)}}, "to": ["handler"] },
+                 { "offset": {{turn.Dice.Between(1, 6)}}, "to": ["handler", "committee-secretary@commune"],
+                   "note": { "vi": "Lời nhắc riêng số {{turn.Dice.Between(1, 999)}} về {case.number}." } }]
+                """
+            );
+        }
     }
 
     /// <summary>Adds a paragraph to every paper that a step issues.</summary>
