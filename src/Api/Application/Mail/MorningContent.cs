@@ -16,10 +16,13 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         var reminders = mail.Notices.Where(notice => notice.Passing).ToArray();
         var notices = mail.Notices.Where(notice => !notice.Passing).ToArray();
         var parked = mail.Parked.Where(items.Cases.ContainsKey).ToArray();
+        var ofTasks = Section("tasks", mail.Tasks.Length + mail.MoreTasks, mail.Tasks.Select(items.OfTask));
+        var ofReminders = Section("reminders", reminders.Length, items.OfNotices(reminders));
+        // what the subject names comes first
+        MailSection[] first = MainReminder is null ? [ofTasks, ofReminders] : [ofReminders, ofTasks];
         MailSection[] sections =
         [
-            Section("tasks", mail.Tasks.Length + mail.MoreTasks, mail.Tasks.Select(items.OfTask)),
-            Section("reminders", reminders.Length, items.OfNotices(reminders)),
+            .. first,
             Section("late", mail.LateInAll ?? mail.Units.Sum(unit => unit.Late), lateUnits),
             Section("notices", notices.Length, items.OfNotices(notices)),
             Section("trouble", parked.Length, parked.Select(items.OfParked)),
@@ -72,9 +75,7 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
                 ("state", only.State)
             );
         var counts = string.Join(", ", sections.Select(section => section.Title));
-        if (MainReminder?.Title.In(items.Language) is not { } reminder)
-            return $"{Cause} {counts}".TrimStart();
-        return mail.Tasks.IsEmpty && mail.Notices.Length == 1 ? reminder : $"{reminder}. {counts}";
+        return MainReminder?.Title.In(items.Language) ?? $"{Cause} {counts}".TrimStart();
     }
 
     private MailSection Section(string title, int count, IEnumerable<MailItem> lines) =>
