@@ -34,7 +34,7 @@ internal static class AdministrationActs
         new(
             "design-reminders",
             3,
-            turn => PublishAsync(turn, turn.Case.Procedure, drawing => DesignReminders(turn, drawing)),
+            turn => PublishAsync(turn, DrawnIn(turn.Case), drawing => DesignReminders(turn, drawing)),
             @case => @case.WorkItems.Values.Any(item => item.Deadline is not null)
         ),
         new("restart", 0, turn => turn.Office.RestartAsync()),
