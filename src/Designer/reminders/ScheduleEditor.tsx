@@ -65,6 +65,12 @@ export function ScheduleEditor({ edits }: { readonly edits: Edits<JsonObject> })
       {timeline}
       {chosen !== undefined && chosen < rows.length && (
         <Dialog title={t('Lịch nhắc', 'Reminder schedule')} close={close} wide>
+          <p className="hint">
+            {t(
+              'Lịch nhắc có hiệu lực khi công bố. Để áp dụng cho hồ sơ đang chạy, chọn chuyển các hồ sơ đó lúc công bố.',
+              'The schedule applies once you publish. Running cases get it only if you choose to move them then.',
+            )}
+          </p>
           <div className="reminder-desk">
             <div>
               {timeline}
@@ -76,12 +82,6 @@ export function ScheduleEditor({ edits }: { readonly edits: Edits<JsonObject> })
             <button type="button" className="button main" onClick={close}>
               {t('Xong', 'Done')}
             </button>
-            <span className="hint">
-              {t(
-                'Lịch nhắc mới có hiệu lực khi công bố quy trình.',
-                'The new schedule applies once the procedure is published.',
-              )}
-            </span>
           </div>
         </Dialog>
       )}

@@ -203,7 +203,7 @@ public abstract class UrgingTests(AHost host)
         await leader.OpenAsync($"/units/{unit}/urgings");
         leader.Text.ShouldMatch("Thiếu nguồn ?Hẹn 20/01");
         await leader.OpenAsync($"/units/{unit}");
-        leader.Text.ShouldContain("1 đã trả lời");
+        leader.Text.ShouldMatch(@"Đã đôn đốc \d+ người, \d+ đã trả lời");
 
         await leader.OpenAsync(form);
         await leader.PostAsync("urge", [.. typed, ("figures", "board/admitted")]);

@@ -41,7 +41,11 @@ public class ClockAdvanceTests
                     ("01/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Còn 2 ngày làm việc"),
                     ("03/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Hạn hôm nay"),
                     ("06/04 07:45", secretary, "Lễ kết nạp, Người xin vào Đảng 014: Quá hạn 1 ngày làm việc"),
-                    ("06/04 07:45", above, "Tuần 06/04: 1 việc cần đồng chí. Việc quá hạn: 0 → 1"),
+                    (
+                        "06/04 07:45",
+                        above,
+                        "Tuần 06/04: Quá hạn 1 ngày làm việc: Lễ kết nạp – Người xin vào Đảng 014 (TL 2026/0001)"
+                    ),
                 ],
                 ignoreOrder: true
             );

@@ -19,6 +19,7 @@ internal sealed class HistorySentences(
 )
 {
     private readonly Dictionary<int, string> stepOf = [];
+    private readonly Dictionary<int, DateOnly> dueOf = [];
 
     // step names come from the version on which the case ran at that time
     private Definition definition = latest;
@@ -600,6 +601,8 @@ internal sealed class HistorySentences(
     private HistoryLineView? Changed(DeadlineChanged changed)
     {
         var deadline = changed.Deadline;
+        var keepsDay = dueOf.GetValueOrDefault(deadline.Id) == deadline.Due;
+        dueOf[deadline.Id] = deadline.Due;
         // a step that returned to itself, or continued with its next part, keeps its deadline
         if (changed.Change == "kept")
             return null;
@@ -631,6 +634,10 @@ internal sealed class HistorySentences(
             "resumed" => (
                 $"Thời hạn “{Name(deadline)}” chạy tiếp: hạn {context.Day(deadline.Due)}",
                 $"The deadline “{Name(deadline)}” goes on: due {context.Day(deadline.Due)}"
+            ),
+            "migrated" when keepsDay => (
+                $"“{Name(deadline)}” theo thời hạn và lịch nhắc của phiên bản mới: hạn {context.Day(deadline.Due)}",
+                $"“{Name(deadline)}” follows the new version's deadline and reminders: due {context.Day(deadline.Due)}"
             ),
             "passed" => (
                 $"“{Name(deadline)}” đã quá hạn {context.Day(deadline.Due)}",

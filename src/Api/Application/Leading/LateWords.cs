@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Leading;
 /// <summary>Says where late work is stuck.</summary>
 internal static class LateWords
 {
-    /// <summary>The step that has most of the work, and who holds the work.</summary>
+    /// <summary>The step that has most of the work, and who holds the work at that step.</summary>
     public static string CauseOf(LateGroup group, LateWork late, ViewContext context)
     {
         var most = late.BySteps(group)[0].Items;
@@ -22,7 +22,7 @@ internal static class LateWords
             var count => context.Say($"{Written.Number(count)} việc", $"{Written.Number(count)} are"),
         };
         var stuck = context.Say($"{which} ở bước {place}", $"{which} at the step {place}");
-        return SituationWords.Joined(stuck, MainHolder(HeldWork.Of(group.Items), context));
+        return SituationWords.Joined(stuck, MainHolder(HeldWork.Of(most), context));
     }
 
     /// <summary>Empty if nobody holds the work.</summary>

@@ -176,7 +176,7 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
         return content.MainReminder is { } urgent
             ? brief with
             {
-                Subject = $"{urgent.Title.In(language)}. {mail.Brief.Week}",
+                Subject = $"{mail.Brief.Week}: {urgent.Title.In(language)}",
             }
             : brief;
     }
