@@ -118,6 +118,9 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         var found = await office.ReadAsync(id);
         var span = found.Drawing.Spans.Single(drawn => drawn.Id == limit.Of);
         var calendar = office.Reference.CalendarOf(found.State.Organisation, office.Today);
+        // a span that a secret step has started reminds nobody, so its step repeats the limit
+        if (span is { ComesByItself: false, Ladder: null })
+            limit = found.State.Deadlines.Values.Single(own => !own.IsSpan && own.Due == limit.Due);
         var mails = await MorningAsync(office.Today);
         mails.AddRange(await MorningAsync(calendar.AddWorkingDays(office.Today, 1)));
         var before = found.Entries.Length;
@@ -163,7 +166,7 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         {
             var why = $"{span.Id} to {to.Name} ({to.As}) on {entry.At.Day:O}";
             var own = mails.FindAll(mail =>
-                mail.Name == to.Name && mail.QueuedAt >= entry.At && mail.QueuedAt.Day <= latest
+                mail.Name == to.Name && mail.QueuedAt.Day >= entry.At.Day && mail.QueuedAt.Day <= latest
             );
             if (found.State.Class.IsNeedToKnow())
             {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Procedures.Deadlines;
 using Procedures.Running;
 using Procedures.Simulation;
 using Procedures.Steps;
@@ -32,14 +33,13 @@ public sealed class ScenarioTests
         run.Province.Cases.SelectMany(StepsWithoutDeadline).Distinct().ShouldBeEmpty();
     }
 
-    /// <summary>The steps that draw no deadline, and waited for a person while no limit over several steps ran.</summary>
+    /// <summary>The steps that draw no deadline, and waited for a person while no other limit covered them.</summary>
     private static IEnumerable<string> StepsWithoutDeadline(SimulatedCase @case)
     {
-        var limits = @case.Definition.Spans.Where(span => !span.Watch).Select(span => span.Id).ToHashSet();
         return from count in Enumerable.Range(1, @case.Entries.Count)
             let state = CaseEntry.Fold(@case.Entries.Take(count))
-            where !state.Deadlines.Values.Any(deadline => deadline.IsSpan && limits.Contains(deadline.Of))
             from item in state.WorkItems.Values
+            where WorkLimits.Of(item, state, @case.Definition).Binding is null
             where
                 @case.Definition.Nodes.GetValueOrDefault(item.Step)
                     is HumanStep { Deadline: null, Campaign: null }

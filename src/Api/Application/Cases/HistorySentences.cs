@@ -56,6 +56,8 @@ internal sealed class HistorySentences(
             stepOf[item.Id] = item.Step;
         if (@event is WorkItemRedrawn { Item: var again })
             stepOf[again.Id] = again.Step;
+        if (@event is MigrationUndone or TakenBack or CaseRewound)
+            dueOf.Clear();
         if (VersionIn(@event) is { } version)
             definition = versions(version) ?? definition;
         return @event switch

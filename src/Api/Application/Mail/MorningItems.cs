@@ -37,7 +37,7 @@ internal sealed record MorningItems(
         string?[] details =
         [
             Where(head),
-            .. limits.All.Where(limit => limit.Kind != LimitKind.Step).Select(LineOf),
+            .. limits.All.Where(limit => limit.Statutory || limit.Kind != LimitKind.Step).Select(LineOf),
             definition is null ? null : Warning(task.Step, limits, definition, calendar),
             .. task.Notes.Select(NoteLine),
         ];
