@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Tests.Endpoints;
-using Procedures.Api.Tests.Mail;
 using Procedures.Api.Tests.Records;
 using Procedures.Api.Tests.Seeds;
 
@@ -29,11 +28,7 @@ public sealed class MailVolumeTests(LivedInHost host) : IClassFixture<LivedInHos
                 .Count(mail => mail.QueuedAt.Day.Month == month)
                 .ShouldBeInRange(3, 6, $"month {month}");
         foreach (var officer in new[] { "tochuc.xa01", "tochuc.trungtam", "chuyenvien.tinh" })
-        {
-            // a statutory reminder never waits for the brief, and in these months every admission runs out of time
-            idle.To(officer).Count(mail => !IsStatutoryReminder(mail)).ShouldBeInRange(16, 40, officer);
-            idle.To(officer).Length.ShouldBeLessThanOrEqualTo(50, officer);
-        }
+            idle.To(officer).Length.ShouldBeInRange(16, 40, officer);
         // a mail about restricted work gives only a count, so its reminders read alike
         var restricted = mails.FindAll(mail => mail.Text.Contains("chỉ xem được sau khi đăng nhập"));
         restricted.CountBy(mail => mail.To).Max(reader => reader.Value).ShouldBeInRange(1, 40);
@@ -44,10 +39,6 @@ public sealed class MailVolumeTests(LivedInHost host) : IClassFixture<LivedInHos
             select $"{own.Key} on {pair.Second.QueuedAt.Day:O}: {pair.Second.Subject}";
         repeated.ShouldBeEmpty();
     }
-
-    private static bool IsStatutoryReminder(RenderedMail mail) =>
-        mail.Subject.StartsWith("Nhắc hạn pháp định", StringComparison.Ordinal)
-        || mail.Items().Any(item => item.Contains(mail.Subject) && item.Contains("Hạn pháp định"));
 
     private static string WithoutItsDay(RenderedMail mail) =>
         Regex.Replace(mail.Text, @"\A.*|Số liệu lúc.*|Thay đổi từ ngày.*", "");
