@@ -2,7 +2,8 @@ import type { Vocabulary } from '../api/vocabulary';
 import { isDate } from '../model/fieldTypes';
 import { isList, stringOf } from '../model/json';
 import type { Input, Option, StepKind } from '../model/kinds';
-import { textOf } from '../model/text';
+import { textIn, textOf, withBothIn } from '../model/text';
+import { activityOf } from '../model/workflow';
 import { helpOf, joinWords } from '../words/describe';
 import { pathWords } from '../words/paths';
 import { t, words } from '../words/say';
@@ -11,7 +12,8 @@ import { BranchesEditor, CasesEditor } from './branches';
 import { ClassField } from './ClassField';
 import { ConditionField } from './ConditionEditor';
 import { DeadlineEditor } from './DeadlineEditor';
-import { AreaField, CheckField, ManyField, NumberField, SelectField, TextField, TextObject } from './fields';
+import type { Control } from './fields';
+import { AreaField, CheckField, ManyField, NumberField, SelectField, SplitText, TextField, TextObject } from './fields';
 import { FormEditor } from './FormEditor';
 import type { Edits } from './frame';
 import { useFrame } from './frame';
@@ -174,6 +176,7 @@ function EditorOf({ input, kind, edits }: Edited) {
     case 'number':
       return <NumberField label={label} help={help} edits={edits} />;
     case 'longText':
+      if (edits.path === 'instructions') return <Instructions label={label} help={help} edits={edits} />;
       return <AreaField label={label} help={help} edits={edits} />;
     case 'yesNo':
       return <CheckField label={label} help={help} edits={edits} />;
@@ -242,15 +245,22 @@ function EditorOf({ input, kind, edits }: Edited) {
   }
 }
 
-function EventDate({
-  label,
-  help,
-  edits,
-}: {
-  readonly label: string;
-  readonly help: string | undefined;
-  readonly edits: Edits;
-}) {
+function Instructions({ label, help, edits }: Control) {
+  const { workflow, step = '', changeStep } = useFrame();
+  const { en } = textIn(activityOf(workflow, step) ?? {}, edits.path);
+  return (
+    <SplitText
+      label={label}
+      help={help}
+      property={edits.path}
+      control={AreaField}
+      value={{ vi: stringOf(edits.value), en }}
+      change={(next, burst) => changeStep((before) => withBothIn(before, edits.path, next), burst)}
+    />
+  );
+}
+
+function EventDate({ label, help, edits }: Control) {
   const { fields } = useFrame();
   return (
     <SelectField

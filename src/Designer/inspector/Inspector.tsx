@@ -11,7 +11,7 @@ import { isList, isObject, objectOf, objectsOf, stringOf, written } from '../mod
 import type { Input, StepKind } from '../model/kinds';
 import { outcomesOf } from '../model/kinds';
 import { isSpokenOf } from '../model/spoken';
-import { free, kebab, textOf, withTextIn } from '../model/text';
+import { free, kebab, textIn, textOf, withBothIn } from '../model/text';
 import type { Activity } from '../model/workflow';
 import { activitiesOf, activityOf, labelOf, notesOf, procedureOf, unwrapped } from '../model/workflow';
 import { deadlineWords, effectWords, labelFor, ruleWords, whoWords } from '../words/describe';
@@ -21,7 +21,7 @@ import { conditionWords, termWords } from '../words/sentences';
 import { t, words } from '../words/say';
 import { PaperButtons } from '../papers/PaperButtons';
 import { PhaseSection } from '../phases/PhaseSection';
-import { AreaField, TextField } from './fields';
+import { AreaField, SplitText, TextField } from './fields';
 import type { Edits, Frame } from './frame';
 import { FrameContext, useFrame } from './frame';
 import { InputEditor, isWords } from './InputEditor';
@@ -117,7 +117,7 @@ export function Inspector({
         <div className="inspector-top">
           <label className="english">
             <input type="checkbox" checked={english} onChange={(event) => showEnglish(event.target.checked)} />
-            <span>{t('Hiện chữ tiếng Anh', 'Show English words')}</span>
+            <span>{t('Hiện chữ tiếng Anh', 'Show Vietnamese words')}</span>
           </label>
           <button
             type="button"
@@ -211,9 +211,9 @@ function StepInspector({
 }) {
   const session = useSession();
   const frame = useFrame();
-  const { workflow, english, problems, locked } = frame;
+  const { workflow, problems, locked } = frame;
   const { id } = activity;
-  const label = labelOf(activity);
+
   const general = problems.filter((problem) => problem.path === null || problem.path === '');
   const edits = (path: Path): Edits => ({
     value: valueOf(activity, path),
@@ -225,20 +225,6 @@ function StepInspector({
         burst === undefined ? undefined : `${id}.${written(path)}.${burst}`,
       ),
   });
-  const name = (language: 'vi' | 'en', path: string): Edits => ({
-    value: stringOf(
-      language === 'vi'
-        ? (objectOf(activity.metadata)['displayText'] ?? label.vi)
-        : objectOf(activity.en)['displayText'],
-    ),
-    path,
-    change: (value) =>
-      session.edit(
-        withActivity(id, (step) => withTextIn(step, 'displayText', language, stringOf(value))),
-        '',
-        `${id}.name.${language}`,
-      ),
-  });
   const inputs = kind?.inputs ?? [];
   return (
     <div className="inspector-body">
@@ -247,14 +233,14 @@ function StepInspector({
         {kind === undefined ? t('Loại bước hệ thống chưa biết', 'A kind of step that is not known') : words(kind.name)}
         <small>{kind === undefined ? '' : words(kind.description)}</small>
       </p>
-      <AreaField label={t('Tên bước', 'Name of the step')} edits={name('vi', 'name')} rows={2} />
-      {english && (
-        <AreaField
-          label={t('Tên bước – tiếng Anh', 'Name of the step – English')}
-          edits={name('en', 'en.displayText')}
-          rows={2}
-        />
-      )}
+      <SplitText
+        label={t('Tên bước', 'Name of the step')}
+        property="displayText"
+        path="name"
+        control={AreaField}
+        value={textIn(activity, 'displayText')}
+        change={(name, burst) => frame.changeStep((step) => withBothIn(step, 'displayText', name), burst)}
+      />
       {general.length > 0 && (
         <ul className="general">
           {general.map((problem, index) => (
@@ -294,12 +280,6 @@ function StepInspector({
                 edits={wrappedEdits(input, edits([input.property]))}
               />
             ))}
-          {english && inputs.some((input) => input.property === 'instructions') && (
-            <AreaField
-              label={t('Hướng dẫn – tiếng Anh', 'Instructions – English')}
-              edits={edits(['en', 'instructions'])}
-            />
-          )}
           <StepId activity={activity} />
         </Section>
       )}

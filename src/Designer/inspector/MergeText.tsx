@@ -2,16 +2,17 @@ import { useId, useRef, useState } from 'react';
 import type { Choice } from '../editor/Picker';
 import { Picker } from '../editor/Picker';
 import { fitsInSentence } from '../model/fieldTypes';
-import type { JsonObject } from '../model/json';
-import { isObject, stringOf } from '../model/json';
+import { stringOf } from '../model/json';
+import { textOf } from '../model/text';
 import { ruleWords } from '../words/describe';
 import { marksFor, shownText, storedText } from '../words/marks';
 import type { Paths } from '../words/paths';
 import { mergeFieldWords } from '../words/paths';
 import { t, words } from '../words/say';
 import { AddButton } from './buttons';
+import { TextObject } from './fields';
 import type { Edits, Frame } from './frame';
-import { at, useFrame } from './frame';
+import { asObject, at, useFrame } from './frame';
 import { pathChoices } from './picks';
 
 /** A text with merge fields, which stand in it by name. A field or a rule value is inserted at the caret. */
@@ -24,7 +25,7 @@ export function MergeText({
   offers = () => true,
 }: {
   readonly label: string;
-  readonly help?: string;
+  readonly help?: string | undefined;
   readonly edits: Edits;
   readonly rows?: number;
   readonly extra?: readonly { readonly id: string; readonly label: string }[];
@@ -107,61 +108,21 @@ function Merged({ text, paths }: { readonly text: string; readonly paths: Paths 
 }
 
 /** Edits the subject and text of a mail, with a preview. */
-export function MailEditor({
-  edits,
-  extra = [],
-}: {
-  readonly edits: Edits;
-  readonly extra?: readonly { readonly id: string; readonly label: string }[];
-}) {
-  const { paths, english } = useFrame();
-  const mail: Edits<JsonObject> = {
-    value: isObject(edits.value) ? edits.value : {},
-    path: edits.path,
-    change: edits.change,
-  };
-  const part = (name: 'subject' | 'text', language: 'vi' | 'en'): Edits => {
-    const inner = at(mail, name);
-    return at({ value: isObject(inner.value) ? inner.value : {}, path: inner.path, change: inner.change }, language);
-  };
-  const [language, setLanguage] = useState<'vi' | 'en'>('vi');
-  const shown = english ? language : 'vi';
+export function MailEditor({ edits }: { readonly edits: Edits }) {
+  const { paths } = useFrame();
+  const subject = at(asObject(edits), 'subject');
+  const body = at(asObject(edits), 'text');
   return (
     <div data-path={edits.path}>
-      {english && (
-        <div className="switch" role="group" aria-label={t('Ngôn ngữ của thư', 'Language of the mail')}>
-          {(['vi', 'en'] as const).map((each) => (
-            <button key={each} type="button" aria-pressed={language === each} onClick={() => setLanguage(each)}>
-              {each === 'vi' ? 'Tiếng Việt' : 'English'}
-            </button>
-          ))}
-        </div>
-      )}
-      <MergeText
-        label={t('Tiêu đề thư', 'Subject')}
-        edits={{ ...part('subject', shown), path: `${edits.path}.subject` }}
-        rows={2}
-        extra={extra}
-      />
-      <MergeText
-        label={t('Nội dung thư', 'Text')}
-        edits={{ ...part('text', shown), path: `${edits.path}.text` }}
-        rows={5}
-        extra={extra}
-      />
+      <TextObject label={t('Tiêu đề thư', 'Subject')} edits={subject} control={MergeText} />
+      <TextObject label={t('Nội dung thư', 'Text')} edits={body} control={MergeText} />
       <figure className="mail" aria-label={t('Thư sẽ gửi', 'The mail as it will be sent')}>
         <figcaption>{t('Thư sẽ gửi', 'The mail as it will be sent')}</figcaption>
         <p className="mail-subject">
-          <Merged
-            text={stringOf(part('subject', shown).value) || t('(chưa có tiêu đề)', '(no subject yet)')}
-            paths={paths}
-          />
+          <Merged text={words(textOf(subject.value)) || t('(chưa có tiêu đề)', '(no subject yet)')} paths={paths} />
         </p>
         <p className="mail-text">
-          <Merged
-            text={stringOf(part('text', shown).value) || t('(chưa có nội dung)', '(no text yet)')}
-            paths={paths}
-          />
+          <Merged text={words(textOf(body.value)) || t('(chưa có nội dung)', '(no text yet)')} paths={paths} />
         </p>
       </figure>
     </div>

@@ -6,7 +6,7 @@ import { t, words } from '../words/say';
 import { conditionWords } from '../words/sentences';
 import { ConditionField, freshRow } from './ConditionEditor';
 import { firstFormOf } from './drawn';
-import { CheckField, SelectField } from './fields';
+import { CheckField, SelectField, TextPair } from './fields';
 import type { Edits } from './frame';
 import { asObject, at, FrameContext, useFrame } from './frame';
 import { GivenEditor } from './GivenEditor';
@@ -169,10 +169,7 @@ function Suggestion({ edits }: { readonly edits: Edits }) {
       />
       {isSuggested && (
         <>
-          <MergeText label={t('Lời gợi ý', 'The suggestion')} edits={at(suggestion, 'vi')} />
-          {frame.english && (
-            <MergeText label={t('Lời gợi ý – tiếng Anh', 'The suggestion – English')} edits={at(suggestion, 'en')} />
-          )}
+          <TextPair label={t('Lời gợi ý', 'The suggestion')} edits={suggestion} control={MergeText} />
           <div className="f">
             <span className="label">{to}</span>
             <WhoEditor name={to} edits={at(suggestion, 'to')} />

@@ -11,7 +11,7 @@ import { free, kebab, textOf } from '../model/text';
 import { activityOf } from '../model/workflow';
 import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
-import { CheckField, ManyField, SelectField, TextField, TextObject, TextPair } from './fields';
+import { AreaField, CheckField, ManyField, SelectField, TextField, TextObject, TextPair } from './fields';
 import type { Edits } from './frame';
 import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
@@ -152,7 +152,7 @@ function One({
       <TextObject
         label={t('Hệ quả, nói với người chọn', 'What follows, told to who chooses')}
         edits={at(edits, 'consequence')}
-        long
+        control={AreaField}
       />
       <StepField
         label={t('Trả về bước', 'Goes back to')}

@@ -5,7 +5,8 @@ import { fitsInSentence } from '../model/fieldTypes';
 import { withSubject } from '../model/follow';
 import type { Json, JsonObject } from '../model/json';
 import { isObject, objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
-import { free, textOf } from '../model/text';
+import type { Text } from '../model/text';
+import { free, textIn, textOf, withTextIn } from '../model/text';
 import { matterOf, procedureOf, withoutOverrides, withProcedure } from '../model/workflow';
 import { PaperButtons } from '../papers/PaperButtons';
 import { ScheduleEditor } from '../reminders/ScheduleEditor';
@@ -16,7 +17,7 @@ import { CircleEditor } from './CircleEditor';
 import { ClassField } from './ClassField';
 import { ConditionField } from './ConditionEditor';
 import { FeedEditor } from './FeedEditor';
-import { AreaField, CheckField, ManyField, SelectField, TextField, TextObject, TextPair } from './fields';
+import { AreaField, CheckField, ManyField, SelectField, SplitText, TextField, TextObject, TextPair } from './fields';
 import { FormEditor } from './FormEditor';
 import type { Edits } from './frame';
 import { at, useFrame } from './frame';
@@ -46,7 +47,7 @@ const subjects = [
 export function ProcedureInspector({ found }: { readonly found: Found }) {
   const session = useSession();
   const frame = useFrame();
-  const { workflow, vocabulary, paths, english, problems } = frame;
+  const { workflow, vocabulary, paths, problems } = frame;
   const procedure = procedureOf(workflow);
   const own: Edits<JsonObject> = {
     value: procedure,
@@ -58,13 +59,16 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
         burst === undefined ? undefined : `procedure.${burst}`,
       ),
   };
-  const top = (property: 'name' | 'description'): Edits => ({
-    value: workflow[property],
-    path: property,
-    change: (value) =>
-      session.edit((before) => ({ ...before, [property]: stringOf(value) }), '', `workflow.${property}`),
+  const top = (property: 'name' | 'description') => ({
+    property,
+    value: { vi: workflow[property] ?? '', en: textIn(procedure, property).en },
+    change: ({ vi, en = '' }: Text, burst: string) =>
+      session.edit(
+        (before) => withProcedure({ ...before, [property]: vi }, withTextIn(procedureOf(before), property, 'en', en)),
+        '',
+        burst,
+      ),
   });
-  const inEnglish: Edits<JsonObject> = { value: objectOf(procedure['en']), path: 'en', change: at(own, 'en').change };
   const start = at(own, 'start');
   const starting: Edits<JsonObject> = { value: objectOf(start.value), path: 'start', change: start.change };
   const list = (property: string) => ({
@@ -94,16 +98,8 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
           ))}
         </ul>
       )}
-      <TextField label={t('Tên quy trình', 'Name of the procedure')} edits={top('name')} />
-      {english && <TextField label={t('Tên quy trình – tiếng Anh', 'Name – English')} edits={at(inEnglish, 'name')} />}
-      <AreaField label={t('Mô tả', 'Description')} edits={top('description')} rows={2} />
-      {english && (
-        <AreaField
-          label={t('Mô tả – tiếng Anh', 'Description – English')}
-          edits={at(inEnglish, 'description')}
-          rows={2}
-        />
-      )}
+      <SplitText label={t('Tên quy trình', 'Name of the procedure')} {...top('name')} />
+      <SplitText label={t('Mô tả', 'Description')} control={AreaField} {...top('description')} />
       <TextField
         label={t('Ký hiệu hồ sơ', 'Prefix of case numbers')}
         help={t('Đứng trước số hồ sơ: KN 2026/0147.', 'Stands before the number: KN 2026/0147.')}
@@ -420,7 +416,7 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
               <TextObject
                 label={t('Hệ quả, nói với người chọn', 'What follows, told to who chooses')}
                 edits={at(item, 'consequence')}
-                long
+                control={AreaField}
               />
               <div className="f">
                 <span className="label">{t('Ai được làm', 'Who may do it')}</span>

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import type { JsonObject } from '../model/json';
-import { objectOf, objectsOf, stringOf, stringsOf, withValueAt } from '../model/json';
+import { objectOf, objectsOf, stringOf, stringsOf, valueAt, withValueAt } from '../model/json';
 import { free, kebab } from '../model/text';
 import { activityOf } from '../model/workflow';
 import { conditionWords } from '../words/sentences';
 import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
-import { Field, TextField } from './fields';
+import { Field, TextPair } from './fields';
 import type { Edits } from './frame';
 import { useFrame } from './frame';
 import { ListEditor } from './ListEditor';
@@ -85,18 +85,12 @@ function PortLabel({
   readonly taken: ReadonlySet<string>;
   readonly rename: (id: string) => void;
 }) {
-  const { portWords, english } = useFramePorts(id);
+  const name = usePortName(id);
   const [typed, setTyped] = useState<string>();
   const wrong = typed !== undefined && (kebab(typed) === '' || (kebab(typed) !== id && taken.has(kebab(typed))));
   return (
     <>
-      <TextField label={t('Tên trên sơ đồ', 'Words on the flowchart')} edits={portWords('vi')} placeholder={id} />
-      {english && (
-        <TextField
-          label={t('Tên trên sơ đồ – tiếng Anh', 'Words on the flowchart – English')}
-          edits={portWords('en')}
-        />
-      )}
+      <TextPair label={t('Tên trên sơ đồ', 'Words on the flowchart')} edits={name} />
       <Field
         label={t('Mã lối đi', 'Id of the way')}
         path=""
@@ -124,20 +118,12 @@ function PortLabel({
 }
 
 /** The labels of ports are stored in the step's metadata. */
-function useFramePorts(id: string) {
-  const frame = useFrame();
-  const activity = frame.step === undefined ? undefined : activityOf(frame.workflow, frame.step);
-  const own = objectOf(objectOf(objectOf(activity?.metadata)['ports'])[id]);
+function usePortName(id: string): Edits<JsonObject> {
+  const { workflow, step = '', changeStep } = useFrame();
+  const path = ['metadata', 'ports', id];
   return {
-    ...frame,
-    portWords: (language: 'vi' | 'en'): Edits => ({
-      value: own[language],
-      path: `metadata.ports.${id}.${language}`,
-      change: (value, burst) =>
-        frame.changeStep(
-          (step) => withValueAt(step, ['metadata', 'ports', id, language], value),
-          `ports.${id}.${language}.${burst ?? ''}`,
-        ),
-    }),
+    value: objectOf(valueAt(activityOf(workflow, step) ?? {}, path)),
+    path: path.join('.'),
+    change: (name) => changeStep((before) => withValueAt(before, path, name), `ports.${id}`),
   };
 }

@@ -1,14 +1,17 @@
-import type { ReactNode } from 'react';
-import { useId } from 'react';
+import type { ComponentProps, ComponentType, ReactNode } from 'react';
+import { useId, useState } from 'react';
 import type { Json, JsonObject } from '../model/json';
 import { stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
+import { isTranslated, retyped } from '../model/naming';
+import type { Text } from '../model/text';
+import { text, textOf } from '../model/text';
 import type { Marks } from '../words/marks';
 import { marksFor, shownText, storedText } from '../words/marks';
 import { pathWords } from '../words/paths';
-import { t, words } from '../words/say';
+import { language, t, words } from '../words/say';
 import type { Edits } from './frame';
-import { asObject, at, useFrame } from './frame';
+import { asObject, at, useFrame, withProperty } from './frame';
 
 /** Shows a control with its label, its help and its problems. */
 export function Field({
@@ -52,7 +55,7 @@ export function Field({
   );
 }
 
-interface Control {
+export interface Control {
   readonly label: string;
   readonly help?: string | undefined;
   readonly edits: Edits;
@@ -211,44 +214,74 @@ export function SelectField({
   );
 }
 
-/** Edits the properties `vi` and `en` of an object. The English field appears only while English is shown. */
+/**
+ * Edits the properties `vi` and `en` of an object, in the user's language. A second field has the other language. It
+ * appears on request, or when the user rewords the English of a translated text, since most officials read Vietnamese.
+ */
 export function TextPair({
   label,
   help,
   edits,
-  long = false,
-  path,
+  control: Input = TextField,
+  path = `${edits.path}.vi`,
+  englishPath = `${edits.path}.en`,
 }: {
   readonly label: string;
   readonly help?: string | undefined;
   readonly edits: Edits<JsonObject>;
-  readonly long?: boolean;
+  readonly control?: ComponentType<Control>;
   readonly path?: string;
+  readonly englishPath?: string;
 }) {
-  const { english } = useFrame();
-  const Control = long ? AreaField : TextField;
-  const [vi, en] = [at(edits, 'vi'), at(edits, 'en')];
+  const { english, kinds } = useFrame();
+  const [isReworded, setReworded] = useState(false);
+  const showsBoth = english || isReworded;
+  const stored = textOf(edits.value);
+  // beside the Vietnamese field, an empty English one waits for a translation
+  const before = showsBoth ? text(stored.vi, stored.en ?? '') : stored;
+  const type = (typed: Json | undefined, burst?: string): void => {
+    if (language === 'en' && isTranslated(stored, kinds)) setReworded(true);
+    const { vi, en } = retyped(before, stringOf(typed), language, kinds);
+    edits.change(withProperty(withProperty(edits.value ?? {}, 'vi', vi || typed), 'en', en || undefined), burst);
+  };
+  const paths = { vi: path, en: englishPath };
+  const other = language === 'en' ? 'vi' : 'en';
+  const own: Edits = { value: before[language] ?? before.vi, path: english ? paths[language] : path, change: type };
   return (
     <>
-      <Control label={label} help={help} edits={path === undefined ? vi : { ...vi, path }} />
-      {english && <Control label={t(`${label} – tiếng Anh`, `${label} – English`)} edits={en} />}
+      <Input label={label} help={help} edits={own} />
+      {showsBoth && (
+        <Input
+          label={t(`${label} – tiếng Anh`, `${label} – Vietnamese`)}
+          edits={{ ...at(edits, other), path: paths[other] }}
+        />
+      )}
     </>
   );
 }
 
-/** Edits a text that is an object `{vi, en}` of its own. An empty text removes the object. */
-export function TextObject({
-  label,
-  help,
-  edits,
-  long = false,
-}: {
-  readonly label: string;
-  readonly help?: string | undefined;
-  readonly edits: Edits;
-  readonly long?: boolean;
+/** Edits a text whose English is stored apart from it, in `en` under the name of its property. */
+export function SplitText({
+  property,
+  value,
+  change,
+  ...shown
+}: Omit<ComponentProps<typeof TextPair>, 'edits'> & {
+  readonly property: string;
+  readonly value: Text;
+  readonly change: (value: Text, burst: string) => void;
 }) {
-  return <TextPair label={label} help={help} edits={asObject(edits)} long={long} path={edits.path} />;
+  const edits: Edits<JsonObject> = {
+    value: { ...value },
+    path: property,
+    change: (next) => change(textOf(next), property),
+  };
+  return <TextPair path={property} englishPath={`en.${property}`} edits={edits} {...shown} />;
+}
+
+/** Edits a text that is an object `{vi, en}` of its own. An empty text removes the object. */
+export function TextObject({ edits, ...shown }: Control & { readonly control?: ComponentType<Control> }) {
+  return <TextPair {...shown} edits={asObject(edits)} path={edits.path} />;
 }
 
 /** A group of checkboxes. */

@@ -1,4 +1,3 @@
-import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { Icon } from '../icons/Icon';
 import { isDate, isNumber, isShortText } from '../model/fieldTypes';
@@ -144,10 +143,11 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
           />
           <ConditionField label={t('Phải đúng', 'Must hold')} edits={at(item, 'that')} />
           <InRow of={listOf(check)}>
-            <MergeText label={t('Câu nói khi không đạt', 'The sentence when it does not')} edits={at(item, 'vi')} />
-            <English>
-              <MergeText label={t('Câu nói – tiếng Anh', 'The sentence – English')} edits={at(item, 'en')} />
-            </English>
+            <TextPair
+              label={t('Câu nói khi không đạt', 'The sentence when it does not')}
+              edits={item}
+              control={MergeText}
+            />
           </InRow>
           <CheckField label={t('Chỉ nhắc, vẫn gửi được', 'Only warns, nothing is refused')} edits={at(item, 'warns')} />
           <NamedField
@@ -160,10 +160,6 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
       )}
     />
   );
-}
-
-function English({ children }: { readonly children: ReactNode }) {
-  return useFrame().english ? <>{children}</> : null;
 }
 
 /** Changes of the register: what becomes of the subject, from which day. */
@@ -285,7 +281,6 @@ export function RecordValues({ record, edits }: { readonly record: string; reado
 export function RemindersEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
   const value = objectsOf(edits.value);
   const { paths } = useFrame();
-  const row = [{ id: 'row.signedOn', label: t('Ngày của dòng', 'Date of the row') }];
   return (
     <ListEditor
       value={value}
@@ -342,7 +337,7 @@ export function RemindersEditor({ edits, name }: { readonly edits: Edits; readon
             <WhoEditor edits={at(item, 'to')} name={t('Gửi cho', 'To')} />
           </div>
           <InRow of={stringOf(reminder['rows'])}>
-            <MailEditor edits={at(item, 'mail')} extra={row} />
+            <MailEditor edits={at(item, 'mail')} />
           </InRow>
           <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
         </>

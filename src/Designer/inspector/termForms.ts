@@ -11,6 +11,7 @@ export const formGroups = [
       { id: 'path', shape: 'path', name: t('trường của hồ sơ', 'a field of the case') },
       { id: 'value', shape: 'literal', name: t('giá trị cố định', 'a fixed value') },
       { id: 'rule', shape: 'rule', name: t('quy định', 'a rule value') },
+      { id: 'daysBetween', shape: 'between', name: t('số ngày giữa hai ngày', 'days between two dates') },
       { id: 'yesNo', shape: 'literal', name: t('cố định: có hoặc không', 'a fixed yes or no') },
       { id: 'first', shape: 'first', name: t('tùy trường hợp', 'depending on conditions') },
       { id: 'holds', shape: 'holds', name: t('có hay không', 'yes or no') },

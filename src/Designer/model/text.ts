@@ -33,6 +33,9 @@ export function withTextIn<T extends JsonObject>(owner: T, property: string, lan
   return withValueAt(owner, property === 'displayText' ? ['metadata', 'displayText'] : [property], to || undefined);
 }
 
+export const withBothIn = <T extends JsonObject>(owner: T, property: string, { vi, en = '' }: Text): T =>
+  withTextIn(withTextIn(owner, property, 'vi', vi), property, 'en', en);
+
 /** Folds accents and case, as every search of the product does: "Đảng uỷ" → "dang uy". */
 export const folded = (words: string): string =>
   words.normalize('NFD').replace(/\p{M}/gu, '').replace(/đ/g, 'd').replace(/Đ/g, 'd').toLowerCase();

@@ -1,14 +1,16 @@
 import { useState } from 'react';
 import type { Choice } from '../editor/Picker';
-import { NumberField, SelectField } from '../inspector/fields';
+import type { Control } from '../inspector/fields';
+import { NumberField, SelectField, TextObject } from '../inspector/fields';
 import type { Edits } from '../inspector/frame';
-import { at, useFrame, withProperty } from '../inspector/frame';
+import { at, withProperty } from '../inspector/frame';
 import { LengthField } from '../inspector/LengthEditor';
 import { MergeText } from '../inspector/MergeText';
 import type { Json, JsonObject } from '../model/json';
 import { objectOf, stringOf } from '../model/json';
+import { textOf } from '../model/text';
 import { stepGroup } from '../words/paths';
-import { t } from '../words/say';
+import { t, words } from '../words/say';
 import { Recipients } from './Recipients';
 import { noteOf, offsetOf, recipientsOf, unitOf } from './schedule';
 
@@ -22,36 +24,26 @@ const sides = [
 /** A reminder is sent before its step is completed, so the step's own fields and its outcome are empty. */
 const isKnownWhileOpen = (field: Choice): boolean => field.group !== stepGroup && field.id !== 'outcome';
 
+const Sentence = (control: Control) => <MergeText {...control} offers={isKnownWhileOpen} />;
+
 /** Edits one reminder: its day, its recipients and its sentence. */
 export function RowEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
-  const { english } = useFrame();
   const row = edits.value ?? {};
   const note = at(edits, 'note');
-  const noteIn = (language: 'vi' | 'en'): Edits => ({
-    value: noteOf(row)[language],
-    path: language === 'vi' ? note.path : `${note.path}.en`,
-    change: (typed, burst) => {
-      const filled = Object.entries({ ...noteOf(row), [language]: stringOf(typed) }).filter(([, text]) => text !== '');
-      note.change(filled.length === 0 ? undefined : Object.fromEntries(filled), burst);
-    },
-  });
+  const sentence: Edits = {
+    ...note,
+    value: { ...noteOf(row) },
+    change: (next, burst) => note.change(words(textOf(next)) === '' ? undefined : next, burst),
+  };
   return (
     <div className="reminder-row">
       <When edits={edits} />
       <Recipients chosen={recipientsOf(row)} edits={at(edits, 'to')} />
-      <MergeText
+      <TextObject
         label={t('Lời nhắc trong thư (nếu cần)', 'Your sentence in the email (optional)')}
-        edits={noteIn('vi')}
-        offers={isKnownWhileOpen}
+        edits={sentence}
+        control={Sentence}
       />
-      {english && (
-        <MergeText
-          label={t('Lời nhắc – tiếng Anh', 'The sentence in English')}
-          edits={noteIn('en')}
-          rows={2}
-          offers={isKnownWhileOpen}
-        />
-      )}
     </div>
   );
 }

@@ -2,11 +2,13 @@ import type { Language, Text } from '../model/text';
 import { say } from '../model/text';
 
 /** The portal sets the language of the page. Vietnamese is the default. */
-const language: Language = document.documentElement.lang === 'en' ? 'en' : 'vi';
+export const language: Language = document.documentElement.lang === 'en' ? 'en' : 'vi';
 export const t = (vi: string, en: string): string => (language === 'en' ? en : vi);
 export const words = (text: Text): string => say(text, language);
 
-const twoDigits = (number: number): string => `${number}`.padStart(2, '0');
+/** The office's time is UTC+7 all year, wherever the browser is. */
+const OfficeOffset = 7 * 60 * 60 * 1000;
+const inOffice = (at: Date): string => new Date(at.getTime() + OfficeOffset).toISOString();
 
 /** 05/01/2026 */
 export const day = (iso: string): string => {
@@ -14,12 +16,10 @@ export const day = (iso: string): string => {
   return year && month && date ? `${date}/${month}/${year}` : iso;
 };
 /** 14:05 */
-export const clock = (at: Date): string => `${twoDigits(at.getHours())}:${twoDigits(at.getMinutes())}`;
-/** 05/01/2026 14:05, in the browser's zone. */
+export const clock = (at: Date): string => inOffice(at).slice(11, 16);
+/** 05/01/2026 14:05 */
 export const moment = (iso: string): string => {
   const at = new Date(iso);
-  return Number.isNaN(at.getTime())
-    ? iso
-    : `${twoDigits(at.getDate())}/${twoDigits(at.getMonth() + 1)}/${at.getFullYear()} ${clock(at)}`;
+  return Number.isNaN(at.getTime()) ? iso : `${day(inOffice(at))} ${clock(at)}`;
 };
 export const number = (value: number): string => value.toLocaleString(language === 'en' ? 'en-GB' : 'vi-VN');

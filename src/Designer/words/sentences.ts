@@ -141,6 +141,7 @@ const computations: Readonly<Record<string, (...parts: string[]) => string>> = {
   addDays: (from, days) => `${from} + ${days} ${t('ngày', 'days')}`,
   addWorkingDays: (from, days) => `${from} + ${days} ${t('ngày làm việc', 'working days')}`,
   addMonths: (from, months) => `${from} + ${months} ${t('tháng', 'months')}`,
+  daysBetween: (from, to) => t(`số ngày từ ${from} đến ${to}`, `days from ${from} to ${to}`),
   monthsBetween: (from, to) => t(`số tháng từ ${from} đến ${to}`, `months from ${from} to ${to}`),
   yearsBetween: (from, to) => t(`số năm từ ${from} đến ${to}`, `years from ${from} to ${to}`),
   startOfYear: (date) => t('ngày đầu năm của ', 'first day of the year of ') + date,

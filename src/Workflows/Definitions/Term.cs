@@ -233,6 +233,18 @@ public sealed record AddWorkingDays(Term From, Term Days) : ComputedTerm
             : Value.Empty;
 }
 
+/// <summary>Calendar days from the first day to the second: 0 for the same day, negative when the second comes first.</summary>
+public sealed record DaysBetween(Term From, Term To) : ComputedTerm
+{
+    internal override string Name => "daysBetween";
+    internal override ImmutableArray<Term> Parts => [From, To];
+
+    public override Value Of(IValues values) =>
+        From.Of(values).Day is { } from && To.Of(values).Day is { } to
+            ? Value.Of(to.DayNumber - from.DayNumber)
+            : Value.Empty;
+}
+
 /// <summary>Completed calendar months from the first day to the second: the greatest n with first + n months ≤ second. Negative when the second comes first.</summary>
 public sealed record MonthsBetween(Term From, Term To) : ComputedTerm
 {

@@ -10,6 +10,7 @@ internal static class TermJson
         "addMonths",
         "addDays",
         "addWorkingDays",
+        "daysBetween",
         "monthsBetween",
         "count",
         "figures",
@@ -110,6 +111,7 @@ internal static class TermJson
             "addMonths" => Two(part, at, (a, b) => new AddMonths(a, b)),
             "addDays" => Two(part, at, (a, b) => new AddDays(a, b)),
             "addWorkingDays" => Two(part, at, (a, b) => new AddWorkingDays(a, b)),
+            "daysBetween" => Two(part, at, (from, to) => new DaysBetween(from, to)),
             "monthsBetween" => Two(part, at, (a, b) => new MonthsBetween(a, b)),
             "latest" => new LatestTerm([
                 .. Many(part, at)

@@ -578,8 +578,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
                 await TickAsync(step.WordsOf(outcome), wanted.Contains(outcome));
         await hand.ToAsync("Dạng điều kiện");
         await ConditionAsync(check["that"]!.AsObject());
-        await FillAsync("Câu nói khi không đạt", check["vi"]);
-        await FillAsync("Câu nói – tiếng Anh", check["en"]);
+        await PairAsync("Câu nói khi không đạt", check);
         await FillAsync("Hiện ở trường", check["path"]);
         await FillAsync("Mã", check["id"]);
     }
@@ -639,12 +638,8 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task MailAsync(JsonObject mail)
     {
-        await FillAsync("Tiêu đề thư", mail["subject"]!["vi"]);
-        await FillAsync("Nội dung thư", mail["text"]!["vi"]);
-        await hand.BackToAsync("English");
-        await hand.PressAsync("Enter");
-        await FillAsync("Tiêu đề thư", mail["subject"]!["en"]);
-        await FillAsync("Nội dung thư", mail["text"]!["en"]);
+        await TextAsync("Tiêu đề thư", mail["subject"]);
+        await TextAsync("Nội dung thư", mail["text"]);
     }
 
     private async Task DocumentAsync(JsonObject document)

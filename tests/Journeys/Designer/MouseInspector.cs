@@ -573,12 +573,8 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
 
     private async Task MailAsync(string path, JsonNode mail)
     {
-        foreach (var (language, name) in new[] { ("vi", "Tiếng Việt"), ("en", "English") })
-        {
-            await At(path).Locator(".switch").GetByRole(AriaRole.Button, new() { Name = name }).ClickAsync();
-            await TextAsync($"{path}.subject", mail["subject"]![language]);
-            await TextAsync($"{path}.text", mail["text"]![language]);
-        }
+        await WordsAsync($"{path}.subject", mail["subject"]);
+        await WordsAsync($"{path}.text", mail["text"]);
     }
 
     // lists and sections

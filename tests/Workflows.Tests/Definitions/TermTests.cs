@@ -25,6 +25,9 @@ public sealed class TermTests
     [InlineData("{\"addWorkingDays\":[\"friday\",1]}", "05/01/2026")]
     [InlineData("{\"lastWorkingDayOnOrBefore\":\"saturday\"}", "02/01/2026")]
     [InlineData("{\"lastWorkingDayOnOrBefore\":\"friday\"}", "02/01/2026")]
+    [InlineData("{\"daysBetween\":[\"monthEnd\",\"monthEnd\"]}", "0")]
+    [InlineData("{\"daysBetween\":[{\"value\":\"2028-02-28\"},{\"value\":\"2028-03-01\"}]}", "2")] // a leap year
+    [InlineData("{\"daysBetween\":[{\"value\":\"2027-01-02\"},{\"value\":\"2026-12-30\"}]}", "-3")]
     [InlineData("{\"monthsBetween\":[\"monthEnd\",\"meetingDate\"]}", "1")]
     [InlineData("{\"monthsBetween\":[\"meetingDate\",\"monthEnd\"]}", "-1")]
     [InlineData("{\"monthsBetween\":[\"birthDate\",{\"value\":\"2026-02-27\"}]}", "215")] // 17 years 11 months
