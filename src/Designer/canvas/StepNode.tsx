@@ -1,123 +1,142 @@
 import type { Node, NodeProps } from '@xyflow/react';
-import { Handle, Position, useStore } from '@xyflow/react';
-import type { CSSProperties } from 'react';
+import { Handle, Position } from '@xyflow/react';
+import type { CSSProperties, MouseEvent } from 'react';
 import { memo } from 'react';
-import type { IconName } from '../icons/Icon';
+import { actors } from '../diagram/actors';
+import type { Card } from '../diagram/cards';
+import type { Exit } from '../diagram/exits';
+import { useSession } from '../editor/context';
+import { InspectorWidth } from '../editor/panes';
+import { Tool } from '../editor/Tool';
 import { Icon } from '../icons/Icon';
-import { isControl } from '../icons/kinds';
-import { t, words } from '../words/say';
-import type { Card } from './card';
-import { isPlain } from './card';
-import { detailOf } from './detail';
-import { StepTimes } from './StepTimes';
+import { t } from '../words/say';
+import { useActions } from './actions';
+import { StepMime, useDrop } from './dropping';
+import { NameInput } from './NameInput';
+import { ChipButton, Plus } from './Outcomes';
 
-/** What a card shows. The object stays the same while its content does, so React skips cards that have not changed. */
-interface StepFace {
-  readonly [key: string]: unknown;
-  readonly type: string;
-  readonly kind: string;
-  readonly icon: IconName;
-  readonly number: string;
-  readonly name: string;
-  readonly who: string;
-  readonly time: string;
-  readonly card: Card;
-  readonly wired: ReadonlySet<string>;
-  readonly problems: number;
+export type StepFace = {
+  readonly card: Omit<Card, 'x' | 'y'>;
+  /** The exit whose arrow leaves the right side. */
+  readonly onward: Exit | undefined;
+  readonly tooltip: string;
+  /** Its own problems, and those of the steps that are folded under it. */
+  readonly problems: readonly string[];
   readonly worst: 'error' | 'warning' | undefined;
   readonly notes: number;
-  readonly secret: boolean;
-  readonly faulty: boolean;
-}
+  readonly isSecret: boolean;
+  readonly isHighlighted: boolean;
+  readonly hasToolbar: boolean;
+  readonly isRenaming: boolean;
+};
 export type StepNodeType = Node<StepFace, 'step'>;
 
+/** Milliseconds. */
+const DoubleClick = 300;
+
 export const StepNode = memo(function StepNode({ id, data, selected }: NodeProps<StepNodeType>) {
-  const { card, wired } = data;
-  const isFar = useStore(detailOf) !== 'cards';
-  const control = isControl(data.type);
+  return <StepCard id={id} face={data} isSelected={selected} />;
+});
+
+/** React Flow renders a node again when it moves. This part of it stays. */
+const StepCard = memo(function StepCard({
+  id,
+  face,
+  isSelected,
+}: {
+  readonly id: string;
+  readonly face: StepFace;
+  readonly isSelected: boolean;
+}) {
+  const session = useSession();
+  const actions = useActions();
+  const { card, onward } = face;
+  const next = onward ?? card.chips.find((chip) => chip.kind === 'free')?.exit;
+  const drop = useDrop(next && { step: id, port: next.port.id });
+
+  const select = (event: MouseEvent): void => {
+    const others = session.state().chosen.filter((step) => step !== id);
+    actions.reveal([]);
+    if (event.shiftKey || event.ctrlKey || event.metaKey) {
+      session.choose(isSelected ? others : [...others, id]);
+      return;
+    }
+    session.choose([id]);
+    // the inspector must not slip under the second click of a double click
+    if (event.clientX > innerWidth - InspectorWidth) setTimeout(() => actions.showInspector(true), DoubleClick);
+    else actions.showInspector(true);
+  };
+  const openMenu = (event: MouseEvent): void => {
+    event.preventDefault();
+    if (!isSelected) session.choose([id]);
+    actions.openMenu({ x: event.clientX, y: event.clientY });
+  };
   return (
-    <div
-      className={`card ${isFar ? 'far' : ''} ${control ? 'control' : ''} ${selected ? 'chosen' : ''} ${data.worst === 'error' ? 'broken' : ''} ${data.faulty ? 'faulty' : ''}`}
-      style={
-        {
-          '--w': `${card.width}px`,
-          '--h': `${card.height}px`,
-          '--ports': `${card.height - card.face}px`,
-        } as CSSProperties
-      }
-      data-kind={data.type}
-    >
-      <Handle type="target" position={Position.Top} id="In" className="arrives" isConnectableStart={false} />
-      <StepTimes step={id} />
-      <div className="card-face">
-        <div className="card-kind">
-          {data.number !== '' && <b>{data.number}</b>}
-          <Icon name={data.icon} size={15} />
-          <span>{data.kind}</span>
-          {data.secret && (
-            <span className="card-mark" title={t('Chỉ người cần biết mới được xem', 'Need to know')}>
-              <Icon name="lock" size={14} />
-            </span>
-          )}
-          {data.notes > 0 && (
-            <span className="card-mark" title={t(`${data.notes} ghi chú`, `${data.notes} comments`)}>
-              <Icon name="messageSquare" size={14} />
-              {data.notes}
-            </span>
-          )}
-          {data.problems > 0 && (
-            <span
-              className={`card-mark ${data.worst === 'error' ? 'late-ink' : 'soon-ink'}`}
-              title={t(`${data.problems} điểm cần xem`, `${data.problems} to look at`)}
-            >
-              <Icon name="triangleAlert" size={14} />
-              {data.problems}
-            </span>
-          )}
-        </div>
-        <div className="card-name">{data.name}</div>
-        <div className="card-who">
-          {data.who || (control ? '' : t('Chưa chọn ai xử lý', 'Nobody chosen yet'))}
-          <div className="card-time">{data.time}</div>
-        </div>
+    <>
+      <div
+        className="card"
+        style={{ '--actor': actors[card.actor].colour } as CSSProperties}
+        data-shape={card.shape}
+        data-side={card.isSide}
+        data-selected={isSelected}
+        data-highlighted={face.isHighlighted}
+        data-problem={face.worst}
+        title={face.tooltip}
+        draggable
+        onDragStart={(event) => event.dataTransfer.setData(StepMime, id)}
+        onClick={select}
+        onDoubleClick={() => actions.run('rename')}
+        onContextMenu={openMenu}
+        {...drop}
+      >
+        <div className="card-name">{card.nameLines.join('\n')}</div>
+        <div className="card-caption">{card.captionLines.join('\n')}</div>
+        <Badges face={face} />
       </div>
-      {isPlain(card) && card.ports.length === 1 ? (
-        <Handle
-          type="source"
-          position={Position.Bottom}
-          id={card.ports[0]?.id ?? 'Done'}
-          className={`dot ${wired.size > 0 ? 'wired' : ''}`}
-        />
-      ) : (
-        card.ports.length > 0 && (
-          <div className="ports">
-            {card.ports.map((port) => (
-              <Handle
-                key={port.id}
-                type="source"
-                position={Position.Bottom}
-                id={port.id}
-                className={`port ${wired.has(port.id) ? 'wired' : port.needsLine ? 'open' : 'back'}`}
-                title={words(port.label) || port.id}
-              >
-                {!port.needsLine && <Icon name="undo" size={11} />}
-                <span>{words(port.label) || port.id}</span>
-              </Handle>
-            ))}
-          </div>
-        )
+      {face.isRenaming && <NameInput step={id} />}
+      <Handle type="target" position={Position.Left} className="arrives" isConnectable={false} />
+      {onward !== undefined && <Plus step={id} exit={onward} />}
+      {card.chips.map((chip, index) => (
+        <ChipButton key={index} step={id} chip={chip} />
+      ))}
+      {face.hasToolbar && (
+        <div className="card-tools" role="toolbar" aria-label={t('Bước đang chọn', 'The selected step')}>
+          <Tool icon="clipboardPen" label={t('Đổi tên', 'Rename')} keys="F2" onClick={() => actions.run('rename')} />
+          <Tool icon="link" label={t('Nối', 'Connect')} keys="C" onClick={() => actions.run('connect')} />
+          <Tool
+            icon="trash"
+            label={t('Xóa bước', 'Delete the step')}
+            keys="Del"
+            onClick={() => actions.run('remove')}
+          />
+          <Tool icon="ellipsis" label={t('Thao tác khác', 'More actions')} onClick={openMenu} />
+        </div>
       )}
-      {card.overdue && (
-        <Handle
-          type="source"
-          position={Position.Right}
-          id="overdue"
-          className={`late ${wired.has('overdue') ? 'wired' : ''}`}
-          title={t('Khi quá hạn', 'When overdue')}
-        >
-          <Icon name="clock" size={11} />
-        </Handle>
-      )}
-    </div>
+    </>
   );
 });
+
+/** They sit on the upper edge, where they cover no word. */
+function Badges({ face: { card, problems, notes, isSecret } }: { readonly face: StepFace }) {
+  return (
+    <div className="card-badges">
+      {isSecret && (
+        <span title={t('Chỉ người cần biết mới được xem', 'Need to know')}>
+          <Icon name="lock" size={11} />
+        </span>
+      )}
+      {notes > 0 && (
+        <span title={t(`${notes} ghi chú`, `${notes} comments`)}>
+          <Icon name="messageSquare" size={11} />
+        </span>
+      )}
+      {problems.length > 0 && (
+        <span className="card-problems" title={problems.join('\n')}>
+          <Icon name="triangleAlert" size={11} />
+          {problems.length}
+        </span>
+      )}
+      {card.number !== '' && <span>{card.number}</span>}
+    </div>
+  );
+}

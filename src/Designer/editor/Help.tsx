@@ -9,7 +9,7 @@ export function Help({ commands, close }: { readonly commands: readonly Command[
     <Dialog title={t('Phím tắt', 'Keys')} close={close} wide>
       <div className="help-sheet">
         <section>
-          <h3>{t('Trên sơ đồ', 'On the flowchart')}</h3>
+          <h3>{t('Trên sơ đồ', 'On the diagram')}</h3>
           <dl>
             <div>
               <dt>
@@ -25,9 +25,9 @@ export function Help({ commands, close }: { readonly commands: readonly Command[
             </div>
             <div>
               <dt>
-                <kbd>Alt</kbd> + <kbd>↑↓←→</kbd>
+                <kbd>Space</kbd>
               </dt>
-              <dd>{t('Dời các bước đang chọn', 'Move the chosen steps')}</dd>
+              <dd>{t('Mở, gập các lối khác của bước', 'Unfold or fold the side paths of the step')}</dd>
             </div>
           </dl>
         </section>

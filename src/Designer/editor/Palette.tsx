@@ -1,4 +1,4 @@
-import { KindMime } from '../canvas/Canvas';
+import { KindMime } from '../canvas/dropping';
 import { Icon } from '../icons/Icon';
 import { groupOf, groups, iconOf } from '../icons/kinds';
 import type { Kinds, StepKind } from '../model/kinds';
@@ -64,8 +64,8 @@ export function Palette({
       ))}
       <p className="hint">
         {t(
-          'Kéo vào sơ đồ, hoặc bấm để thêm sau bước đang chọn.',
-          'Drag onto the flowchart, or press to add after the chosen step.',
+          'Kéo thả vào một mũi tên, hoặc bấm để thêm sau bước đang chọn.',
+          'Drop it on an arrow, or click to add it after the selected step.',
         )}
       </p>
     </section>

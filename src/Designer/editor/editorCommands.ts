@@ -1,14 +1,16 @@
 import type { Dispatch, SetStateAction } from 'react';
 import { flushSync } from 'react-dom';
-import type { Flow } from '../canvas/Canvas';
 import type { Place } from '../inspector/reach';
 import { dependentsOf } from '../model/dependents';
+import type { Path } from '../model/json';
+import { PhasePath } from '../model/phases';
+import type { Outlet } from '../model/rewiring';
 import type { Text } from '../model/text';
 import type { Point } from '../model/workflow';
 import { activitiesOf } from '../model/workflow';
 import { exportBpmn, exportJson, exportPng, exportSvg } from '../picture/exports';
 import { t } from '../words/say';
-import type { actsOf } from './acts';
+import type { Acts } from './acts';
 import type { Autosave } from './autosave';
 import type { Command } from './commands';
 import { groupWords } from './commands';
@@ -23,12 +25,8 @@ export type Asking =
   | { readonly kind: 'help' }
   | { readonly kind: 'removal'; readonly dependents: readonly Text[] }
   | { readonly kind: 'place'; readonly places: readonly Place[] }
-  | {
-      readonly kind: 'add';
-      readonly at?: Point;
-      readonly from?: { readonly step: string; readonly port: string };
-      readonly line?: string;
-    }
+  | { readonly kind: 'menu'; readonly at: Point }
+  | { readonly kind: 'add'; readonly at?: Outlet }
   | { readonly kind: 'port'; readonly step: string }
   | { readonly kind: 'target'; readonly step: string; readonly port: string };
 
@@ -37,9 +35,8 @@ interface EditorState {
   readonly id: string;
   readonly session: ReturnType<typeof useSession>;
   readonly surroundings: ReturnType<typeof useSurroundings>;
-  readonly acts: ReturnType<typeof actsOf>;
+  readonly acts: Acts;
   readonly saving: Autosave;
-  readonly flow: Flow | undefined;
   /** The chosen step, when exactly one is chosen. */
   readonly chosenStep: string | undefined;
   readonly chosenCount: number;
@@ -53,27 +50,29 @@ interface EditorState {
   /** Puts the focus on the chosen step. */
   readonly stand: () => void;
   readonly see: (view: View) => void;
-  readonly openInspector: (step: string) => void;
+  readonly openInspector: (step: string, field?: Path) => void;
   readonly askPlace: () => void;
-  readonly showWhole: () => void;
+  readonly rename: (step: string) => void;
   readonly askPort: (step: string) => void;
 }
 
 /** Every command of the editor. Keys, the list of commands and the help all read this list. */
 export function commandsOf(editor: EditorState): readonly Command[] {
-  const { id, session, surroundings, acts, saving, flow, chosenStep, chosenCount, line, locked, canUndo, canRedo } =
-    editor;
-  const { setAsking, setPanel, setProblems, stand, see, openInspector, askPlace, askPort, showWhole } = editor;
+  const { id, session, surroundings, acts, saving, chosenStep, chosenCount, line, locked, canUndo, canRedo } = editor;
+  const { setAsking, setPanel, setProblems, stand, see, openInspector, askPlace, askPort, rename } = editor;
   const any = chosenCount > 0 || line !== undefined;
   return [
     {
       id: 'add',
-      label: t('Thêm bước sau bước đang chọn', 'Add a step after the chosen one'),
+      label:
+        line === undefined
+          ? t('Thêm bước sau bước đang chọn', 'Add a step after this one')
+          : t('Chèn bước vào đường đang chọn', 'Insert a step on this line'),
       icon: 'plus',
       group: groupWords.steps,
       keys: 'A',
       bare: true,
-      run: () => setAsking(line === undefined ? { kind: 'add' } : { kind: 'add', line }),
+      run: () => setAsking({ kind: 'add' }),
       disabled: locked,
     },
     {
@@ -83,13 +82,33 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       group: groupWords.steps,
       keys: 'F2',
       run: () => {
+        if (chosenStep !== undefined) rename(chosenStep);
+      },
+      disabled: locked || chosenStep === undefined,
+    },
+    {
+      id: 'inspect',
+      label: t('Thuộc tính của bước', 'Properties of the step'),
+      icon: 'settings',
+      group: groupWords.steps,
+      run: () => {
         if (chosenStep !== undefined) openInspector(chosenStep);
       },
       disabled: chosenStep === undefined,
     },
     {
+      id: 'phase',
+      label: t('Mở đầu giai đoạn tại đây', 'Begin a phase here'),
+      icon: 'listChecks',
+      group: groupWords.steps,
+      run: () => {
+        if (chosenStep !== undefined) openInspector(chosenStep, PhasePath);
+      },
+      disabled: locked || chosenStep === undefined,
+    },
+    {
       id: 'remove',
-      label: t('Xóa bước hoặc đường nối đang chọn', 'Remove the chosen step or line'),
+      label: line === undefined ? t('Xóa bước', 'Delete the step') : t('Xóa đường nối', 'Delete the line'),
       icon: 'trash',
       group: groupWords.steps,
       keys: 'Del',
@@ -112,52 +131,29 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'connect',
-      label: t('Nối bước đang chọn đến bước khác', 'Connect the chosen step to another'),
+      label: t('Nối đến bước khác', 'Connect to another step'),
       icon: 'link',
       group: groupWords.ways,
       keys: 'C',
       bare: true,
       run: () => {
-        if (chosenStep !== undefined) askPort(chosenStep);
+        const outlet = acts.chosenOutlet();
+        if (outlet !== undefined) setAsking({ kind: 'target', ...outlet });
+        else if (chosenStep !== undefined) askPort(chosenStep);
       },
-      disabled: locked || chosenStep === undefined,
-    },
-    {
-      id: 'insert',
-      label: t('Chèn bước vào đường đang chọn', 'Insert a step on the chosen line'),
-      icon: 'plus',
-      group: groupWords.ways,
-      run: () => {
-        if (line !== undefined) setAsking({ kind: 'add', line });
-      },
-      disabled: locked || line === undefined,
+      disabled: locked || (chosenStep === undefined && line === undefined),
     },
     {
       id: 'arrange',
-      label: t('Sắp xếp lại sơ đồ', 'Lay out the flowchart'),
+      label: t('Xếp lại vị trí cho Elsa Studio và BPMN', 'Renew the positions for Elsa Studio and BPMN'),
       icon: 'layoutGrid',
-      group: groupWords.view,
-      keys: 'Ctrl+Shift+L',
-      run: () => {
-        const first = activitiesOf(session.state().history.present)
-          .slice(0, 6)
-          .map((each) => ({ id: each.id }));
-        const show = (): void => void flow?.fitView({ maxZoom: 1, minZoom: 0.55, duration: 200, nodes: first });
-        void acts.arrange().then(() => requestAnimationFrame(show));
-      },
+      group: groupWords.procedure,
+      run: () => void acts.arrange(),
       disabled: locked,
     },
     {
-      id: 'fit',
-      label: t('Xem toàn bộ sơ đồ', 'Show the whole flowchart'),
-      icon: 'maximize',
-      group: groupWords.view,
-      keys: 'Ctrl+0',
-      run: showWhole,
-    },
-    {
       id: 'canvas',
-      label: t('Sơ đồ', 'Flowchart'),
+      label: t('Sơ đồ', 'Diagram'),
       icon: 'workflow',
       group: groupWords.view,
       keys: 'Ctrl+1',
@@ -170,22 +166,6 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       group: groupWords.view,
       keys: 'Ctrl+2',
       run: () => see('outline'),
-    },
-    {
-      id: 'both',
-      label: t('Sơ đồ và dàn ý', 'Flowchart and outline'),
-      icon: 'columns',
-      group: groupWords.view,
-      keys: 'Ctrl+3',
-      run: () => see('both'),
-    },
-    {
-      id: 'phases',
-      label: t('Giai đoạn', 'Phases'),
-      icon: 'listChecks',
-      group: groupWords.view,
-      keys: 'Ctrl+4',
-      run: () => see('phases'),
     },
     {
       id: 'panel',
@@ -276,6 +256,14 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       disabled: locked || chosenCount === 0,
     },
     {
+      id: 'paste',
+      label: t('Dán vào sau', 'Paste after this'),
+      icon: 'copy',
+      group: groupWords.edit,
+      run: () => acts.pasteClip(),
+      disabled: locked,
+    },
+    {
       id: 'duplicate',
       label: t('Nhân đôi bước', 'Duplicate steps'),
       icon: 'copy',
@@ -342,14 +330,14 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'svg',
-      label: t('Lưu sơ đồ thành ảnh SVG', 'Save the flowchart as SVG'),
+      label: t('Lưu sơ đồ thành ảnh SVG', 'Save the diagram as SVG'),
       icon: 'download',
       group: groupWords.procedure,
       run: () => exportSvg(session.state().history.present, surroundings),
     },
     {
       id: 'png',
-      label: t('Lưu sơ đồ thành ảnh PNG', 'Save the flowchart as PNG'),
+      label: t('Lưu sơ đồ thành ảnh PNG', 'Save the diagram as PNG'),
       icon: 'download',
       group: groupWords.procedure,
       run: () => void exportPng(session.state().history.present, surroundings),

@@ -1,14 +1,19 @@
+/** Pixels, as in designer.css. */
+export const InspectorWidth = 400;
+export const PaletteWidth = 180;
+
+/** On a narrow screen, the inspector lies over the diagram and there is no palette. */
+export const isNarrow = (): boolean => matchMedia('(max-width: 1000px)').matches;
+
 /** Finds a pane of the page. Each pane exists only once. */
 const part = (selector: string): HTMLElement | null => document.querySelector<HTMLElement>(`.designer ${selector}`);
 
 export const properties = (): HTMLElement | null => part('.inspector');
 
-/** Puts the focus on the step in the outline or in its phase. In other views, the canvas gets the focus. */
+/** Puts the focus on the step in the outline, or else on the diagram. */
 export function standOn(step: string | undefined): void {
   (
     part(`[role=tree] [data-row="${CSS.escape(step ?? '')}"]`) ??
-    part(`.phase-view [data-step="${CSS.escape(step ?? '')}"]`) ??
-    part('.phase-view button') ??
     part('.canvas-focus') ??
     part('[role=tree] [tabindex="0"]')
   )?.focus();

@@ -38,3 +38,10 @@ export function byCheck(problems: readonly Problem[]): ReadonlyMap<string, reado
   }
   return groups;
 }
+
+/** The diagram shows these by its lines and free outcomes. */
+const evidentChecks = new Set(['unconnected-outcome', 'unreachable-step', 'no-way-to-an-end']);
+
+/** The error that a step's card spells out. */
+export const errorToFillIn = (found: Found, step: string): Problem | undefined =>
+  found.of.get(step)?.find((problem) => problem.severity === 'error' && !evidentChecks.has(problem.check ?? ''));

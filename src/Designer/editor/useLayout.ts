@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { graphOf, layout } from '../canvas/layout';
+import { graphOf, layout } from '../positions/layout';
 import { checksumOf, storedChecksumOf } from '../model/arranged';
 import { useSession, useSessionState, useSurroundings, useWorkflow } from './context';
 import { workflowOf } from './session';
@@ -7,7 +7,7 @@ import { workflowOf } from './session';
 /** Milliseconds without an edit. */
 const Pause = 200;
 
-/** Lays the drawing out again after each change of its graph, until somebody places a card by hand. */
+/** Renews the positions in the file after each change of its graph, until somebody moves a step in another tool. */
 export function useLayout(): void {
   const session = useSession();
   const surroundings = useSurroundings();

@@ -1,8 +1,8 @@
-import { Base } from '../canvas/card';
+import { StepSize } from '../positions/layout';
 import type { Point } from '../model/workflow';
 
 /** The room for one card, including the gap to the next. */
-export const Across = Base + 72;
+export const Across = StepSize.width + 72;
 export const Down = 190;
 const MostSpread = 4;
 
@@ -50,7 +50,9 @@ export function placed(spots: readonly Spot[], across: boolean): readonly Point[
   const taken: Point[] = [];
   return turned.map(({ x, y }) => {
     const place = { x: Math.round(x * wide), y: Math.round(y * high + below(y)) };
-    while (taken.some((other) => Math.abs(other.x - place.x) < Base && Math.abs(other.y - place.y) < Down / 2))
+    while (
+      taken.some((other) => Math.abs(other.x - place.x) < StepSize.width && Math.abs(other.y - place.y) < Down / 2)
+    )
       place.x += Across;
     taken.push(place);
     return place;

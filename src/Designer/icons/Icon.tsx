@@ -152,5 +152,3 @@ export const Icon = ({ name, size = 18 }: { readonly name: IconName; readonly si
     dangerouslySetInnerHTML={{ __html: inner[name] }}
   />
 );
-
-export const iconInner = (name: IconName): string => inner[name];

@@ -4,17 +4,28 @@ import type { IconName } from './Icon';
 import { iconNamed } from './Icon';
 
 /** The groups of the palette. */
-type Group = 'people' | 'system' | 'ways' | 'bounds';
+type Group = 'common' | 'people' | 'system' | 'ways' | 'bounds';
 export const groups: readonly { readonly id: Group; readonly label: Text }[] = [
+  { id: 'common', label: { vi: 'Hay dùng', en: 'Common' } },
   { id: 'people', label: { vi: 'Người làm', en: 'People' } },
-  { id: 'system', label: { vi: 'Tự động', en: 'By itself' } },
-  { id: 'ways', label: { vi: 'Rẽ và gặp', en: 'Ways' } },
+  { id: 'system', label: { vi: 'Tự động', en: 'Automatic' } },
+  { id: 'ways', label: { vi: 'Rẽ và gặp', en: 'Branches' } },
   { id: 'bounds', label: { vi: 'Bắt đầu, kết thúc', en: 'Start and end' } },
 ];
 
 export const iconOf = (kind: StepKind | undefined): IconName => iconNamed(kind?.icon ?? '');
 
+const common = [
+  'Procedures.Task',
+  'Procedures.Approval',
+  'Procedures.Vote',
+  'Procedures.Document',
+  'Elsa.FlowDecision',
+  'Elsa.Finish',
+];
+
 export function groupOf(kind: StepKind): Group {
+  if (common.includes(kind.type)) return 'common';
   if (kind.isHuman) return 'people';
   if (kind.isStart || kind.isTerminal) return 'bounds';
   return kind.type.startsWith('Elsa.') ? 'ways' : 'system';
@@ -22,3 +33,5 @@ export function groupOf(kind: StepKind): Group {
 
 /** Control steps only direct the case, and nobody works on them. They get small cards. */
 export const isControl = (type: string): boolean => type.startsWith('Elsa.');
+
+export const isEnd = (type: string): boolean => type === 'Elsa.Finish' || type === 'Elsa.End';

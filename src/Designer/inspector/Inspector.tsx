@@ -132,10 +132,7 @@ export function Inspector({
           <div className="inspector-body">
             <h2>{t(`${chosen.length} bước đang chọn`, `${chosen.length} steps chosen`)}</h2>
             <p className="hint">
-              {t(
-                'Kéo một bước để dời cả nhóm; Ctrl+C để chép sang quy trình khác; Del để xóa.',
-                'Drag one to move all; Ctrl+C copies to another procedure; Del removes.',
-              )}
+              {t('Ctrl+C để chép sang quy trình khác; Del để xóa.', 'Ctrl+C copies to another procedure; Del removes.')}
             </p>
           </div>
         ) : activity === undefined ? (

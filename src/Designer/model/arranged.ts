@@ -17,6 +17,3 @@ export function storedChecksumOf(workflow: Workflow): number | undefined {
 const Path = ['root', 'metadata', 'arranged'];
 
 export const placedByLayout = (workflow: Workflow): Workflow => withValueAt(workflow, Path, checksumOf(workflow));
-
-export const placedByHand = (workflow: Workflow): Workflow =>
-  storedChecksumOf(workflow) === undefined ? workflow : withValueAt(workflow, Path, undefined);

@@ -1,4 +1,3 @@
-import { placedByHand } from './arranged';
 import { withCircleStep } from './circle';
 import type { Json, JsonObject, Path } from './json';
 import { isList, isObject, objectOf, objectsOf, same, stringOf, stringsOf, withValueAt } from './json';
@@ -235,14 +234,6 @@ export const move =
       withActivities(workflow, activities),
       connectionsOf(workflow).map((line) => bent(line, places, workflow)),
     );
-  };
-
-/** A person moves cards. The automatic layout leaves the drawing alone from then on. */
-export const moveByHand =
-  (places: ReadonlyMap<string, Point>): Edit =>
-  (workflow) => {
-    const moved = move(places)(workflow);
-    return moved === workflow ? workflow : placedByHand(moved);
   };
 
 /** The bends of a line move if both its ends move. They are dropped if only one end moves. */

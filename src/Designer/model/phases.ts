@@ -4,6 +4,8 @@ import { textOf } from './text';
 import type { Activity, Workflow } from './workflow';
 import { activitiesOf } from './workflow';
 
+export const PhasePath = ['metadata', 'phase'];
+
 /** The name of the phase that begins at this step. */
 export function phaseAt(step: Activity): Text | undefined {
   const name = textOf(objectOf(step.metadata)['phase']);
@@ -11,7 +13,7 @@ export function phaseAt(step: Activity): Text | undefined {
 }
 
 export const withPhase = (step: Activity, name: Text | undefined): Activity =>
-  withValueAt(step, ['metadata', 'phase'], name && { ...name });
+  withValueAt(step, PhasePath, name && { ...name });
 
 export const hasPhases = (workflow: Workflow): boolean =>
   activitiesOf(workflow).some((step) => phaseAt(step) !== undefined);

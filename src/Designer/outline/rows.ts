@@ -2,6 +2,7 @@ import { stringsOf } from '../model/json';
 import type { Kinds, Port } from '../model/kinds';
 import { portsOf } from '../model/kinds';
 import { mainWayOf } from '../model/phases';
+import { openEndOf } from '../model/rewiring';
 import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, portOf, unwrapped } from '../model/workflow';
 
@@ -98,8 +99,8 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
     );
   };
 
-  // the main way takes another port where the straight one would miss the procedure's first result
-  const end = mainEndOf(workflow);
+  // the main way takes another port where the straight one would miss the procedure's first result, or a draft's open end
+  const end = openEndOf(workflow, kinds) ?? mainEndOf(workflow);
   const towardsEnd = (activity: Activity): string | undefined => {
     const port = waysOf(activity).find((way) => way.id === mainWayOf(activity));
     const chosen = port && target(activity, port);

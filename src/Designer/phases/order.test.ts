@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { checksumOf, placedByLayout, storedChecksumOf } from '../model/arranged';
-import { copied, move, moveByHand, paste, remove } from '../model/edits';
+import { copied, move, paste, remove } from '../model/edits';
 import { merged } from '../model/merge';
 import { phaseAt } from '../model/phases';
 import type { Workflow } from '../model/workflow';
@@ -44,7 +44,8 @@ it('begins no second phase at a pasted step', () => {
 });
 
 it('keeps what one editor moved by hand when the layout moved it for the other', () => {
-  const byHand = moveByHand(new Map([['verify', { x: 900, y: 900 }]]))(discipline);
+  const moved = move(new Map([['verify', { x: 900, y: 900 }]]))(discipline);
+  const byHand = { ...moved, root: { ...moved.root, metadata: {} } };
   const byLayout = placedByLayout(move(new Map([['verify', { x: 0, y: 5000 }]]))(discipline));
   const seen = { sent: discipline, stored: discipline };
   for (const { workflow, questions } of [merged(seen, byHand, byLayout), merged(seen, byLayout, byHand)]) {

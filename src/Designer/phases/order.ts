@@ -25,7 +25,7 @@ const Opening = text('Mở đầu', 'Opening');
 const Other = text('Trường hợp khác', 'Other cases');
 
 /** Groups the steps by phase, without the start. The host does the same. Tests compare both with tests/Examples/drawings/phases.txt. */
-export function phasesOf(workflow: Workflow, kinds: Kinds): readonly Phase[] {
+export function phasesOf(workflow: Workflow, kinds: Kinds, rows = rowsOf(workflow, kinds)): readonly Phase[] {
   const phases: (Phase & { readonly steps: NumberedStep[] })[] = [];
   let previous: StepRow | undefined;
   const nameAt = (step: NumberedStep): Text | undefined => {
@@ -35,7 +35,7 @@ export function phasesOf(workflow: Workflow, kinds: Kinds): readonly Phase[] {
     // no line leads here: an interrupt does, or the step is not connected yet
     return previous.next === undefined && phases.at(-1)?.name !== Other ? Other : undefined;
   };
-  for (const row of rowsOf(workflow, kinds)) {
+  for (const row of rows) {
     if (row.kind !== 'step' || row.number === '') continue;
     const step = { ...row, activity: activityOf(workflow, row.id) as Activity };
     if (step.level === 1) {

@@ -1,45 +1,66 @@
-import { useEffect, useMemo, useRef } from 'react';
+import type { MouseEvent } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Surroundings } from '../api/vocabulary';
+import { deadlineCaption } from '../diagram/captions';
+import { diagramOf } from '../diagram/diagram';
+import { pathTreeOf } from '../diagram/paths';
+import { UnfoldAll } from '../diagram/UnfoldAll';
+import { useFolding } from '../diagram/useFolding';
+import { useWidth } from '../diagram/useWidth';
 import type { Workflow } from '../model/workflow';
 import type { Mark } from './svg';
 import { svgOf } from './svg';
 
-/** A read-only flowchart with marks at its steps, scrolled to the first step of `show`. The page explains the marks in text. */
-export function Drawing({
-  workflow,
-  surroundings,
-  marks,
-  label,
-  show,
-}: {
+interface DrawingProps {
   readonly workflow: Workflow;
   readonly surroundings: Surroundings;
   readonly marks: ReadonlyMap<string, Mark>;
   readonly label: string;
+  /** The step to scroll to. */
   readonly show?: string | undefined;
-}) {
+}
+
+/** A read-only diagram with marks at its steps. Side paths with a mark are unfolded. The page explains the marks in text. */
+export function Drawing({ workflow, surroundings, marks, label, show }: DrawingProps) {
   const frame = useRef<HTMLDivElement>(null);
-  const picture = useMemo(() => svgOf(workflow, surroundings, marks).svg, [workflow, surroundings, marks]);
-  useEffect(() => {
-    const box =
-      show === undefined
-        ? undefined
-        : frame.current?.querySelector(`[data-step="${CSS.escape(show)}"]`)?.getBoundingClientRect();
-    const own = frame.current?.getBoundingClientRect();
-    if (box !== undefined && own !== undefined)
-      frame.current?.scrollBy({
-        left: box.left + box.width / 2 - own.left - own.width / 2,
-        top: box.top + box.height / 2 - own.top - own.height / 2,
-      });
-  }, [show, picture]);
+  const [width, measured] = useWidth();
+  const [target, setTarget] = useState<string>();
+  const tree = useMemo(() => pathTreeOf(workflow, surroundings.kinds), [workflow, surroundings]);
+  const folding = useFolding(tree, [...marks.keys(), show ?? '', target ?? '']);
+  const { isUnfolded } = folding;
+  const picture = useMemo(() => {
+    const diagram = diagramOf(tree, { width, isUnfolded, caption: deadlineCaption(surroundings) });
+    const shown = target === undefined ? marks : new Map(marks).set(target, { ...marks.get(target), tone: 'target' });
+    return svgOf(diagram, label, shown);
+  }, [tree, width, isUnfolded, surroundings, label, marks, target]);
+  useEffect(() => scrollToStep(frame.current, show), [show, width]);
+  useEffect(() => scrollToStep(frame.current, target), [target]);
+
+  const pressChip = (event: MouseEvent): void => {
+    const { folds, leadsTo } = (event.target as Element).closest('g')?.dataset ?? {};
+    if (folds !== undefined) folding.set(folds, !isUnfolded(folds));
+    setTarget(leadsTo);
+  };
   return (
-    <div
-      className="drawing"
-      ref={frame}
-      role="region"
-      aria-label={label}
-      tabIndex={0}
-      dangerouslySetInnerHTML={{ __html: picture }}
-    />
+    <div ref={measured}>
+      <div
+        className="drawing"
+        ref={frame}
+        role="region"
+        aria-label={label}
+        tabIndex={0}
+        onClick={pressChip}
+        dangerouslySetInnerHTML={{ __html: picture }}
+      />
+      <UnfoldAll folding={folding} />
+    </div>
   );
+}
+
+/** Scrolls the frame, and leaves the page where it is. */
+function scrollToStep(frame: HTMLElement | null, step = ''): void {
+  const card = frame?.querySelector(`[data-step="${CSS.escape(step)}"]`)?.getBoundingClientRect();
+  if (frame === null || card === undefined) return;
+  const middle = frame.getBoundingClientRect().top + frame.clientHeight / 2;
+  frame.scrollBy({ top: card.top + card.height / 2 - middle });
 }

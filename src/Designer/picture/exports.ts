@@ -1,7 +1,11 @@
 import { bundleOf } from '../api/bundles';
 import type { Surroundings } from '../api/vocabulary';
+import { deadlineCaption } from '../diagram/captions';
+import { diagramOf } from '../diagram/diagram';
+import { pathTreeOf } from '../diagram/paths';
 import type { Workflow } from '../model/workflow';
-import { t } from '../words/say';
+import { nameOf } from '../model/workflow';
+import { t, words } from '../words/say';
 import { svgOf } from './svg';
 
 function save(content: Blob, name: string): void {
@@ -35,12 +39,24 @@ export async function exportBpmn(workflow: Workflow, surroundings: Surroundings)
   save(new Blob([toBpmn(workflow, surroundings)], { type: 'application/xml' }), fileName(workflow, 'bpmn'));
 }
 
+const PictureWidth = 1280;
+
+/** The diagram with every side path. */
+function pictureOf(
+  workflow: Workflow,
+  surroundings: Surroundings,
+): { readonly svg: string; readonly width: number; readonly height: number } {
+  const options = { width: PictureWidth, isUnfolded: () => true, caption: deadlineCaption(surroundings) };
+  const diagram = diagramOf(pathTreeOf(workflow, surroundings.kinds), options);
+  return { svg: svgOf(diagram, words(nameOf(workflow))), width: diagram.width, height: diagram.height };
+}
+
 export const exportSvg = (workflow: Workflow, surroundings: Surroundings): void =>
-  save(new Blob([svgOf(workflow, surroundings).svg], { type: 'image/svg+xml' }), fileName(workflow, 'svg'));
+  save(new Blob([pictureOf(workflow, surroundings).svg], { type: 'image/svg+xml' }), fileName(workflow, 'svg'));
 
 /** Exports twice as many pixels as on screen, or fewer if a browser could not hold so large a picture. */
 export async function exportPng(workflow: Workflow, surroundings: Surroundings): Promise<void> {
-  const { svg, width, height } = svgOf(workflow, surroundings);
+  const { svg, width, height } = pictureOf(workflow, surroundings);
   const image = new Image();
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
   await image.decode();

@@ -1,14 +1,12 @@
-import type { Surroundings } from '../api/vocabulary';
-import { captionOf } from '../canvas/caption';
-import { Fonts } from '../canvas/card';
-import { geometryOf } from '../canvas/geometry';
-import { rounded } from '../canvas/path';
-import { iconInner } from '../icons/Icon';
-import { iconOf, isControl } from '../icons/kinds';
-import type { Workflow } from '../model/workflow';
-import { nameOf } from '../model/workflow';
-
-import { words } from '../words/say';
+import { actors } from '../diagram/actors';
+import type { Box, Card, PlacedChip } from '../diagram/cards';
+import { CardPadding, ChipPadding } from '../diagram/cards';
+import type { Arrow, Band, Diagram } from '../diagram/diagram';
+import { BandPadding } from '../diagram/diagram';
+import { svgPathOf } from '../diagram/routes';
+import type { Font } from '../diagram/text';
+import { LineHeight, NameFont, SmallFont, fontFamily, widthOf } from '../diagram/text';
+import type { Point } from '../model/workflow';
 
 const escape = (value: string): string =>
   value.replace(
@@ -18,7 +16,7 @@ const escape = (value: string): string =>
 
 /** A mark on a step: a border, and a short word in its corner. */
 export interface Mark {
-  readonly tone: 'now' | 'passed' | 'changed' | 'added' | 'gone' | 'missed';
+  readonly tone: 'now' | 'passed' | 'changed' | 'added' | 'gone' | 'missed' | 'target';
   readonly note?: string;
 }
 const tones = {
@@ -28,90 +26,106 @@ const tones = {
   added: ['#2b6a4b', '#e8f2ec'],
   gone: ['#a4161a', '#fbeaea'],
   missed: ['#8a5a00', '#fff'],
+  target: ['#1d1b19', '#ffd166'],
 } as const;
 
-/** Draws the flowchart as a standalone picture on white, for print, papers and comparisons. */
-export function svgOf(
-  workflow: Workflow,
-  { kinds, vocabulary }: Surroundings,
-  marks: ReadonlyMap<string, Mark> = new Map(),
-): { readonly svg: string; readonly width: number; readonly height: number } {
-  const { cards: placed, lines } = geometryOf(workflow, kinds, (step) =>
-    captionOf(step, workflow, { kinds, vocabulary }),
-  );
-  const all = [
-    ...placed.flatMap(({ x, y, card }) => [
-      { x, y },
-      { x: x + card.width, y: y + card.height },
-    ]),
-    ...lines.flatMap((line) => line.points),
-  ];
-  const margin = 32;
-  const [left, top] = [
-    Math.min(0, ...all.map((point) => point.x)) - margin,
-    Math.min(0, ...all.map((point) => point.y)) - margin - 40,
-  ];
-  const [right, bottom] = [
-    Math.max(0, ...all.map((point) => point.x)) + margin,
-    Math.max(0, ...all.map((point) => point.y)) + margin,
-  ];
-  const cards = placed.map(({ activity, card, x, y }) => {
-    const control = isControl(activity.type);
-    const body = card.face;
-    const kind = kinds.get(activity.type);
-    const captionTop = 39 + card.nameLines.length * Fonts.name.line;
-    const put = (value: string, dx: number, dy: number, size: number, extra = '') =>
-      `<text x="${x + dx}" y="${y + dy}" font-size="${size}" ${extra}>${escape(value)}</text>`;
-    const ports = card.portLines
-      .map((label, index) => {
-        const width = card.width / card.ports.length;
+const Ink = '#1d1b19';
+const Soft = '#5b5651';
+const Baseline = 11;
 
-        return (
-          `<line x1="${x + width * index}" y1="${y + body}" x2="${x + width * (index + 1)}" y2="${y + body}" stroke="#ddd7cf"/>${index > 0 ? `<line x1="${x + width * index}" y1="${y + body}" x2="${x + width * index}" y2="${y + card.height}" stroke="#ddd7cf"/>` : ''}` +
-          label
-            .map(
-              (each, row) =>
-                `<text x="${x + width * (index + 0.5)}" y="${y + body + (label.length === 1 ? 21 : 14 + row * Fonts.port.line)}" font-size="11.5" text-anchor="middle">${escape(each)}</text>`,
-            )
-            .join('')
-        );
-      })
-      .join('');
-    const mark = marks.get(activity.id);
-    const [edge, ground] = mark === undefined ? ['#8d857c', control ? '#f1ede7' : '#fff'] : tones[mark.tone];
-    const corner =
-      activity.type === 'Elsa.Start' || activity.type === 'Elsa.End' || activity.type === 'Elsa.Finish' ? 24 : 10;
-    return (
-      `<g data-step="${escape(activity.id)}"><rect x="${x}" y="${y}" width="${card.width}" height="${card.height}" rx="${corner}" fill="${ground}" stroke="${edge}"${mark === undefined ? '' : ' stroke-width="2.5"'}/>` +
-      (mark?.note === undefined
-        ? ''
-        : `<text x="${x + card.width - 10}" y="${y + 21}" font-size="12" font-weight="600" text-anchor="end" fill="${edge}">${escape(mark.note)}</text>`) +
-      `<g transform="translate(${x + 12},${y + 9}) scale(0.62)" fill="none" stroke="#5b5651" stroke-width="2" stroke-linecap="round" stroke-linejoin="round">${iconInner(iconOf(kind))}</g>` +
-      put(kind === undefined ? activity.type : words(kind.name), 32, 21, 11.5, 'fill="#5b5651"') +
-      card.nameLines.map((line, row) => put(line, 12, 40 + row * Fonts.name.line, 14, 'font-weight="600"')).join('') +
-      card.captionLines
-        .map((line, row) => put(line, 12, captionTop + row * Fonts.caption.line, 11.5, 'fill="#5b5651"'))
-        .join('') +
-      ports +
-      '</g>'
-    );
+/** The border and the ground of a card without a mark. */
+const shapes = {
+  step: ['#bdb5ab', '#fff'],
+  control: ['#bdb5ab', '#ece7e0'],
+  end: [Soft, '#ece7e0'],
+  goal: ['#2b6a4b', '#fff'],
+} as const;
+
+type Attributes = Readonly<Record<string, string | number | undefined>>;
+
+function element(name: string, attributes: Attributes, ...children: readonly string[]): string {
+  const given = Object.entries(attributes).filter(([, value]) => value !== undefined);
+  const written = given.map(([key, value]) => ` ${key}="${escape(`${value}`)}"`);
+  return `<${name}${written.join('')}>${children.join('')}</${name}>`;
+}
+
+const rect = ({ x, y, width, height }: Box, look: Attributes): string =>
+  element('rect', { x, y, width, height, ...look });
+
+function text(lines: readonly string[], { x, y }: Point, font: Font, look: Attributes = {}): string {
+  const shared = { x, 'font-size': font.size, 'font-weight': font.weight, ...look };
+  return lines
+    .map((line, row) => element('text', { ...shared, y: y + Baseline + row * LineHeight }, escape(line)))
+    .join('');
+}
+
+/** Draws a diagram as a standalone picture on white. */
+export function svgOf(diagram: Diagram, title: string, marks: ReadonlyMap<string, Mark> = new Map()): string {
+  const { width, height } = diagram;
+  const size = { width, height, viewBox: `0 0 ${width} ${height}` };
+  const tip = { id: 'tip', refX: 5, refY: 2.5, markerWidth: 5, markerHeight: 5 };
+  return element(
+    'svg',
+    { xmlns: 'http://www.w3.org/2000/svg', ...size, 'font-family': fontFamily, fill: Ink, role: 'img' },
+    element('title', {}, escape(title)),
+    element('marker', tip, element('path', { d: 'M0,0L5,2.5L0,5z', fill: Soft })),
+    element('rect', { width, height, fill: '#fff' }),
+    ...diagram.bands.map(bandSvg),
+    ...diagram.arrows.map(arrowSvg),
+    ...diagram.cards.map((card) => cardSvg(card, marks.get(card.id))),
+  );
+}
+
+const bandSvg = (band: Band): string =>
+  rect(band, { rx: 8, fill: '#f6f3ee' }) +
+  text(band.titleLines, { x: band.x + ChipPadding, y: band.y + BandPadding }, NameFont);
+
+const arrowSvg = ({ points, isSide }: Arrow): string =>
+  element('path', {
+    d: svgPathOf(points),
+    fill: 'none',
+    stroke: Soft,
+    'stroke-width': 1.4,
+    'stroke-dasharray': isSide ? '4 3' : undefined,
+    'marker-end': 'url(#tip)',
   });
-  const width = Math.ceil(right - left);
-  const height = Math.ceil(bottom - top);
-  return {
-    width,
-    height,
-    svg:
-      `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="${left} ${top} ${width} ${height}" font-family="system-ui, 'Segoe UI', Roboto, 'Noto Sans', sans-serif" fill="#1d1b19" role="img"><title>${escape(words(nameOf(workflow)))}</title>` +
-      `<defs><marker id="a" viewBox="0 0 10 10" refX="8.5" refY="5" markerWidth="7" markerHeight="7" orient="auto"><path d="M0,0.8 L9,5 L0,9.2 z" fill="#5b5651"/></marker></defs>` +
-      `<rect x="${left}" y="${top}" width="${width}" height="${height}" fill="#fff"/><text x="${left + margin}" y="${top + margin + 6}" font-size="20" font-weight="650">${escape(words(nameOf(workflow)))}</text>` +
-      lines
-        .map(
-          ({ points }) =>
-            `<path d="${rounded(points)}" fill="none" stroke="#5b5651" stroke-width="1.5" marker-end="url(#a)"/>`,
-        )
-        .join('') +
-      cards.join('') +
-      '</svg>',
-  };
+
+function cardSvg(card: Card, mark: Mark | undefined): string {
+  const { width, height, nameLines, captionLines } = card;
+  const [stroke, fill] = mark === undefined ? shapes[card.shape] : tones[mark.tone];
+  const isStep = card.shape === 'step';
+  const x = isStep ? CardPadding.left : width / 2;
+  const y = (height - (nameLines.length + captionLines.length) * LineHeight) / 2;
+  const anchor = { 'text-anchor': isStep ? 'start' : 'middle' };
+  const corner = [mark?.note, card.number].filter(Boolean).join(' · ');
+  const face = element(
+    'g',
+    { 'data-step': card.id },
+    element('rect', { width, height, rx: isStep ? 5 : 16, fill, stroke, 'stroke-width': mark === undefined ? 1 : 2 }),
+    isStep ? element('rect', { width: 4, height, rx: 2, fill: actors[card.actor].colour }) : '',
+    corner === '' ? '' : cornerSvg(corner, width, mark === undefined ? Soft : stroke),
+    text(nameLines, { x, y }, NameFont, anchor),
+    text(captionLines, { x, y: y + nameLines.length * LineHeight }, SmallFont, { ...anchor, fill: Soft }),
+  );
+  const chips = card.chips.map((chip) => chipSvg(chip, card.id));
+  return element('g', { transform: `translate(${card.x},${card.y})` }, face, ...chips);
+}
+
+function cornerSvg(words: string, cardWidth: number, colour: string): string {
+  const width = Math.ceil(widthOf(words, SmallFont)) + ChipPadding;
+  const box = { x: cardWidth - width - ChipPadding, y: -8, width, height: 12 };
+  const start = { x: box.x + ChipPadding / 2, y: box.y - 1 };
+  return rect(box, { rx: 6, fill: '#fff' }) + text([words], start, SmallFont, { fill: colour });
+}
+
+function chipSvg(chip: PlacedChip, step: string): string {
+  const folds = chip.kind === 'fold' || chip.kind === 'unfold';
+  const y = chip.y + (chip.height - chip.lines.length * LineHeight) / 2;
+  return element(
+    'g',
+    { 'data-folds': folds ? step : undefined, 'data-leads-to': chip.exit?.targets[0], cursor: 'pointer' },
+    element('title', {}, escape(chip.details ?? chip.text)),
+    rect(chip, { rx: 8, fill: '#e8e2d9' }),
+    text(chip.lines, { x: chip.x + ChipPadding, y }, SmallFont, { fill: Soft }),
+  );
 }

@@ -1,7 +1,7 @@
 import type { Bundled } from '../api/bundles';
 import { previewBundle } from '../api/bundles';
 import type { Vocabulary } from '../api/vocabulary';
-import { graphOf, layout } from '../canvas/layout';
+import { graphOf, layout } from '../positions/layout';
 import { asToday, waysOf } from '../elsa/reading';
 import type { Json } from '../model/json';
 import { isList, isObject, objectOf, objectsOf } from '../model/json';

@@ -6,11 +6,7 @@ import { activitiesOf, activityOf, connectionsOf, positionOf, verticesOf } from 
 import { phasesOf } from '../phases/order';
 import { shipped, shippedKinds as kinds } from '../test/shipped';
 import { surroundings } from '../test/surroundings';
-import { captionOf } from './caption';
-import { geometryOf } from './geometry';
-import { graphOf, layout } from './layout';
-import { middle, rounded, route } from './path';
-import { nearest } from './spatial';
+import { StepSize, graphOf, layout } from './layout';
 
 const admission = shipped('admission');
 const around = { ...surroundings, kinds };
@@ -18,7 +14,7 @@ const heaped = move(new Map(activitiesOf(admission).map((step) => [step.id, { x:
 const laid = (await layout(graphOf(heaped, around)))(heaped);
 
 describe('layout', () => {
-  const { cards, lines } = geometryOf(laid, kinds, (step) => captionOf(step, laid, around));
+  const cards = activitiesOf(laid).map((activity) => ({ activity, ...positionOf(activity), card: StepSize }));
   const touched = (a: Point, b: Point) =>
     cards
       .filter(
@@ -36,7 +32,7 @@ describe('layout', () => {
   });
 
   it('leads no line through a card', () => {
-    for (const { points } of lines)
+    for (const points of connectionsOf(laid).map(verticesOf))
       expect(points.slice(1).flatMap((to, index) => touched(points[index]!, to))).toEqual([]);
   });
 
@@ -78,36 +74,5 @@ describe('layout', () => {
       y: verticesOf(line)[0]!.y - 10,
     });
     expect(verticesOf(connectionsOf(move(new Map([[from.id, by(from)]]))(laid))[at]!)).toEqual([]);
-  });
-});
-
-describe('lines', () => {
-  it('run straight between cards that stand under each other, around the side when they go up', () => {
-    expect(route({ x: 0, y: 100 }, { x: 0, y: 160 }, [], false, 0)).toHaveLength(2);
-    const up = route({ x: 0, y: 500 }, { x: 0, y: 100 }, [], false, 0);
-    expect(Math.max(...up.map((point) => point.x))).toBeGreaterThan(130);
-    expect(rounded(up)).not.toContain('NaN');
-    expect(
-      middle([
-        { x: 0, y: 0 },
-        { x: 0, y: 10 },
-        { x: 30, y: 10 },
-      ]),
-    ).toEqual({ x: 10, y: 10 });
-  });
-});
-
-describe('arrows', () => {
-  const places = new Map([
-    ['below', { x: 0, y: 200 }],
-    ['aside', { x: 300, y: 10 }],
-    ['far', { x: 0, y: 400 }],
-    ['left', { x: -300, y: -20 }],
-  ]);
-  it('go to the nearest step in their direction', () => {
-    expect(nearest({ x: 0, y: 0 }, 'down', places)).toBe('below');
-    expect(nearest({ x: 0, y: 0 }, 'right', places)).toBe('aside');
-    expect(nearest({ x: 0, y: 0 }, 'left', places)).toBe('left');
-    expect(nearest({ x: 0, y: 0 }, 'up', new Map([['below', { x: 0, y: 200 }]]))).toBeUndefined();
   });
 });

@@ -3,13 +3,14 @@ import type { Surroundings } from '../api/vocabulary';
 import { placedByLayout } from '../model/arranged';
 import type { Edit } from '../model/edits';
 import { arrange } from '../model/edits';
-import { Overdue } from '../model/kinds';
+import type { Port } from '../model/kinds';
+import { Overdue, portsOf } from '../model/kinds';
 import type { Activity, Point, Workflow } from '../model/workflow';
 import { activitiesOf, connectionsOf, lineId, portOf } from '../model/workflow';
 import { phasesOf } from '../phases/order';
-import { captionOf } from './caption';
-import type { Card } from './card';
-import { Base, cardOf, portPlace } from './card';
+
+/** The room that a step gets in Elsa Studio and in a BPMN tool. */
+export const StepSize = { width: 260, height: 104 };
 
 const Options: LayoutOptions = {
   'elk.algorithm': 'layered',
@@ -34,16 +35,15 @@ const Options: LayoutOptions = {
 const MostStraightened = 150;
 
 /** The input for ELK. Drawings with equal graphs get equal layouts. */
-export function graphOf(workflow: Workflow, surroundings: Surroundings): ElkNode {
-  const { kinds } = surroundings;
-  const cardFor = (step: Activity): Card => cardOf(step, kinds.get(step.type), captionOf(step, workflow, surroundings));
+export function graphOf(workflow: Workflow, { kinds }: Surroundings): ElkNode {
+  const exitsOf = (step: Activity): readonly Port[] => portsOf(step, kinds.get(step.type));
   const steps = phasesOf(workflow, kinds).flatMap((phase, index) =>
     phase.steps.map((step) => ({ ...step, phase: index + 1 })),
   );
   const starts = activitiesOf(workflow).filter((step) => step.type === 'Elsa.Start');
   const children = [
-    ...starts.map((start) => nodeOf(start.id, cardFor(start), 0, 0)),
-    ...steps.map((step, index) => nodeOf(step.id, cardFor(step.activity), step.phase, step.level === 1 ? 0 : index)),
+    ...starts.map((start) => nodeOf(start.id, exitsOf(start), 0, 0)),
+    ...steps.map((step, index) => nodeOf(step.id, exitsOf(step.activity), step.phase, step.level === 1 ? 0 : index)),
   ];
   const ports = new Set(children.flatMap((node) => node.ports ?? []).map((port) => port.id));
   const lines = connectionsOf(workflow).map((line) => ({
@@ -65,8 +65,8 @@ export function graphOf(workflow: Workflow, surroundings: Surroundings): ElkNode
 const topPort = (step: string): string => `${step} top`;
 const bottomPort = (step: string): string => `${step} bottom`;
 
-function nodeOf(id: string, card: Card, phase: number, column: number): ElkNode {
-  const { width, height } = card;
+function nodeOf(id: string, exits: readonly Port[], phase: number, column: number): ElkNode {
+  const { width, height } = StepSize;
   const port = (name: string, side: string, at: Point) => ({
     id: name,
     ...at,
@@ -86,8 +86,11 @@ function nodeOf(id: string, card: Card, phase: number, column: number): ElkNode 
     ports: [
       port(topPort(id), 'NORTH', { x: width / 2, y: 0 }),
       port(bottomPort(id), 'SOUTH', { x: width / 2, y: height }),
-      ...card.ports.map((exit) => port(`${id}:${exit.id}`, 'SOUTH', portPlace(card, exit.id))),
-      ...(card.overdue ? [port(`${id}:${Overdue}`, 'EAST', portPlace(card, Overdue))] : []),
+      ...exits.map((exit, index) =>
+        exit.id === Overdue
+          ? port(`${id}:${exit.id}`, 'EAST', { x: width, y: height / 2 })
+          : port(`${id}:${exit.id}`, 'SOUTH', { x: (width * (index + 1)) / (exits.length + 1), y: height }),
+      ),
     ],
   };
 }
@@ -103,11 +106,11 @@ const spineOf = (steps: readonly string[]): ElkExtendedEdge[] =>
       layoutOptions: { 'elk.layered.priority.straightness': '1000' },
     }));
 
-/** Lets ELK place the cards and route the lines. The first card comes to the origin. */
+/** Lets ELK find the positions and bends that the file keeps for other tools. The first step comes to the origin. */
 export async function layout(graph: ElkNode): Promise<Edit> {
   const { elk } = await import('./elkWorker');
   const { children = [], edges = [] }: ElkNode = await elk.layout(graph);
-  const positionOf = ({ x = 0, y = 0, width = Base }: Partial<ElkNode>): Point => ({ x: x + (width - Base) / 2, y });
+  const positionOf = ({ x = 0, y = 0 }: Partial<ElkNode>): Point => ({ x, y });
   const origin = positionOf(children[0] ?? {});
   const shifted = ({ x, y }: Point): Point => ({ x: Math.round(x - origin.x), y: Math.round(y - origin.y) });
   const places = new Map(children.map((node) => [node.id, shifted(positionOf(node))]));

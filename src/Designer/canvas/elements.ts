@@ -1,0 +1,115 @@
+import { Position } from '@xyflow/react';
+import type { Surroundings } from '../api/vocabulary';
+import type { Diagram } from '../diagram/diagram';
+import type { PathStep, PathTree } from '../diagram/paths';
+import type { Found } from '../editor/problems';
+import { worstOf } from '../editor/problems';
+import { labelOf, notesOf } from '../model/workflow';
+import { deadlineWords, whoWords } from '../words/describe';
+import { t, words } from '../words/say';
+import type { LineType } from './Line';
+import type { StepFace, StepNodeType } from './StepNode';
+
+interface Selection {
+  readonly steps: readonly string[];
+  readonly line: string | undefined;
+  readonly highlighted: readonly string[];
+  readonly renaming: string | undefined;
+}
+
+type Elements = { readonly nodes: StepNodeType[]; readonly edges: LineType[] };
+
+/** Returns the previous object of a key while its content is the same. */
+function reusing<T>(): (key: string, value: T) => T {
+  const known = new Map<string, { readonly json: string; readonly value: T }>();
+  return (key, value) => {
+    const json = JSON.stringify(value);
+    const before = known.get(key);
+    if (before?.json === json) return before.value;
+    known.set(key, { json, value });
+    return value;
+  };
+}
+
+/** Turns diagrams into React Flow's nodes and edges. What is unchanged keeps its object, so React does not draw it again. */
+export function elementMaker(
+  surroundings: Surroundings,
+): (diagram: Diagram, tree: PathTree, found: Found, selection: Selection) => Elements {
+  const reuseFace = reusing<StepFace>();
+  const reuseNode = reusing<StepNodeType>();
+  const reuseEdge = reusing<LineType>();
+
+  return ({ cards, arrows }, tree, found, selection) => {
+    const stepOf = (id: string): PathStep => tree.steps.get(id) as PathStep;
+    const nameOf = (id: string): string => words(labelOf(stepOf(id).activity));
+    const shown = new Set(cards.map((card) => card.id));
+    const cardFor = (id: string): string | undefined => (shown.has(id) ? id : tree.steps.get(id)?.owner);
+
+    const nodes = cards.map(({ x, y, ...card }) => {
+      const { id, width, height } = card;
+      const { activity } = stepOf(id);
+      const problems = found.all.filter((problem) => cardFor(problem.node ?? '') === id);
+      const selected = selection.steps.includes(id);
+      const data = reuseFace(id, {
+        card,
+        onward: arrows.find((arrow) => arrow.from === id && arrow.kind !== 'branch')?.exit,
+        tooltip: tooltipOf(stepOf(id), surroundings),
+        problems: problems.map((problem) => words(problem.text)),
+        worst: worstOf(problems),
+        notes: notesOf(activity).length,
+        isSecret: activity['class'] === 'C',
+        isHighlighted: selection.highlighted.includes(id),
+        hasToolbar: selected && selection.steps.length === 1 && selection.renaming !== id,
+        isRenaming: selection.renaming === id,
+      });
+      const size = { width, height };
+      return reuseNode(id, {
+        id,
+        type: 'step',
+        position: { x, y },
+        ...size,
+        measured: size,
+        handles: handlesOf(data),
+        selected,
+        data,
+      });
+    });
+
+    const edges = arrows.map((arrow) => {
+      const { from, to, exit } = arrow;
+      const id = exit.line ?? '';
+      const ariaLabel = t(`Từ ${nameOf(from)} đến ${nameOf(to)}`, `From ${nameOf(from)} to ${nameOf(to)}`);
+      return reuseEdge(id, {
+        id,
+        type: 'line',
+        source: from,
+        target: to,
+        ariaLabel,
+        selected: selection.line === id,
+        data: { arrow },
+      });
+    });
+    return { nodes, edges };
+  };
+}
+
+function tooltipOf({ activity }: PathStep, { kinds, vocabulary }: Surroundings): string {
+  const kind = kinds.get(activity.type);
+  const lines = [
+    kind === undefined ? t('Loại chưa biết', 'Unknown kind') : words(kind.name),
+    whoWords(activity['who'], vocabulary),
+    deadlineWords(activity['deadline'], vocabulary),
+  ];
+  return lines.filter(Boolean).join('\n');
+}
+
+/** Tells React Flow where a dragged line begins, so that it need not measure the page. */
+function handlesOf({ card, onward }: StepFace): NonNullable<StepNodeType['handles']> {
+  const side = { exit: onward, x: card.width, y: 0, width: 1, height: card.height };
+  const sources = [side, ...card.chips].flatMap(({ exit, x, y, width, height }) =>
+    exit === undefined
+      ? []
+      : { id: exit.port.id, type: 'source' as const, position: Position.Right, x, y, width, height },
+  );
+  return [{ type: 'target', position: Position.Left, x: 0, y: 0, width: 1, height: 1 }, ...sources];
+}

@@ -1,0 +1,49 @@
+export interface Font {
+  readonly size: number;
+  readonly weight: number;
+}
+
+export const NameFont: Font = { size: 12, weight: 600 };
+export const SmallFont: Font = { size: 11, weight: 400 };
+export const LineHeight = 14;
+
+export const fontFamily = getComputedStyle(document.body).fontFamily;
+
+/** Relative to the size of the font. It serves where no canvas can measure. */
+const MeanLetter = 0.55;
+const ruler = typeof OffscreenCanvas === 'undefined' ? null : new OffscreenCanvas(1, 1).getContext('2d');
+const widths = new Map<string, number>();
+
+export function widthOf(text: string, { size, weight }: Font): number {
+  if (ruler === null) return text.length * size * MeanLetter;
+  const key = `${weight} ${size} ${text}`;
+  let width = widths.get(key);
+  if (width === undefined) {
+    ruler.font = `${weight} ${size}px ${fontFamily}`;
+    width = ruler.measureText(text).width;
+    widths.set(key, width);
+  }
+  return width;
+}
+
+/** Breaks a text into lines that fit a width. With more than `mostLines`, the last one ends in an ellipsis. */
+export function wrapped(text: string, font: Font, width: number, mostLines = Infinity): readonly string[] {
+  const lines: string[] = [];
+  let rest = text.trim().replace(/[ \t\r\n]+/g, ' ');
+  while (widthOf(rest, font) > width) {
+    const isLast = lines.length + 1 === mostLines;
+    const length = lettersWithin(rest, font, isLast ? width - widthOf('…', font) : width);
+    if (isLast) return [...lines, `${rest.slice(0, length).trimEnd()}…`];
+    const space = rest.lastIndexOf(' ', length);
+    const end = space > 0 ? space : length;
+    lines.push(rest.slice(0, end));
+    rest = rest.slice(end).trimStart();
+  }
+  return rest === '' ? lines : [...lines, rest];
+}
+
+function lettersWithin(text: string, font: Font, width: number): number {
+  let length = 1;
+  while (length < text.length && widthOf(text.slice(0, length + 1), font) <= width) length++;
+  return length;
+}
