@@ -11,7 +11,7 @@ import { gridOf } from './grid';
 import type { PathTree } from './paths';
 import type { Frame } from './routes';
 import { Anchor, Channel, Gutter, channelOf, routeOf } from './routes';
-import { LineHeight, NameFont, wrapped } from './text';
+import { LineHeight, NameFont, widthOf, wrapped } from './text';
 
 /** The picture of a procedure, in pixels. See docs/developers/decisions/one-drawing.md. */
 export interface Diagram {
@@ -48,7 +48,7 @@ const BandFoot = 3;
 const BandGap = 4;
 /** Leaves room for the toolbar of a card in the first row. */
 const Top = 12;
-const TitleWidth = 82;
+const TitleWidth = { least: 74, most: 130 };
 /** In a narrower diagram, the title of a phase stands above its cards. */
 const LeastWidthForTitleColumn = 800;
 const LeastColumnWidth = 164;
@@ -58,7 +58,8 @@ const Columns = { least: 2, most: 8 };
 export function diagramOf(tree: PathTree, options: DiagramOptions): Diagram {
   const width = Math.max(LeastWidth, Math.floor(options.width));
   const hasTitleColumn = tree.hasPhases && width >= LeastWidthForTitleColumn;
-  const left = Gutter + (hasTitleColumn ? TitleWidth : BandGap);
+  const titleWidth = titleWidthOf(tree);
+  const left = Gutter + (hasTitleColumn ? titleWidth + BandPadding : BandGap);
   const columns = Math.min(Columns.most, Math.max(Columns.least, Math.floor((width - left) / LeastColumnWidth)));
   const columnWidth = Math.floor((width - left) / columns);
   const { rows, links } = gridOf(tree, columns, options.isUnfolded);
@@ -81,7 +82,7 @@ export function diagramOf(tree: PathTree, options: DiagramOptions): Diagram {
   for (const band of new Set(rows.map((row) => row.band))) {
     const phase = tree.phases[band];
     const title = phase !== undefined && (tree.hasPhases || band > 0) ? titleOf(phase) : '';
-    const titleLines = wrapped(title, NameFont, hasTitleColumn ? TitleWidth - BandPadding : width - 2 * Gutter);
+    const titleLines = wrapped(title, NameFont, hasTitleColumn ? titleWidth : columnWidth);
     const top = y;
     const titleBottom = top + BandPadding + titleLines.length * LineHeight;
     if (!hasTitleColumn && title !== '') y = titleBottom;
@@ -105,6 +106,12 @@ export function diagramOf(tree: PathTree, options: DiagramOptions): Diagram {
     return { ...card, chips: [...card.chips, ...labels] };
   });
   return { width, height: y - BandGap, bands, cards: labelled, arrows: links.map((link) => arrowOf(link, frame)) };
+}
+
+/** The column of titles is as wide as their longest word. */
+function titleWidthOf({ phases }: PathTree): number {
+  const widths = phases.flatMap((phase) => titleOf(phase).split(' ')).map((word) => Math.ceil(widthOf(word, NameFont)));
+  return Math.min(TitleWidth.most, Math.max(TitleWidth.least, ...widths));
 }
 
 /** The name of the outcome lies on its arrow, just before the side path. */

@@ -61,7 +61,7 @@ export function Editor({
   const [asking, setAsking] = useState<Asking>();
   const [stepsAtFirst] = useState(activitiesOf(workflow).length);
   const opensWithTools = stepsAtFirst <= 1 && !isNarrow();
-  const [panel, setPanel] = useState(opensWithTools);
+  const [panel, setPanel] = useState(opensWithTools || (view === 'outline' && !isNarrow()));
   const [shelf, setShelf] = useState(opensWithTools);
   const [problems, setProblems] = useState(false);
   const [renaming, setRenaming] = useState<string>();
@@ -78,6 +78,7 @@ export function Editor({
   const stand = useCallback((step = session.state().chosen[0]) => standOn(step), [session]);
   const see = useCallback(
     (next: View) => {
+      if (next === 'outline' && !isNarrow()) setPanel(true);
       flushSync(() => setView(next));
       stand();
     },
@@ -243,7 +244,7 @@ export function Editor({
             onClick={session.redo}
             disabled={locked || !canRedo}
           />
-          <ViewSwitch view={view} choose={setView} />
+          <ViewSwitch view={view} choose={see} />
           <button
             type="button"
             className="button small toggle-palette"

@@ -102,9 +102,10 @@ public sealed class MouseJourney(Browser browser, DemoApp shared) : IClassFixtur
         }
 
         // it is there when it is opened again, and nothing has to be mended
-        await drawer.OpenCanvasAsync(id);
+        await drawer.OpenAsync(id);
+        await drawer.UnfoldAllAsync();
         await Assertions.Expect(drawer.Cards).ToHaveCountAsync(blueprint.Steps.Count);
-        await Assertions.Expect(drawer.Lines).ToHaveCountAsync(blueprint.Lines.Count);
+        await Assertions.Expect(drawer.Pluses).ToHaveCountAsync(blueprint.Lines.Count);
         var problems = page.Locator(".problems-bar [role=status]");
         await Assertions.Expect(problems).ToHaveTextAsync(new Regex("Không có lỗi|nên xem"));
         await Assertions.Expect(problems).Not.ToContainTextAsync("phải sửa");

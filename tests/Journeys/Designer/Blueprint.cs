@@ -73,6 +73,9 @@ internal sealed record Blueprint
         shipped["name"] = Name;
         var wanted = Bare(shipped);
         var made = Bare(JsonNode.Parse(drawn.GetRawText())!.AsObject());
+        // like a position, the designer adds this hint for the layout by itself
+        foreach (var step in Steps.Where(step => step.MainWay is null))
+            made["root"]!["activities"]![step.Id]?["metadata"]!.AsObject().Remove("mainWay");
         if (IgnoresNotation)
         {
             // only Elsa Studio reads the name of the flowchart

@@ -18,8 +18,8 @@ public sealed class ChangeJourney(Browser browser, DemoApp shared) : IClassFixtu
         var effort = new Effort();
         var hand = new Newcomer(page, effort);
         await drawer.OpenAsync("member-discipline");
-        await hand.PressAsync(page.GetByText("III. Chi bộ xem xét"));
-        await hand.PressAsync(page.GetByTitle("Chèn bước sau “Đúng” của bước 7a"));
+        await hand.PressAsync(drawer.Step("cell-vote").Locator("[aria-expanded]"));
+        await hand.PressAsync(drawer.Step("cell-in-time").GetByTitle("Chèn bước sau “Đúng”"));
         await hand.PressAsync(page.Locator("dialog").GetByText("Phê duyệt", new() { Exact = true }));
         await hand.FillAsync("Tên bước", "Đảng ủy duyệt");
         await hand.PressAsync(drawer.Inspector.Locator("summary").GetByText("Ai xử lý"));
@@ -27,7 +27,7 @@ public sealed class ChangeJourney(Browser browser, DemoApp shared) : IClassFixtu
         await hand.ChooseAsync("Chức danh", "Bí thư đảng ủy");
         await Assertions.Expect(drawer.Inspector).ToContainTextAsync("việc sẽ đến “Bí thư chi bộ”");
         await hand.ChooseAsync("Ở", "Đảng ủy (chi ủy) cơ sở");
-        await hand.PressAsync(page.Locator("main").GetByText("chưa nối đến bước nào"));
+        await hand.PressAsync(page.Locator("main").GetByText("+ Không đồng ý"));
         await hand.PressAsync(page.Locator("dialog").GetByText("Thông báo kết luận, không kỷ luật"));
         await hand.PressAsync("Công bố", page.Locator(".ways-on"));
 
@@ -92,7 +92,7 @@ public sealed class ChangeJourney(Browser browser, DemoApp shared) : IClassFixtu
         var drawer = await Drawer.AtAsync(browser, await shared.UrlAsync());
         await drawer.Page.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
         await drawer.BeginAsync("Chép đi");
-        await drawer.DragKindAsync("Thực hiện", 250, 250);
+        await drawer.DragKindAsync("Thực hiện");
         await drawer.NameAsync("Soạn thư");
         await drawer.Card("Soạn thư").Locator(".card-name").ClickAsync();
         await drawer.KeysAsync("Control+c");

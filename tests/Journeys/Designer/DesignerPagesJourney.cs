@@ -18,13 +18,13 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app) : IClassF
         await drawer.Page.Locator(".procedures").WaitForAsync();
         await LookAsync(drawer);
         await drawer.OpenAsync("admission");
-        await drawer.Page.GetByText("III. Chi bộ xem xét").ClickAsync();
+        await drawer.Step("cell-vote").Locator("[aria-expanded]").ClickAsync();
         await LookAsync(drawer);
         if (width == 1280)
             await drawer.Page.PictureAsync("designer", 1440, 900);
-        await drawer.Page.Keyboard.PressAsync("Control+1");
-        await drawer.Cards.First.WaitForAsync();
+        await drawer.Step("cell-vote").ClickAsync(new() { Button = MouseButton.Right });
         await LookAsync(drawer);
+        await drawer.KeysAsync("Escape");
         await drawer.Page.Keyboard.PressAsync("Control+2");
         await drawer.Page.Locator("[data-row=cell-vote]").ClickAsync();
         await LookAsync(drawer);
@@ -96,7 +96,7 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app) : IClassF
     }
 
     [Fact, Trait("part", "designer")]
-    public async Task A_drawing_of_two_hundred_steps_is_dragged_and_the_script_time_of_a_frame_is_printed()
+    public async Task A_drawing_of_two_hundred_steps_is_edited_and_the_time_of_an_edit_is_printed()
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         await drawer.Page.GotoAsync("/designer");
@@ -116,56 +116,29 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app) : IClassF
         await drawer.OpenAsync("two-hundred");
         await drawer.Page.Keyboard.PressAsync("Control+1");
         await Assertions.Expect(drawer.Cards).ToHaveCountAsync(200);
-        await drawer.Page.Keyboard.PressAsync("Control+0");
-        await drawer.Page.Locator(".whole [value=step-55]").ClickAsync();
-        var card = drawer.Page.Locator(".react-flow__node[data-id=step-55]");
-        await card.HoverAsync();
-        var box = (await card.BoundingBoxAsync())!;
-        var page = drawer.Page;
-        var cdp = await page.Context.NewCDPSessionAsync(page);
+        var cdp = await drawer.Page.Context.NewCDPSessionAsync(drawer.Page);
         await cdp.SendAsync("Performance.enable");
-        await page.Mouse.MoveAsync(box.X + box.Width / 2, box.Y + box.Height / 3);
-        await page.Mouse.DownAsync();
-        await page.Mouse.MoveAsync(box.X + 30, box.Y + 30, new() { Steps = 4 });
-        await page.EvaluateAsync(
-            "() => { window.frames_ = 0; const next = () => { window.frames_++; window.raf_ = requestAnimationFrame(next); }; next(); }"
-        );
-        var before = await ScriptAsync(cdp);
-        for (var move = 0; move < 120; move++)
-            await page.Mouse.MoveAsync(box.X + 30 + MathF.Sin(move / 8f) * 90, box.Y + 30 + move);
-        var script = await ScriptAsync(cdp) - before;
-        var frames = await page.EvaluateAsync<int>(
-            "() => { cancelAnimationFrame(window.raf_); return window.frames_; }"
-        );
-        await page.Mouse.UpAsync();
-        Console.WriteLine(
-            $"200 steps, dragging one: {script * 1000 / frames:0.0} ms of script a frame over {frames} frames, {script * 1000 / 120:0.0} ms a move"
-        );
-        // a busy page may still say that all is saved when the step has just been let go
-        var place = 55 / 10 * 170;
-        for (var looked = 0; looked < 100 && place == 55 / 10 * 170; looked++)
+        await drawer.Step("step-55").ClickAsync();
+
+        const int Edits = 20;
+        var before = await BusySecondsAsync(cdp);
+        for (var edit = 1; edit <= Edits; edit++)
         {
-            await drawer.SavedAsync();
-            var saved = (await drawer.DraftAsync("two-hundred"))
-                .GetProperty("root")
-                .GetProperty("activities")
-                .EnumerateArray()
-                .First(step => step.GetProperty("id").GetString() == "step-55");
-            place = saved
-                .GetProperty("metadata")
-                .GetProperty("designer")
-                .GetProperty("position")
-                .GetProperty("y")
-                .GetInt32();
+            await drawer.KeysAsync("Delete");
+            await Assertions.Expect(drawer.Cards).ToHaveCountAsync(200 - edit);
         }
-        place.ShouldNotBe(55 / 10 * 170);
+        var busy = await BusySecondsAsync(cdp) - before;
+
+        Console.WriteLine($"200 steps, deleting one: {busy * 1000 / Edits:0} ms of the page's thread");
+        await drawer.SavedAsync();
+        (await drawer.LinesOfAsync("two-hundred")).ShouldContain("step-35:done>step-56");
     }
 
-    private static async Task<double> ScriptAsync(ICDPSession cdp) =>
+    private static async Task<double> BusySecondsAsync(ICDPSession cdp) =>
         (await cdp.SendAsync("Performance.getMetrics"))!
             .Value.GetProperty("metrics")
             .EnumerateArray()
-            .First(metric => metric.GetProperty("name").GetString() == "ScriptDuration")
+            .First(metric => metric.GetProperty("name").GetString() == "ThreadTime")
             .GetProperty("value")
             .GetDouble();
 

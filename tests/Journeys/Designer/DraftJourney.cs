@@ -43,7 +43,7 @@ public sealed class DraftJourney(Browser browser, DemoApp app) : IClassFixture<D
         await TakeOverAsync(other);
         await Name(one).FillAsync("Tên mới");
         await one.SavedAsync();
-        await other.DragKindAsync("Thực hiện", 300, 300);
+        await other.DragKindAsync("Thực hiện");
         await Assertions
             .Expect(other.Page.Locator(".banner").GetByText("đã gộp vào đây"))
             .ToContainTextAsync("Đổi tên của quy trình");

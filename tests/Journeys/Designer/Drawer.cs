@@ -9,7 +9,10 @@ internal sealed class Drawer(IPage page)
 {
     public IPage Page => page;
     public ILocator Cards => page.Locator(".react-flow__node");
-    public ILocator Lines => page.Locator(".react-flow__edge");
+    public ILocator Arrows => page.Locator(".react-flow__edge");
+
+    /// <summary>Each line has one, whether it is an arrow or a chip.</summary>
+    public ILocator Pluses => page.Locator(".plus");
     public ILocator SaveState => page.Locator(".saving");
     public ILocator Inspector => page.Locator(".inspector");
 
@@ -37,79 +40,50 @@ internal sealed class Drawer(IPage page)
         await page.Locator(".designer").WaitForAsync();
     }
 
-    /// <summary>A drawing with phases opens by phase, so the canvas is chosen.</summary>
-    public async Task OpenCanvasAsync(string id)
+    /// <summary>A short procedure opens unfolded already.</summary>
+    public async Task UnfoldAllAsync()
     {
-        await OpenAsync(id);
-        await page.GetByRole(AriaRole.Button, new() { Name = "Sơ đồ", Exact = true }).ClickAsync();
+        var button = page.Locator(".diagram-tools button");
+        if (await button.TextContentAsync() == "Mở mọi lối khác")
+            await button.ClickAsync();
     }
 
     public Task SavedAsync() => Assertions.Expect(SaveState).ToHaveAttributeAsync("data-state", "saved");
 
     public Task StateAsync(string state) => Assertions.Expect(SaveState).ToHaveAttributeAsync("data-state", state);
 
-    /// <summary>Drags a kind from the palette to a place of the canvas.</summary>
-    public Task DragKindAsync(string kind, float x, float y) =>
+    /// <summary>Drags a kind from the palette. On the margin of the diagram, the new step follows the selected one.</summary>
+    public Task DragKindAsync(string kind, ILocator? onto = null) =>
         page.Locator(".palette")
             .GetByRole(AriaRole.Button, new() { Name = kind, Exact = true })
             .DragToAsync(
-                page.Locator(".canvas"),
+                onto ?? page.Locator(".canvas"),
+                new() { TargetPosition = onto is null ? new() { X = 2, Y = 2 } : null }
+            );
+
+    public Task DeselectAsync() =>
+        page.Locator(".canvas")
+            .ClickAsync(
                 new()
                 {
-                    TargetPosition = new() { X = x, Y = y },
+                    Position = new() { X = 2, Y = 2 },
                 }
             );
 
-    /// <summary>Draws a line from a port to a card.</summary>
-    public async Task ConnectAsync(string from, string? port, string to)
+    /// <summary>Drags the chip of an outcome to a card.</summary>
+    public async Task DragOutcomeAsync(string from, string outcome, string to)
     {
-        var card = Card(from);
-        var source = port switch
-        {
-            null => card.Locator(".dot"),
-            "Quá hạn" => card.Locator(".late"),
-            _ => card.Locator(".port").Filter(new() { Has = page.GetByText(port, new() { Exact = true }) }),
-        };
-        // a step that leads to itself is met at the place where lines arrive
-        await DragAsync(await MiddleAsync(source), await MiddleAsync(from == to ? card.Locator(".arrives") : Card(to)));
-    }
-
-    private static async Task<(float X, float Y)> MiddleAsync(ILocator of)
-    {
-        var box = (await of.BoundingBoxAsync())!;
-        return (box.X + box.Width / 2, box.Y + box.Height / 2);
-    }
-
-    private async Task DragAsync((float X, float Y) from, (float X, float Y) to)
-    {
-        await page.Mouse.MoveAsync(from.X, from.Y);
+        await Card(from).Locator(".chip-text", new() { HasText = outcome }).HoverAsync();
         await page.Mouse.DownAsync();
-        await page.Mouse.MoveAsync(to.X, to.Y, new() { Steps = 5 });
+        await Card(to).HoverAsync();
         await page.Mouse.UpAsync();
     }
 
-    /// <summary>Makes the canvas small enough for many steps, and puts the place where drawing begins into its upper left corner.</summary>
-    public async Task MakeRoomAsync()
-    {
-        for (var times = 0; times < 3; times++)
-            await page.Locator(".react-flow__controls-zoomout").ClickAsync();
-        var canvas = (await page.Locator(".canvas").BoundingBoxAsync())!;
-        var start = await MiddleAsync(Card("Bắt đầu"));
-        var free = (X: canvas.X + 60, Y: canvas.Y + canvas.Height / 2);
-        await DragAsync(free, (free.X + canvas.X + 170 - start.X, free.Y + canvas.Y + 60 - start.Y));
-    }
+    /// <summary>Chooses from the open list.</summary>
+    public Task PickAsync(string name) =>
+        page.Locator(".picker-words > span").GetByText(name, new() { Exact = true }).ClickAsync();
 
-    /// <summary>Moves the mouse over the middle of a line.</summary>
-    public async Task PointAtLineAsync(string id)
-    {
-        var at = await page.EvaluateAsync<float[]>(
-            """
-            id => { const path = document.querySelector(`[data-id="${CSS.escape(id)}"] path`); const half = path.getPointAtLength(path.getTotalLength() / 2).matrixTransform(path.getScreenCTM()); return [half.x, half.y]; }
-            """,
-            id
-        );
-        await page.Mouse.MoveAsync(at[0], at[1], new() { Steps = 5 });
-    }
+    public ILocator Step(string id) => page.Locator($".react-flow__node[data-id='{id}']");
 
     public ILocator Card(string name) =>
         page.Locator(".react-flow__node")

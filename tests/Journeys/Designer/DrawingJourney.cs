@@ -12,39 +12,50 @@ public sealed class DrawingJourney(Browser browser, DemoApp app) : IClassFixture
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         var id = await drawer.BeginAsync("Vẽ bằng chuột");
-        await drawer.DragKindAsync("Tiếp nhận hồ sơ", 250, 250);
+        await drawer.DragKindAsync("Tiếp nhận hồ sơ");
         await drawer.NameAsync("Nhận đơn");
-        await drawer.DragKindAsync("Phê duyệt", 250, 420);
+        await drawer.DragKindAsync("Phê duyệt");
         await drawer.NameAsync("Duyệt đơn");
-        await drawer.DragKindAsync("Kết thúc", 250, 580);
+        await drawer.Card("Duyệt đơn").GetByText("+ Đồng ý").ClickAsync();
+        await drawer.PickAsync("Kết thúc");
         await drawer.NameAsync("Xong");
-        await drawer.ConnectAsync("Bắt đầu", null, "Nhận đơn");
-        await drawer.ConnectAsync("Nhận đơn", "Tiếp nhận", "Duyệt đơn");
-        await drawer.ConnectAsync("Duyệt đơn", "Đồng ý", "Xong");
-        await drawer.ConnectAsync("Duyệt đơn", "Trả lại", "Nhận đơn");
-        await Assertions.Expect(drawer.Lines).ToHaveCountAsync(4);
+        await drawer.DragOutcomeAsync("Duyệt đơn", "Không đồng ý", "Nhận đơn");
+        await drawer.Card("Nhận đơn").GetByText("+ Từ chối").ClickAsync();
+        await drawer.PickAsync("Đến: Xong");
         await drawer.SavedAsync();
-        (await drawer.LinesOfAsync(id)).ShouldBe(
+        var lines = await drawer.LinesOfAsync(id);
+        lines.ShouldBe(
             [
                 "start:Done>tiep-nhan-ho-so",
                 "tiep-nhan-ho-so:accept>phe-duyet",
+                "tiep-nhan-ho-so:refuse>ket-thuc",
                 "phe-duyet:approve>ket-thuc",
-                "phe-duyet:return>tiep-nhan-ho-so",
+                "phe-duyet:refuse>tiep-nhan-ho-so",
             ],
             ignoreOrder: true
         );
 
-        // a step is put on a line, the straight way goes on
-        await drawer.PointAtLineAsync("start:Done>tiep-nhan-ho-so");
-        await drawer.Page.GetByRole(AriaRole.Button, new() { Name = "Chèn bước vào đường này" }).ClickAsync();
-        await drawer.KeysAsync("\"thuc hien\"", "Enter");
-        await Assertions.Expect(drawer.Lines).ToHaveCountAsync(5);
+        // a step is dropped on an arrow, moved to another, and renamed on its card
+        var task = drawer.Step("thuc-hien");
+        await drawer.DragKindAsync("Thực hiện", drawer.Step("start").Locator(".plus"));
         await drawer.SavedAsync();
         (await drawer.LinesOfAsync(id)).ShouldContain("thuc-hien:done>tiep-nhan-ho-so");
+        await task.DragToAsync(drawer.Card("Duyệt đơn").GetByTitle("Chèn bước sau “Đồng ý”"));
+        await task.DblClickAsync();
+        await drawer.KeysAsync("\"Báo lại\"", "Enter");
+        await Assertions.Expect(task).ToContainTextAsync("Báo lại");
+        await drawer.SavedAsync();
+        (await drawer.LinesOfAsync(id)).ShouldContain("thuc-hien:done>ket-thuc");
+
+        // deleting it closes the gap
+        await task.ClickAsync(new() { Button = MouseButton.Right });
+        await drawer.Page.Locator(".context-menu").GetByText("Xóa bước").ClickAsync();
+        await drawer.SavedAsync();
+        (await drawer.LinesOfAsync(id)).ShouldBe(lines, ignoreOrder: true);
 
         // what was drawn is there when it is opened again
         await drawer.OpenAsync(id);
-        await Assertions.Expect(drawer.Cards).ToHaveCountAsync(5);
+        await Assertions.Expect(drawer.Cards).ToHaveCountAsync(4);
         await Assertions.Expect(drawer.Card("Duyệt đơn")).ToBeVisibleAsync();
     }
 
@@ -99,9 +110,9 @@ public sealed class DrawingJourney(Browser browser, DemoApp app) : IClassFixture
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         await drawer.BeginAsync("Hoàn tác");
-        await drawer.DragKindAsync("Thực hiện", 250, 300);
+        await drawer.DragKindAsync("Thực hiện");
         var name = drawer.Inspector.GetByLabel("Tên bước", new() { Exact = true });
-        await name.ClickAsync();
+        await name.PressAsync("End");
         await name.PressSequentiallyAsync(" thẩm tra");
         await Assertions.Expect(name).ToHaveValueAsync("Thực hiện thẩm tra");
         await drawer.KeysAsync("Control+z");
@@ -118,9 +129,9 @@ public sealed class DrawingJourney(Browser browser, DemoApp app) : IClassFixture
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         await drawer.BeginAsync("Xóa bước");
-        await drawer.DragKindAsync("Thực hiện", 250, 250);
+        await drawer.DragKindAsync("Thực hiện");
         await drawer.NameAsync("Soạn");
-        await drawer.DragKindAsync("Phê duyệt", 250, 420);
+        await drawer.DragKindAsync("Phê duyệt");
         await drawer.NameAsync("Ký");
         await drawer.Card("Soạn").Locator(".card-name").ClickAsync();
         await drawer.KeysAsync("Delete");
@@ -133,7 +144,7 @@ public sealed class DrawingJourney(Browser browser, DemoApp app) : IClassFixture
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         await drawer.BeginAsync("Chưa dịch");
-        await drawer.DragKindAsync("Thực hiện", 250, 250);
+        await drawer.DragKindAsync("Thực hiện");
         await drawer.NameAsync("Soạn");
         await drawer.Page.Locator(".problems-bar").ClickAsync();
         var (line, listed) = (
@@ -148,26 +159,11 @@ public sealed class DrawingJourney(Browser browser, DemoApp app) : IClassFixture
     }
 
     [Fact]
-    public async Task The_small_map_lies_over_no_step()
-    {
-        var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
-        await drawer.OpenCanvasAsync("admission");
-        await drawer.Page.Keyboard.PressAsync("Control+1");
-        await drawer.Cards.First.WaitForAsync();
-        var (map, canvas) = (
-            (await drawer.Page.Locator(".react-flow__minimap").BoundingBoxAsync())!,
-            (await drawer.Page.Locator(".canvas").BoundingBoxAsync())!
-        );
-        (map.X + map.Width).ShouldBeLessThanOrEqualTo(canvas.X);
-        (await drawer.Page.Locator(".react-flow__minimap-node").CountAsync()).ShouldBe(await drawer.Cards.CountAsync());
-    }
-
-    [Fact]
     public async Task Steps_are_copied_from_one_procedure_to_another_with_what_they_say_of_each_other()
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         await drawer.Page.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
-        await drawer.OpenCanvasAsync("admission");
+        await drawer.OpenAsync("admission");
         await drawer.Page.Keyboard.PressAsync("Control+2");
         await drawer.Page.Locator("[data-row=cell-committee-check]").ClickAsync();
         await drawer.Page.Locator("[data-row=cell-vote]").ClickAsync(new() { Modifiers = [KeyboardModifier.Control] });
@@ -194,7 +190,7 @@ public sealed class DrawingJourney(Browser browser, DemoApp app) : IClassFixture
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         var before = await drawer.DraftAsync("recognition", "Published");
-        await drawer.OpenCanvasAsync("recognition");
+        await drawer.OpenAsync("recognition");
         await drawer.Page.Keyboard.PressAsync("Control+2");
         await drawer.Page.GetByRole(AriaRole.Treeitem).Nth(1).ClickAsync();
         var step = await drawer.Page.GetByRole(AriaRole.Treeitem).Nth(1).GetAttributeAsync("data-row");
@@ -246,9 +242,10 @@ public sealed class DrawingJourney(Browser browser, DemoApp app) : IClassFixture
         };
         var name = "<img src=x onerror=alert(1)>" + new string('ờ', 300);
         await drawer.BeginAsync("<script>alert(1)</script>" + new string('m', 150));
-        await drawer.DragKindAsync("Thực hiện", 250, 300);
+        await drawer.DragKindAsync("Thực hiện");
         await drawer.NameAsync(name);
-        await Assertions.Expect(drawer.Card(name)).ToBeVisibleAsync();
+        await Assertions.Expect(drawer.Step("thuc-hien")).ToContainTextAsync("<img src=x");
+        (await drawer.Page.CutLabelsAsync()).ShouldBeEmpty();
         await drawer.Page.ShouldFitItsWidthAsync();
         await drawer.Page.Keyboard.PressAsync("Control+2");
         await Assertions

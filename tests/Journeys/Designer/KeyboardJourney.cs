@@ -56,8 +56,8 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared) : IClassFix
         }
         await keyboard.FinishProcedureAsync();
         await keyboard.BackToDrawingAsync();
-        await hand.PressAsync("Control+Shift+l");
-        await Assertions.Expect(drawer.Page.Locator(".designer > [aria-live]")).ToHaveTextAsync("Đã sắp xếp lại sơ đồ");
+        await keyboard.CommandAsync("Xếp lại vị trí cho Elsa Studio và BPMN");
+        await Assertions.Expect(drawer.Page.Locator(".designer > [aria-live]")).ToHaveTextAsync("Đã xếp lại vị trí");
         await drawer.SavedAsync();
         blueprint.Differences(await drawer.DraftAsync(id)).ShouldBeEmpty();
         await hand.PressAsync("Control+m");

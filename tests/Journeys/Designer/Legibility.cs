@@ -5,7 +5,7 @@ namespace Procedures.Journeys.Designer;
 /// <summary>Measures what the browser has drawn.</summary>
 internal static class Legibility
 {
-    /// <summary>The words that reach out of their card, port or box, in the widest common font or in the tallest.</summary>
+    /// <summary>The words that reach out of their card or chip, in the widest common font or in the tallest.</summary>
     public static async Task<string[]> CutLabelsAsync(this IPage page)
     {
         var inWideFont = await OverflowingAsync(page);
@@ -16,21 +16,21 @@ internal static class Legibility
     }
 
     private static Task<string[]> OverflowingAsync(IPage page) =>
-        page.Locator(".card-face, .card-kind > span, .port, .step-box, .phase")
+        page.Locator(".card-name, .card-caption, .chip-text")
             .EvaluateAllAsync<string[]>(
                 """
                 boxes => boxes.filter(box => {
                   const range = document.createRange();
                   range.selectNodeContents(box);
-                  const words = range.getBoundingClientRect(), edge = box.getBoundingClientRect();
-                  return words.right > edge.right + 1 || words.bottom > edge.bottom + 1 || words.top < edge.top - 1;
+                  const words = range.getBoundingClientRect(), edge = box.closest('.card, .path-chip').getBoundingClientRect();
+                  return box.textContent !== '' && (words.right > edge.right + 1 || words.bottom > edge.bottom + 1 || words.top < edge.top - 1);
                 }).map(box => box.textContent)
                 """
             );
 
     /// <summary>The lines of the canvas that pass through a card.</summary>
     public static Task<string[]> CrossingLinesAsync(this IPage page) =>
-        page.Locator("path.line:not(.returns)")
+        page.Locator("path.line")
             .EvaluateAllAsync<string[]>(
                 """
                 lines => {

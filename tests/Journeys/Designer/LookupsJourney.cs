@@ -35,7 +35,7 @@ public sealed class LookupsJourney(Browser browser, DemoApp app) : IClassFixture
         // a post that nobody holds is said while it is chosen
         await drawer.BeginAsync("Chức danh chưa có người");
         await drawer.Page.Keyboard.PressAsync("Control+1");
-        await drawer.DragKindAsync("Thực hiện", 250, 300);
+        await drawer.DragKindAsync("Thực hiện");
         await drawer.Inspector.Locator("[data-path=who] > summary").ClickAsync();
         await drawer.Inspector.GetByRole(AriaRole.Button, new() { Name = "Thêm chức danh" }).ClickAsync();
         await drawer
@@ -76,7 +76,7 @@ public sealed class LookupsJourney(Browser browser, DemoApp app) : IClassFixture
         const string Words = "Chờ hướng dẫn mới của Ban Tổ chức";
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         var id = await drawer.BeginAsync("Ghim ghi chú");
-        await drawer.DragKindAsync("Thực hiện", 250, 300);
+        await drawer.DragKindAsync("Thực hiện");
         await drawer.NameAsync("Soát hồ sơ");
         await drawer.Inspector.Locator("[data-path='metadata.comments'] > summary").ClickAsync();
         await drawer.Inspector.GetByLabel("Ghi chú cho người cùng thiết kế").FillAsync(Words);

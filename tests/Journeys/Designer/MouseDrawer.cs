@@ -1,70 +1,58 @@
 using Microsoft.Playwright;
-using Procedures.Steps;
 
 namespace Procedures.Journeys.Designer;
 
 /// <summary>Draws a blueprint with the mouse.</summary>
 internal static class MouseDrawer
 {
-    /// <summary>Cards of a row of the canvas, and how far they lie apart on the screen.</summary>
-    private const int Columns = 5;
-    private const float Across = 282,
-        Down = 150;
-
     /// <summary>From an empty page to the saved draft; gives the procedure's id.</summary>
     public static async Task<string> DrawAsync(Drawer drawer, Blueprint blueprint)
     {
         var page = drawer.Page;
-        await page.SetViewportSizeAsync(2240, 2000);
+        await page.SetViewportSizeAsync(1920, 1080);
         await page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.Reduce });
 
         var id = await drawer.BeginAsync(blueprint.Name);
         var inspector = new MouseInspector(page, blueprint, await RuleIdsAsync(page));
-        await page.Locator(".react-flow__pane")
-            .ClickAsync(
-                new()
-                {
-                    Position = new() { X = 20, Y = 20 },
-                }
-            );
+        await drawer.Cards.ClickAsync();
         await drawer.KeysAsync("Control+a", "Delete");
         await Assertions.Expect(drawer.Cards).ToHaveCountAsync(0);
         await page.GetByLabel("Hiện chữ tiếng Anh").CheckAsync();
 
         await inspector.ProcedureAsync();
-        foreach (var (step, place) in blueprint.Steps.Select((step, index) => (step, index)))
+        // without a start and a selection, a new step stays loose
+        foreach (var step in blueprint.Steps.Skip(1).Append(blueprint.Steps[0]))
         {
-            await drawer.DragKindAsync(step.Kind.Name.Vi, 170 + place % Columns * Across, 60 + place / Columns * Down);
+            await drawer.DeselectAsync();
+            await drawer.DragKindAsync(step.Kind.Name.Vi);
             await inspector.NameAsync(step);
-            if (place == 0)
-                await drawer.MakeRoomAsync();
         }
         await Assertions.Expect(drawer.Cards).ToHaveCountAsync(blueprint.Steps.Count);
 
         foreach (var step in blueprint.Steps.Where(step => step.Inputs.Count > 0))
         {
-            await drawer.Card(step.Name).Locator(".card-name").ClickAsync();
+            await drawer.Step(step.Id).ClickAsync();
             await inspector.FillAsync(step);
         }
         foreach (var line in blueprint.Lines)
-            await drawer.ConnectAsync(
-                blueprint.Step(line.From).Name,
-                line.Port is "Done" or WaitStep.Due ? null : line.PortWords,
-                blueprint.Step(line.To).Name
-            );
-        await page.Locator(".react-flow__pane")
-            .ClickAsync(
-                new()
-                {
-                    Position = new() { X = 20, Y = 20 },
-                }
-            );
-        await Assertions.Expect(drawer.Lines).ToHaveCountAsync(blueprint.Lines.Count);
+            await ConnectAsync(drawer, line, blueprint.Step(line.To).Name);
+        await Assertions.Expect(drawer.Pluses).ToHaveCountAsync(blueprint.Lines.Count);
+        await drawer.DeselectAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Bảng thuộc tính", Exact = true }).ClickAsync();
         await inspector.ProcedureOfStepsAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Sắp xếp lại sơ đồ" }).ClickAsync();
-        await page.GetByText("Đã sắp xếp lại sơ đồ").WaitForAsync();
         await drawer.SavedAsync();
         return id;
+    }
+
+    private static async Task ConnectAsync(Drawer drawer, BlueprintLine line, string target)
+    {
+        var card = drawer.Step(line.From);
+        await card.ClickAsync();
+        await card.GetByLabel("Nối", new() { Exact = true }).ClickAsync();
+        var asksForOutcome = await drawer.Page.Locator("dialog h2").TextContentAsync() != "Nối đến bước";
+        if (asksForOutcome)
+            await drawer.PickAsync(line.PortWords);
+        await drawer.PickAsync(target);
     }
 
     private static async Task<IReadOnlySet<string>> RuleIdsAsync(IPage page)

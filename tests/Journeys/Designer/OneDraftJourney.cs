@@ -16,8 +16,7 @@ public sealed class OneDraftJourney(Browser browser, DemoApp demo) : IClassFixtu
         var hand = new Newcomer(page, effort);
         await page.GotoAsync("/designer/admission");
 
-        await hand.PressAsync("Mở tất cả");
-        await hand.PressAsync(page.Locator("[data-step=decision]").First);
+        await hand.PressAsync(drawer.Step("decision"));
         await hand.PressAsync(page.Locator(".section-title").GetByText("Biểu mẫu", new() { Exact = true }));
         await hand.PressAsync("Thêm trường");
         await hand.FillAsync("Tên trường", "Nơi làm lễ");
@@ -63,16 +62,18 @@ public sealed class OneDraftJourney(Browser browser, DemoApp demo) : IClassFixtu
         var page = drawer.Page;
         var hand = new Newcomer(page, new());
         await page.SetViewportSizeAsync(1280, 800);
-        await page.GotoAsync("/designer/admission");
-
-        await hand.PressAsync("Sơ đồ", page.Locator(".switch"));
-        await hand.PressAsync("Xem toàn bộ");
-
-        var whole = page.Locator(".whole");
-        await Assertions.Expect(whole.Locator("button")).ToHaveCountAsync(await drawer.Cards.CountAsync() - 1);
-        (await whole.EvaluateAsync<int>("box => box.scrollHeight - box.clientHeight")).ShouldBe(0);
-        await hand.PressAsync(whole.Locator("[value=decision]"));
-        await Assertions.Expect(page.Locator(".card.chosen .card-who")).ToBeInViewportAsync();
+        // the journeys' own font is far wider than that of Windows, Android or a Mac
+        await page.AddInitScriptAsync(
+            """document.onreadystatechange = () => document.documentElement.style.setProperty('--text', '"Noto Sans"')"""
+        );
+        foreach (var language in new[] { "en", "vi" })
+        {
+            await drawer.OpenAsync($"admission?lang={language}");
+            await Assertions.Expect(page.Locator("html")).ToHaveAttributeAsync("lang", language);
+            await Assertions.Expect(drawer.Step("admitted").Locator(".card-name")).ToHaveCSSAsync("font-size", "12px");
+            await Assertions.Expect(page.Locator(".canvas-sheet")).ToBeInViewportAsync(new() { Ratio = 1 });
+            (await drawer.Arrows.CountAsync()).ShouldBeGreaterThanOrEqualTo(await drawer.Cards.CountAsync() - 1);
+        }
 
         await hand.PressAsync("Chạy thử");
         await page.GetByLabel("Bước cần đến").SelectOptionAsync("ceremony");

@@ -32,7 +32,8 @@ public sealed class PictureJourney(Browser browser, DemoApp app) : IClassFixture
             .OfType<string>()
             .ShouldBe(steps, ignoreOrder: true);
         var vote = svg.Descendants(Svg + "g").Single(group => (string?)group.Attribute("data-step") == "cell-vote");
-        string.Join(' ', vote.Descendants(Svg + "text").Select(text => text.Value)).ShouldContain("Biểu quyết");
+        string.Join(' ', vote.Descendants(Svg + "text").Select(text => text.Value))
+            .ShouldContain("biểu quyết từng người một");
         svg.Descendants().Where(element => element.Name.LocalName is "script" or "foreignObject").ShouldBeEmpty();
 
         var png = await SavedAsync(drawer, "Lưu sơ đồ thành ảnh PNG", "png");

@@ -63,13 +63,8 @@ public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared) : ICl
         {
             await drawer.OpenAsync(id);
             await Assertions.Expect(page.Locator(".problems-bar")).ToHaveTextAsync("Không có lỗi");
-            await drawer.KeysAsync("Control+4");
-            var unfold = page.GetByRole(AriaRole.Button, new() { Name = "Mở tất cả" });
-            if (await unfold.IsVisibleAsync())
-                await unfold.ClickAsync();
-            await ReadAsync(page, id);
             await drawer.KeysAsync("Control+1");
-            await drawer.Lines.First.WaitForAsync(new() { State = WaitForSelectorState.Attached });
+            await drawer.UnfoldAllAsync();
             await ReadAsync(page, id);
             (await page.CrossingLinesAsync()).ShouldBeEmpty(id);
             await drawer.KeysAsync("Control+2");

@@ -19,7 +19,7 @@ public sealed class TwoPeopleJourney(Browser browser)
         var first = await Drawer.AtAsync(browser, app.Url);
         await first.Page.Clock.InstallAsync();
         var id = await first.BeginAsync("Hai người một bản vẽ");
-        await first.DragKindAsync("Thực hiện", 250, 300);
+        await first.DragKindAsync("Thực hiện");
         await first.NameAsync("Việc của người thứ nhất");
         await first.SavedAsync();
 
@@ -28,7 +28,7 @@ public sealed class TwoPeopleJourney(Browser browser)
         await second.OpenAsync(id);
         var banner = second.Page.GetByRole(AriaRole.Alert);
         await Assertions.Expect(banner).ToContainTextAsync("đang sửa quy trình này. Đồng chí chỉ xem được.");
-        await second.Page.Keyboard.PressAsync("Control+1");
+        await second.Page.Locator(".toggle-palette").ClickAsync();
         await second.Card("Việc của người thứ nhất").ClickAsync();
         await Assertions
             .Expect(second.Inspector.GetByLabel("Tên bước", new() { Exact = true }))

@@ -1,48 +1,45 @@
-using System.Text;
-using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;
 
-/// <summary>A large procedure is read and changed by phase.</summary>
+/// <summary>A large procedure is read and changed on its diagram.</summary>
 [Trait("needs", "browser")]
-public sealed class PhaseJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
+public sealed class DiagramJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
 {
     private const string Discipline = "member-discipline";
 
     [Fact]
-    public async Task Phases_unfold_a_link_leads_to_a_far_step_and_each_post_has_its_steps()
+    public async Task A_side_path_unfolds_and_a_chip_leads_to_a_far_step()
     {
         var drawer = await Drawer.AtAsync(browser, await shared.UrlAsync(), 360);
         var page = drawer.Page;
         await drawer.OpenAsync(Discipline);
-        await Assertions.Expect(page.Locator(".phase [aria-expanded=false]")).ToHaveCountAsync(5);
-        await page.GetByText("I. Mở hồ sơ").ClickAsync();
-        await page.GetByText("→ 9 · ").ClickAsync();
-        await Assertions.Expect(page.Locator("[data-step=hearing]")).ToBeInViewportAsync();
+        await Assertions.Expect(drawer.Step("cell-vote")).ToBeVisibleAsync();
+        await Assertions.Expect(drawer.Step("cell-decision")).ToHaveCountAsync(0);
+        await drawer.Step("cell-vote").Locator("[aria-expanded]").ClickAsync();
+        await drawer.Step("cell-decision").GetByText("(14)").ClickAsync();
+        await Assertions.Expect(drawer.Step("announce").Locator("[data-highlighted=true]")).ToBeInViewportAsync();
         (await page.CutLabelsAsync()).ShouldBeEmpty();
+        (await page.Locator(".canvas").EvaluateAsync<int>("box => box.scrollWidth - box.clientWidth")).ShouldBe(0);
         await page.ShouldSuitBothWidthsAsync();
 
-        await page.GetByText("Ai làm gì").ClickAsync();
-        var secretary = page.GetByRole(AriaRole.Region, new() { Name = "Bí thư chi bộ", Exact = true });
-        await Assertions.Expect(secretary).ToContainTextAsync("Kiểm điểm trước chi bộ");
-        await Assertions.Expect(secretary).Not.ToContainTextAsync("Trình hội nghị");
+        await page.GetByLabel("Hiện trên thẻ").SelectOptionAsync("details");
+        await Assertions.Expect(drawer.Step("cell-hearing")).ToContainTextAsync("Bí thư chi bộ");
     }
 
     [Fact]
-    public async Task The_layout_follows_a_new_step_and_one_undo_takes_both_back()
+    public async Task The_positions_in_the_file_follow_a_new_step_and_one_undo_takes_both_back()
     {
         await using var app = await DemoApp.StartAsync();
         var drawer = await Drawer.AtAsync(browser, app.Url);
         await drawer.OpenAsync(Discipline);
         var before = await PositionAsync(drawer, "announce");
+        var above = await PositionAsync(drawer, "verify");
         await InsertAsync(drawer);
         await drawer.KeysAsync("Control+1");
-        // the edit alone leaves long lines without bends, across the cards
-        await Eventually.TrueAsync(async () =>
-            await drawer.Lines.CountAsync() > 0 && (await drawer.Page.CrossingLinesAsync()).Length == 0
-        );
+        // the edit alone leaves the steps above it in place, but the layout uses smaller boxes than the shipped file
+        await Eventually.TrueAsync(async () => await PositionAsync(drawer, "verify") != above);
         await drawer.KeysAsync("Control+z");
         await Assertions.Expect(drawer.Card("Thực hiện")).ToHaveCountAsync(0);
         await drawer.SavedAsync();
@@ -50,29 +47,26 @@ public sealed class PhaseJourney(Browser browser, DemoApp shared) : IClassFixtur
     }
 
     [Fact]
-    public async Task One_editor_folds_and_moves_a_phase_while_another_adds_a_step()
+    public async Task One_editor_unfolds_and_renames_while_another_adds_a_step()
     {
         await using var app = await DemoApp.StartAsync();
         var (one, other) = (await Drawer.AtAsync(browser, app.Url), await Drawer.AtAsync(browser, app.Url));
         await one.OpenAsync(Discipline);
+        await one.KeysAsync("Control+i");
         await one.Inspector.GetByLabel("Tên quy trình", new() { Exact = true }).FillAsync("Kỷ luật");
         await one.SavedAsync();
         await other.OpenAsync(Discipline);
 
-        await one.Page.GetByText("Mở tất cả").ClickAsync();
-        await one.Page.GetByText("I. Mở hồ sơ").ClickAsync();
-        await one.KeysAsync("Control+1");
-        await one.Page.GetByText("I. Mở hồ sơ").ClickAsync();
-        await one.Page.Locator(".canvas-focus").PressAsync("Alt+ArrowLeft");
+        await one.UnfoldAllAsync();
+        await one.Step("screen").ClickAsync();
+        await one.NameAsync("Xem trước");
         await one.SavedAsync();
-        var moved = await PositionAsync(one, "screen");
-        moved.X.ShouldBe(-24);
 
         await DraftJourney.TakeOverAsync(other);
         await InsertAsync(other);
         await other.SavedAsync();
         await Assertions.Expect(other.Page.Locator("dialog")).ToHaveCountAsync(0);
-        (await PositionAsync(other, "screen")).ShouldBe(moved);
+        await Assertions.Expect(other.Step("screen")).ToContainTextAsync("Xem trước");
         (await other.LinesOfAsync(Discipline)).ShouldContain("cell-in-time:True>thuc-hien");
     }
 
@@ -94,9 +88,9 @@ public sealed class PhaseJourney(Browser browser, DemoApp shared) : IClassFixtur
 
     private static async Task InsertAsync(Drawer drawer)
     {
-        await drawer.Page.GetByText("III. Chi bộ xem xét").ClickAsync();
-        await drawer.Page.GetByTitle("Chèn bước sau “Đúng” của bước 7a").ClickAsync();
-        await drawer.Page.Locator("dialog").GetByText("Thực hiện", new() { Exact = true }).ClickAsync();
+        await drawer.UnfoldAllAsync();
+        await drawer.Step("cell-in-time").GetByTitle("Chèn bước sau “Đúng”").ClickAsync();
+        await drawer.PickAsync("Thực hiện");
     }
 
     private static async Task<(int X, int Y)> PositionAsync(Drawer drawer, string id)
