@@ -1,7 +1,7 @@
 import { Icon } from '../icons/Icon';
 import { fieldType } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
-import { isList, isObject, listOf, stringOf } from '../model/json';
+import { isList, isObject, listOf, same, stringOf } from '../model/json';
 import { isRows, rowFieldsOf } from '../words/paths';
 import { t, words } from '../words/say';
 import { conditionWords, operatorWords } from '../words/sentences';
@@ -40,6 +40,8 @@ export function ConditionField({
 }) {
   const { locked, paths, vocabulary } = useFrame();
   const { value } = edits;
+  // a new branch has no row yet, and shows an empty one
+  const shown = same(value, { all: [] }) ? { ...edits, value: freshRow } : edits;
   return (
     <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy }) =>
@@ -49,7 +51,7 @@ export function ConditionField({
           </AddButton>
         ) : (
           <div className="condition-box" id={id} role="group" aria-label={label} tabIndex={-1}>
-            <Condition edits={edits} remove={() => edits.change(undefined)} rows={rows} />
+            <Condition edits={shown} remove={() => edits.change(undefined)} rows={rows} />
             <p className="in-words">
               {t('Nghĩa là: ', 'That is: ')}
               {conditionWords(value, { paths, vocabulary })}
@@ -222,6 +224,9 @@ function rowFields(list: string, outer: Frame['fields'] | undefined): Frame['fie
   return [{ id: list === '' ? '' : `@${list}` }, ...(outer ?? [])].filter((each) => each['id'] !== '');
 }
 
+const ordering = ['at-least', 'at-most', 'more-than', 'less-than'];
+const isLength = (term: Json | undefined): boolean => isObject(term) && 'daysBetween' in term;
+
 function Row({
   edits,
   condition,
@@ -276,17 +281,24 @@ function Row({
       ? vocabulary.operators
       : Object.entries(operatorWords).map(([id, [vi, en]]) => ({ id, label: { vi, en } }));
   const options = optionsAt(field, { paths, vocabulary });
+  const hasNoOrder =
+    ['boolean', 'registerId', 'file', 'longText'].includes(fieldType(known?.type).value) ||
+    (known?.options.length ?? 0) > 0;
+  const fitting = operators.filter(({ id }) => id === op || !(hasNoOrder && ordering.includes(id)));
+  // a length is rarely compared with one exact number
+  const setField = (next: Json = '', burst?: string) =>
+    edits.change({ ...condition, field: next, op: isLength(next) && !isLength(field) ? 'more-than' : op }, burst);
   const computed = isObject(value);
   return (
     <div className="condition-row">
-      <Term label={t('Trường', 'Field')} edits={put('field')} rows={columns} />
+      <Term label={t('Trường', 'Field')} edits={{ ...put('field'), change: setField }} rows={columns} />
       <select
         aria-label={t('So sánh', 'Comparison')}
         value={op}
         disabled={locked}
         onChange={(event) => setOperator(event.target.value)}
       >
-        {operators.map((each) => (
+        {fitting.map((each) => (
           <option key={each.id} value={each.id}>
             {words(each.label)}
           </option>
@@ -323,7 +335,7 @@ function Row({
               <Literal
                 label={t('Giá trị', 'Value')}
                 edits={put('value')}
-                type={known?.type ?? 'any'}
+                type={isLength(field) ? 'number' : known?.type}
                 options={known?.options ?? []}
               />
             </Among>

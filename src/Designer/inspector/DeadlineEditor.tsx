@@ -3,7 +3,7 @@ import { inForce } from '../api/vocabulary';
 import { Icon } from '../icons/Icon';
 import { isLongText, isShortText } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
-import { isObject, objectsOf } from '../model/json';
+import { isList, isObject, objectsOf } from '../model/json';
 import { ScheduleEditor } from '../reminders/ScheduleEditor';
 import { conditionWords } from '../words/sentences';
 import { t } from '../words/say';
@@ -15,6 +15,7 @@ import { LengthField, OtherLengths, usualOf, withUsual } from './LengthEditor';
 import { ListEditor } from './ListEditor';
 import { RuleField } from './picks';
 import { RealDates } from './RealDates';
+import { More } from './Section';
 import { fieldsOfType } from './suggestions';
 import { TermField } from './TermEditor';
 
@@ -132,64 +133,68 @@ function Drawn({ edits, value }: { readonly edits: Edits; readonly value: JsonOb
           )}
         </div>
       </div>
-      {way === 'lasts' && <OtherLengths edits={at(own, 'lasts')} />}
       {way === 'rule' && (
         <RuleField label={t('Thời gian', 'How long')} edits={at(own, 'rule')} kinds={['duration', 'deadline']} />
       )}
       {way === 'due' ? (
-        <TermField label={t('Ngày đến hạn', 'Due day')} edits={at(own, 'due')} allowEmpty={false} />
+        <TermField type="date" label={t('Ngày đến hạn', 'Due day')} edits={at(own, 'due')} allowEmpty={false} />
       ) : (
-        <Start own={own} />
+        <TermField
+          type="date"
+          label={t('Tính từ', 'Counted from')}
+          help={t('Để trống: từ ngày bước mở.', 'Empty: from the day the step opened.')}
+          edits={{ ...at(own, 'from'), change: (next, burst) => own.change({ ...value, from: next ?? null }, burst) }}
+        />
       )}
-      <CheckField
-        label={t('Thời hạn pháp định', 'Statutory')}
-        help={t(
-          'Vẫn tính khi yêu cầu bổ sung; quá hạn phải ghi lý do.',
-          'Runs on while papers are asked for; being late needs a reason.',
-        )}
-        edits={{ ...at(own, 'statutory'), change: (next) => edits.change({ ...value, statutory: next === true }) }}
-      />
       <ScheduleEditor edits={own} />
-      <SelectField
-        label={t('Trường ghi lý do quá hạn', 'Field for the reason of a delay')}
-        edits={at(own, 'breachReason')}
-        options={fieldsOfType(fields, (type) => isLongText(type) || isShortText(type))}
-        empty={t('Không đòi lý do', 'No reason asked')}
-      />
       <RealDates deadline={value} />
+      <More
+        title={t('Thêm cho thời hạn này', 'More of this deadline')}
+        settings={[isList(value['lasts']), value['when'], value['statutory'], value['breachReason']]}
+      >
+        {way === 'lasts' && <OtherLengths edits={at(own, 'lasts')} />}
+        {way !== 'due' && <OtherStarts own={own} />}
+        <CheckField
+          label={t('Thời hạn pháp định', 'Statutory')}
+          help={t(
+            'Vẫn tính khi yêu cầu bổ sung; quá hạn phải ghi lý do.',
+            'Runs on while papers are asked for; being late needs a reason.',
+          )}
+          edits={{ ...at(own, 'statutory'), change: (next) => edits.change({ ...value, statutory: next === true }) }}
+        />
+        <SelectField
+          label={t('Trường ghi lý do quá hạn', 'Field for the reason of a delay')}
+          edits={at(own, 'breachReason')}
+          options={fieldsOfType(fields, (type) => isLongText(type) || isShortText(type))}
+          empty={t('Không đòi lý do', 'No reason asked')}
+        />
+      </More>
     </>
   );
 }
 
-/** Edits the day from which the deadline is counted. That day may depend on the case. */
-function Start({ own }: { readonly own: Edits<JsonObject> }) {
+/** Edits the days from which the deadline is counted in special cases. */
+function OtherStarts({ own }: { readonly own: Edits<JsonObject> }) {
   const { paths, vocabulary } = useFrame();
   const value = own.value ?? {};
   return (
-    <>
-      <TermField
-        label={t('Tính từ', 'Counted from')}
-        help={t('Để trống: từ ngày bước mở.', 'Empty: from the day the step opened.')}
-        edits={{ ...at(own, 'from'), change: (next, burst) => own.change({ ...value, from: next ?? null }, burst) }}
+    <div className="f">
+      <span className="label">{t('Tính từ ngày khác trong trường hợp', 'Counted from another day when')}</span>
+      <ListEditor
+        value={objectsOf(value['when'])}
+        path={`${own.path}.when`}
+        name={t('Các trường hợp', 'Cases')}
+        change={(next, burst) => at(own, 'when').change(next.length === 0 ? undefined : next, burst)}
+        summary={(each) => conditionWords(each['when'], { paths, vocabulary })}
+        fresh={() => ({ when: { field: '', op: 'is', value: '' }, from: 'today' })}
+        addLabel={t('Thêm trường hợp', 'Add a case')}
+        body={(item) => (
+          <>
+            <ConditionField label={t('Khi', 'When')} edits={at(item, 'when')} />
+            <TermField type="date" label={t('Tính từ', 'Counted from')} edits={at(item, 'from')} allowEmpty={false} />
+          </>
+        )}
       />
-      <div className="f">
-        <span className="label">{t('Tính từ ngày khác trong trường hợp', 'Counted from another day when')}</span>
-        <ListEditor
-          value={objectsOf(value['when'])}
-          path={`${own.path}.when`}
-          name={t('Các trường hợp', 'Cases')}
-          change={(next, burst) => at(own, 'when').change(next.length === 0 ? undefined : next, burst)}
-          summary={(each) => conditionWords(each['when'], { paths, vocabulary })}
-          fresh={() => ({ when: { field: '', op: 'is', value: '' }, from: 'today' })}
-          addLabel={t('Thêm trường hợp', 'Add a case')}
-          body={(item) => (
-            <>
-              <ConditionField label={t('Khi', 'When')} edits={at(item, 'when')} />
-              <TermField label={t('Tính từ', 'Counted from')} edits={at(item, 'from')} allowEmpty={false} />
-            </>
-          )}
-        />
-      </div>
-    </>
+    </div>
   );
 }

@@ -20,6 +20,7 @@ import { PartField } from './PartField';
 import { OfferedKinds } from './OfferedKinds';
 import { addAbove } from './reach';
 import { ScoresEditor } from './ScoresEditor';
+import { More } from './Section';
 import { fieldOptions } from './suggestions';
 import { TermField } from './TermEditor';
 import { InRow } from './Within';
@@ -59,6 +60,13 @@ const caseSources = [
   { id: 'case.alike', label: { vi: 'Hồ sơ khác đang chờ ở cùng bước', en: 'Other cases that wait at the same step' } },
 ];
 
+const folded = ['key', 'help', 'notBefore', 'notAfter', 'prefill', 'requiredWhen', 'shownWhen', 'readOnly', 'private'];
+
+const shortcuts = [
+  { label: t('Ngày', 'Date'), preset: { type: 'date', future: true } },
+  { label: t('Số', 'Number'), preset: { type: 'number' } },
+];
+
 /** The form: fields in the order in which officials fill them in. */
 export function FormEditor({
   edits,
@@ -89,16 +97,14 @@ export function FormEditor({
           .filter(Boolean)
           .join(' · ')
       }
-      fresh={() => ({ id: free('truong', new Set(value.map((field) => stringOf(field['id'])))), type: 'text', vi: '' })}
+      fresh={() => ({
+        id: free('truong', new Set(value.map((field) => stringOf(field['id'])))),
+        type: 'text',
+        vi: '',
+        required: true,
+      })}
+      shortcuts={inside ? [] : shortcuts}
       addLabel={inside ? t('Thêm cột', 'Add a column') : t('Thêm trường', 'Add a field')}
-      empty={
-        inside
-          ? t('Nhóm lặp chưa có cột nào.', 'The group has no columns yet.')
-          : t(
-              'Chưa có trường nào. Bước vẫn có thể xử lý mà không cần biểu mẫu.',
-              'No fields yet. A step can do without a form.',
-            )
-      }
       body={(item, field) => (
         <One
           edits={item}
@@ -193,12 +199,6 @@ function One({
       <TextPair label={t('Tên trường', 'Label')} edits={named} />
       <SelectField label={t('Kiểu', 'Type')} edits={{ ...at(edits, 'type'), change: retype }} options={types} />
       <CheckField label={t('Bắt buộc', 'Required')} edits={at(edits, 'required')} />
-      {columns.length === 0 && <NamesCase field={field} path={edits.path} />}
-      <CheckField
-        label={t('Điều chính: hiện đầu tiên cho người quyết định', 'Key: shown first to who decides')}
-        edits={at(edits, 'key')}
-      />
-      <TextObject label={t('Giải thích dưới tên trường', 'Help under the label')} edits={at(edits, 'help')} />
       {choice && <QuickOptions edits={at(edits, 'options')} />}
       {choice && <Options edits={at(edits, 'options')} />}
       {traits.options !== 'none' && (
@@ -247,17 +247,25 @@ function One({
         </div>
       )}
       {type === 'scores' && <ScoresEditor edits={edits} />}
-      {isDate(type) && (
-        <CheckField label={t('Được chọn ngày trong tương lai', 'May lie in the future')} edits={at(edits, 'future')} />
-      )}
-      {traits.hasRange && (
-        <>
-          <Bounds label={lower} edits={at(edits, 'notBefore')} first={firstBound} columns={columns} />
-          <Bounds label={upper} edits={at(edits, 'notAfter')} first={firstBound} columns={columns} />
-        </>
-      )}
-      <details className="more">
-        <summary>{t('Thêm cho trường này', 'More of this field')}</summary>
+      <More title={t('Thêm cho trường này', 'More of this field')} settings={folded.map((name) => field[name])}>
+        {columns.length === 0 && <NamesCase field={field} path={edits.path} />}
+        <CheckField
+          label={t('Điều chính: hiện đầu tiên cho người quyết định', 'Key: shown first to who decides')}
+          edits={at(edits, 'key')}
+        />
+        <TextObject label={t('Giải thích dưới tên trường', 'Help under the label')} edits={at(edits, 'help')} />
+        {isDate(type) && (
+          <CheckField
+            label={t('Được chọn ngày trong tương lai', 'May lie in the future')}
+            edits={at(edits, 'future')}
+          />
+        )}
+        {traits.hasRange && (
+          <>
+            <Bounds label={lower} edits={at(edits, 'notBefore')} first={firstBound} columns={columns} />
+            <Bounds label={upper} edits={at(edits, 'notAfter')} first={firstBound} columns={columns} />
+          </>
+        )}
         <InRow of={isFixedRows(field['prefill']) ? id : ''}>
           <TermField
             label={t('Điền sẵn', 'Filled in beforehand')}
@@ -304,7 +312,7 @@ function One({
           edits={at(edits, 'id')}
           mono
         />
-      </details>
+      </More>
     </>
   );
 }

@@ -119,6 +119,7 @@ function EditorOf({ input, kind, edits }: Edited) {
             label={label}
             help={help}
             edits={edits}
+            type={['until', 'on', 'due'].includes(input.property) ? 'date' : undefined}
             options={edits.path === 'together.order' ? [sortsLast] : []}
           />
           {input.property === 'until' && edits.value !== undefined && edits.value !== null && (

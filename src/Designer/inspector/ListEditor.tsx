@@ -7,6 +7,7 @@ import type { JsonObject } from '../model/json';
 import { moved } from '../model/json';
 import { mergedWords } from '../words/paths';
 import { t, words } from '../words/say';
+import { AddButton } from './buttons';
 import type { Edits } from './frame';
 import { useFrame } from './frame';
 import { addAbove } from './reach';
@@ -27,6 +28,8 @@ export function ListEditor({
   empty,
   body,
   fixed = false,
+  startsOpen = false,
+  shortcuts = [],
 }: {
   readonly value: readonly JsonObject[];
   readonly change: (value: readonly JsonObject[], burst?: string) => void;
@@ -40,13 +43,18 @@ export function ListEditor({
   readonly body: (edits: Edits<JsonObject>, item: JsonObject, index: number) => ReactNode;
   /** The user cannot add, remove or move rows. */
   readonly fixed?: boolean;
+  /** The first row is open from the start. */
+  readonly startsOpen?: boolean;
+  /** Further buttons, each of which adds a row with some properties set. */
+  readonly shortcuts?: readonly { readonly label: string; readonly preset: JsonObject }[];
 }) {
   const { locked, problems, paths, vocabulary } = useFrame();
   const session = useSession();
-  const [open, setOpen] = useState<ReadonlySet<number>>(new Set());
+  const [open, setOpen] = useState<ReadonlySet<number>>(new Set(startsOpen ? [0] : []));
   const [drag, setDrag] = useState<number>();
   const [over, setOver] = useState<number>();
   const list = useRef<HTMLOListElement>(null);
+  const addButton = useRef<HTMLButtonElement>(null);
   const still = locked || fixed;
 
   const toggle = (index: number, to: boolean) =>
@@ -107,6 +115,15 @@ export function ListEditor({
     session.say(
       t(`Đã bỏ “${labelOf(index)}”, còn ${value.length - 1}`, `Removed “${labelOf(index)}”, ${value.length - 1} left`),
     );
+  };
+  const add = (preset: JsonObject) => {
+    if (addButton.current === null) return;
+    addAbove(addButton.current, () => {
+      change([...value, { ...fresh?.(), ...preset }]);
+      setOpen(new Set([value.length]));
+    });
+    if (shortcuts.length > 0) addButton.current.scrollIntoView({ block: 'nearest' });
+    session.say(t(`${name}: đã thêm dòng ${value.length + 1}`, `${name}: added row ${value.length + 1}`));
   };
   const drop = (to: number) => {
     if (drag !== undefined) place(drag, to);
@@ -262,21 +279,17 @@ export function ListEditor({
         })}
       </ol>
       {!still && fresh !== undefined && (
-        <button
-          type="button"
-          className="add"
-          onClick={(event) => {
-            addAbove(event.currentTarget, () => {
-              change([...value, fresh()]);
-              toggle(value.length, true);
-            });
-            session.say(t(`${name}: đã thêm dòng ${value.length + 1}`, `${name}: added row ${value.length + 1}`));
-          }}
-        >
+        <button type="button" className="add" ref={addButton} onClick={() => add({})}>
           <Icon name="plus" size={16} />
           {addLabel ?? t('Thêm', 'Add')}
         </button>
       )}
+      {!still &&
+        shortcuts.map(({ label, preset }) => (
+          <AddButton key={label} onClick={() => add(preset)}>
+            {label}
+          </AddButton>
+        ))}
     </div>
   );
 }

@@ -1,16 +1,20 @@
-import { useId, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import type { PaperField } from '../api/designer';
 import type { Choice } from '../editor/Picker';
-import { Picker } from '../editor/Picker';
 import { fitsInSentence } from '../model/fieldTypes';
 import { stringOf } from '../model/json';
 import { textOf } from '../model/text';
+import { marksOf } from '../papers/wording';
 import { ruleWords } from '../words/describe';
 import { marksFor, shownText, storedText } from '../words/marks';
 import type { Paths } from '../words/paths';
-import { mergeFieldWords } from '../words/paths';
+import { mergeFieldWords, rowFieldsOf } from '../words/paths';
 import { t, words } from '../words/say';
 import { AddButton } from './buttons';
-import { TextObject } from './fields';
+import { FieldPicker, insertField } from './FieldPicker';
+import type { Control } from './fields';
+import { Field, TextObject } from './fields';
 import type { Edits, Frame } from './frame';
 import { asObject, at, useFrame } from './frame';
 import { pathChoices } from './picks';
@@ -21,73 +25,80 @@ export function MergeText({
   help,
   edits,
   rows = 3,
-  extra = [],
+  fields,
   offers = () => true,
-}: {
-  readonly label: string;
-  readonly help?: string | undefined;
-  readonly edits: Edits;
+}: Control & {
   readonly rows?: number;
-  readonly extra?: readonly { readonly id: string; readonly label: string }[];
+  /** What a paper may print. Other texts take the paths of the case. */
+  readonly fields?: readonly PaperField[];
   /** Narrows the fields that can be inserted. */
   readonly offers?: (field: Choice) => boolean;
 }) {
   const frame = useFrame();
-  const id = useId();
-  const control = useRef<HTMLTextAreaElement>(null);
-  const [picking, setPicking] = useState(false);
+  const area = useRef<HTMLTextAreaElement>(null);
+  const [isPicking, setPicking] = useState(false);
   const stored = stringOf(edits.value);
-  const marks = marksFor(stored, frame);
-  const value = shownText(stored, marks);
-  const own = frame.problems.filter((problem) => problem.path === edits.path);
-  const put = (path: string) => {
-    const from = control.current?.selectionStart ?? value.length;
-    const to = control.current?.selectionEnd ?? from;
-    const before = value.slice(0, from) + shownText(`{${path}}`, marks);
-    edits.change(storedText(before + value.slice(to), marks));
-    setPicking(false);
-    requestAnimationFrame(() => {
-      control.current?.focus();
-      control.current?.setSelectionRange(before.length, before.length);
+  const marks = fields === undefined ? marksFor(stored, frame) : marksOf(fields);
+  const shown = shownText(stored, marks);
+  const choices = (): readonly Choice[] =>
+    fields?.map((field) => ({ id: field.path, label: words(field.label), group: words(field.group) })) ?? [
+      ...pathChoices(frame, fitsInSentence, rowFields(frame)).filter(offers),
+      ...ruleChoices(frame),
+    ];
+  const insert = (path: string): void => {
+    if (area.current === null) return;
+    const before = shown.slice(0, area.current.selectionStart) + shownText(`{${path}}`, marks);
+    const after = shown.slice(area.current.selectionEnd);
+    flushSync(() => {
+      edits.change(storedText(before + after, marks));
+      setPicking(false);
     });
+    area.current.focus();
+    area.current.setSelectionRange(before.length, before.length);
   };
   return (
-    <div className={`f ${own.length > 0 ? 'wrong' : ''}`} data-path={edits.path}>
-      <div className="label-row">
-        <label htmlFor={id}>{label}</label>
-        {!frame.locked && <AddButton onClick={() => setPicking(true)}>{t('Chèn trường', 'Insert a field')}</AddButton>}
-      </div>
-      {help !== undefined && <small className="help">{help}</small>}
-      {own.length > 0 && <span className="error">{own.map((problem) => words(problem.text)).join(' ')}</span>}
-      <textarea
-        id={id}
-        ref={control}
-        rows={rows}
-        value={value}
-        readOnly={frame.locked}
-        onChange={(event) => edits.change(storedText(event.target.value, marks), 'text')}
-      />
-      {picking && (
-        <Picker
-          title={t('Chèn trường', 'Insert a field')}
-          placeholder={t('Tên trường hoặc tên bước', 'Name of a field or step')}
-          choices={[...extra, ...pathChoices(frame, fitsInSentence).filter(offers), ...ruleChoices(frame)]}
-          choose={put}
-          close={() => setPicking(false)}
-        />
+    <Field label={label} help={help} path={edits.path}>
+      {({ id, describedBy }) => (
+        <>
+          <textarea
+            id={id}
+            ref={area}
+            rows={rows}
+            value={shown}
+            readOnly={frame.locked}
+            aria-describedby={describedBy}
+            onChange={(event) => edits.change(storedText(event.target.value, marks), 'text')}
+          />
+          <AddButton
+            disabled={frame.locked || fields?.length === 0}
+            aria-label={`${insertField}: ${label}`}
+            onClick={() => setPicking(true)}
+          >
+            {insertField}
+          </AddButton>
+          {isPicking && (
+            <FieldPicker title={insertField} choices={choices()} choose={insert} close={() => setPicking(false)} />
+          )}
+        </>
       )}
-    </div>
+    </Field>
   );
 }
 
+/** A text about one row of a list may name that row's columns. */
+const rowFields = ({ paths, list = '' }: Frame): Frame['fields'] =>
+  rowFieldsOf(paths, list).map((column) => ({ ...column, id: `row.${stringOf(column['id'])}` }));
+
 /** Offers the rule values, so that nobody types a number that the law may change. */
 const ruleChoices = ({ vocabulary }: Frame): readonly Choice[] =>
-  vocabulary.rules.map((rule) => ({
-    id: `rule.${rule.id}`,
-    label: words(rule.label),
-    group: t('Giá trị quy định', 'Rule values'),
-    detail: ruleWords(vocabulary, rule.id),
-  }));
+  vocabulary.rules
+    .filter((rule) => ['duration', 'count', 'fraction', 'date', 'cap'].includes(rule.kind))
+    .map((rule) => ({
+      id: `rule.${rule.id}`,
+      label: words(rule.label),
+      group: t('Giá trị quy định', 'Rule values'),
+      detail: ruleWords(vocabulary, rule.id),
+    }));
 
 /** Previews a text, with the names of its merge fields. */
 function Merged({ text, paths }: { readonly text: string; readonly paths: Paths }) {

@@ -16,9 +16,12 @@ import type { Edits } from './frame';
 import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
 import { PathField, StepField } from './picks';
+import { More } from './Section';
 import { SequelsEditor } from './SequelsEditor';
 import { TermField } from './TermEditor';
 import { fieldsOfType, papersOf } from './suggestions';
+
+const unfolded = ['id', 'vi', 'en', 'consequence', 'returnsTo', 'commentRequired'];
 
 /** Edits the outcomes of a step. Each is a port of the card, and the first is the straight way. */
 export function OutcomesEditor({
@@ -166,29 +169,31 @@ function One({
         back
       />
       <CheckField label={t('Phải ghi ý kiến', 'A comment is required')} edits={at(edits, 'commentRequired')} />
-      <CheckField
-        label={t('Yêu cầu bổ sung, xong quay thẳng về đây', 'Supplement: comes straight back here')}
-        help={t(
-          'Thời hạn nội bộ của bước tạm dừng; biểu quyết đã có vẫn giữ.',
-          "The step's internal deadline rests; votes stand.",
-        )}
-        edits={at(edits, 'supplement')}
-      />
-      <CheckField
-        label={t('Không cần điền hết biểu mẫu', 'The form may stay unfinished')}
-        edits={at(edits, 'unfinished')}
-      />
-      <CheckField
-        label={t('Hỏi lại một lần trước khi thực hiện', 'Asks once more before it is done')}
-        edits={at(edits, 'final')}
-      />
-      <ManyField
-        label={t('Giấy tờ hết giá trị', 'Papers that lapse')}
-        edits={at(edits, 'lapse')}
-        options={papersOf(workflow)}
-      />
-      <details className="more">
-        <summary>{t('Thêm cho kết quả này', 'More of this outcome')}</summary>
+      <More
+        title={t('Thêm cho kết quả này', 'More of this outcome')}
+        settings={Object.keys(outcome).filter((name) => !unfolded.includes(name))}
+      >
+        <CheckField
+          label={t('Yêu cầu bổ sung, xong quay thẳng về đây', 'Supplement: comes straight back here')}
+          help={t(
+            'Thời hạn nội bộ của bước tạm dừng; biểu quyết đã có vẫn giữ.',
+            "The step's internal deadline rests; votes stand.",
+          )}
+          edits={at(edits, 'supplement')}
+        />
+        <CheckField
+          label={t('Không cần điền hết biểu mẫu', 'The form may stay unfinished')}
+          edits={at(edits, 'unfinished')}
+        />
+        <CheckField
+          label={t('Hỏi lại một lần trước khi thực hiện', 'Asks once more before it is done')}
+          edits={at(edits, 'final')}
+        />
+        <ManyField
+          label={t('Giấy tờ hết giá trị', 'Papers that lapse')}
+          edits={at(edits, 'lapse')}
+          options={papersOf(workflow)}
+        />
         <ConditionField label={t('Chỉ cho chọn khi', 'Offered only when')} edits={at(edits, 'when')} />
         {outcome['when'] !== undefined && (
           <TextObject
@@ -242,7 +247,7 @@ function One({
           <TextObject label={t('Người khác thấy', 'Others see')} edits={at(edits, 'neutral')} />
         )}
         {!fixed && <OutcomeId edits={at(edits, 'id')} others={others} />}
-      </details>
+      </More>
     </>
   );
 }

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { Problem } from '../api/designer';
 import { Icon } from '../icons/Icon';
 import { t, words } from '../words/say';
-import { useFrame } from './frame';
+import { FrameContext, useFrame } from './frame';
 
 /** The problems of a property and of its parts. */
 const problemsAt = (problems: readonly Problem[], property: string): readonly Problem[] =>
@@ -21,6 +21,7 @@ export function Section({
   path,
   of,
   whileOpen = false,
+  startsOpen = false,
   children,
 }: {
   readonly title: string;
@@ -30,10 +31,12 @@ export function Section({
   readonly of?: readonly string[];
   /** Renders the content only while the section is open. Use it for content that is slow to render. */
   readonly whileOpen?: boolean;
+  readonly startsOpen?: boolean;
   readonly children: ReactNode;
 }) {
-  const { problems } = useFrame();
-  const [open, setOpen] = useState(false);
+  const frame = useFrame();
+  const { problems } = frame;
+  const [open, setOpen] = useState(startsOpen);
   const own = (of ?? (path === undefined ? [] : [path])).flatMap((property) => problemsAt(problems, property));
   return (
     <details className="section" open={open} onToggle={(event) => setOpen(event.currentTarget.open)} data-path={path}>
@@ -53,12 +56,36 @@ export function Section({
           own
             .filter((problem) => problem.path === path)
             .map((problem, index) => (
-              <p key={index} className="error">
+              <p key={index} className={problem.severity === 'error' ? 'error' : 'caution'}>
                 {words(problem.text)}
               </p>
             ))}
-        {(open || !whileOpen) && children}
+        <FrameContext value={{ ...frame, problems: problems.filter((problem) => problem.path !== path) }}>
+          {(open || !whileOpen) && children}
+        </FrameContext>
       </div>
+    </details>
+  );
+}
+
+/** Folds the settings that few people need. It counts those that are in use. */
+export function More({
+  title,
+  settings,
+  children,
+}: {
+  readonly title: string;
+  readonly settings: readonly unknown[];
+  readonly children: ReactNode;
+}) {
+  const used = settings.filter(Boolean).length;
+  return (
+    <details className="more">
+      <summary>
+        <span className="section-title">{title}</span>
+        {used > 0 && t(` (đang dùng ${used})`, ` (${used} in use)`)}
+      </summary>
+      {children}
     </details>
   );
 }

@@ -1,6 +1,8 @@
-import { isShortText } from '../model/fieldTypes';
-import { listOf, stringOf } from '../model/json';
+import { isDate, isShortText } from '../model/fieldTypes';
+import type { JsonObject } from '../model/json';
+import { listOf, objectsOf, stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
+import { activitiesOf } from '../model/workflow';
 import { t } from '../words/say';
 import { AddButton, ClearButton, RemoveButton } from './buttons';
 import { ConditionField } from './ConditionEditor';
@@ -10,8 +12,9 @@ import { asObject, at, useFrame } from './frame';
 import { Literal } from './Literal';
 import { PathButton, RuleField } from './picks';
 import { addAbove } from './reach';
+import { fieldsOfType } from './suggestions';
 import type { TermForm } from './termForms';
-import { formGroups, formOf, freshTerm, termForms } from './termForms';
+import { formGroups, formOf, freshTerm, mayGiveDate, termForms } from './termForms';
 import { Alternatives, CasesTerm, FixedRows, MembersTerm, operand, RecordsTerm, RowsTerm } from './termParts';
 import { Among } from './Within';
 
@@ -54,15 +57,26 @@ export function TermField({
   );
 }
 
-const formOptions = formGroups.map((group) => (
-  <optgroup key={group.name} label={group.name}>
-    {group.forms.map((form) => (
-      <option key={form.id} value={form.id}>
-        {form.name}
-      </option>
-    ))}
-  </optgroup>
-));
+const formOptions = (fits: (form: TermForm) => boolean) =>
+  formGroups.map((group) => (
+    <optgroup key={group.name} label={group.name}>
+      {group.forms.filter(fits).map((form) => (
+        <option key={form.id} value={form.id}>
+          {form.name}
+        </option>
+      ))}
+    </optgroup>
+  ));
+
+/** A length in days begins with the first two dates of the first form that has two. */
+function firstLength({ workflow, step: edited }: Frame): JsonObject {
+  const dates = activitiesOf(workflow).map((step) =>
+    fieldsOfType(objectsOf(step['fields']), isDate).map(({ id }) => (step.id === edited ? id : `${step.id}.${id}`)),
+  );
+  return { daysBetween: dates.find((ofStep) => ofStep.length > 1)?.slice(0, 2) ?? ['', ''] };
+}
+
+const lengthChoice = { id: 'daysBetween', label: t('Số ngày giữa hai ngày…', 'Days between two dates…') };
 
 export function Term({
   id,
@@ -77,7 +91,8 @@ export function Term({
   readonly rows?: Frame['fields'] | undefined;
   readonly type?: string | undefined;
 }) {
-  const { locked } = useFrame();
+  const frame = useFrame();
+  const { locked } = frame;
   // a file may give a number or a yes without `value` around it
   const isBare = typeof edits.value === 'number' || typeof edits.value === 'boolean';
   const term = isBare ? { value: edits.value } : edits.value;
@@ -90,11 +105,12 @@ export function Term({
         disabled={locked}
         onChange={(event) => {
           const next = termForms.find((each) => each.id === event.target.value);
-          if (next !== undefined) edits.change(freshTerm(next, term));
+          if (next?.id === lengthChoice.id && term === '') edits.change(firstLength(frame));
+          else if (next !== undefined) edits.change(freshTerm(next, term));
         }}
       >
         {form === undefined && <option value="">{t('công thức chưa biết', 'an unknown formula')}</option>}
-        {formOptions}
+        {formOptions((offered) => type !== 'date' || offered === form || mayGiveDate(offered))}
       </select>
       {form !== undefined && (
         <Body id={id} label={label} edits={{ ...edits, value: term }} form={form} rows={rows} type={type} />
@@ -118,12 +134,23 @@ function Body({
   readonly rows: Frame['fields'] | undefined;
   readonly type: string | undefined;
 }) {
+  const frame = useFrame();
   const term = edits.value;
   const own = asObject(edits);
   const main = operand(own, form.id);
   switch (form.shape) {
     case 'path':
-      return <PathButton label={label} value={stringOf(term)} choose={edits.change} rows={rows} id={id} />;
+      return (
+        <PathButton
+          label={label}
+          value={stringOf(term)}
+          choose={(path) => edits.change(path === lengthChoice.id ? firstLength(frame) : path)}
+          wants={type === 'date' ? isDate : undefined}
+          extra={edits.path.endsWith('.field') ? [lengthChoice] : []}
+          rows={rows}
+          id={id}
+        />
+      );
     case 'literal':
       return <Literal label={label} edits={operand(own, 'value')} type={type} />;
     case 'fixedRows':
@@ -145,7 +172,7 @@ function Body({
       // an operand is a day or a number, whatever the options of the result are
       return (
         <Among options={[]}>
-          <Parts label={label} edits={main} fixed={form.shape !== 'many'} rows={rows} />
+          <Parts label={label} edits={main} shape={form.shape} rows={rows} />
         </Among>
       );
     case 'byRule':
@@ -177,15 +204,16 @@ function Body({
 function Parts({
   label,
   edits,
-  fixed,
+  shape,
   rows,
 }: {
   readonly label: string;
   readonly edits: Edits;
-  readonly fixed: boolean;
+  readonly shape: TermForm['shape'];
   readonly rows: Frame['fields'] | undefined;
 }) {
   const { locked } = useFrame();
+  const fixed = shape !== 'many';
   const parts = listOf(edits.value);
   return (
     <div className="parts">
@@ -194,6 +222,7 @@ function Parts({
           <Term
             label={t(`${label}, phần ${index + 1}`, `${label}, part ${index + 1}`)}
             rows={rows}
+            type={shape === 'between' || (shape === 'later' && index === 0) ? 'date' : undefined}
             edits={{
               value: part,
               path: `${edits.path}[${index}]`,

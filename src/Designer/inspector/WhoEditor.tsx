@@ -3,8 +3,9 @@ import type { Post, Unit } from '../api/designer';
 import { findUnits, postHolders } from '../api/designer';
 import { whenStill } from '../editor/still';
 import { Icon } from '../icons/Icon';
-import type { JsonObject } from '../model/json';
+import type { Json, JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf } from '../model/json';
+import { placeOf } from '../model/usual';
 import { activityOf, matterOf } from '../model/workflow';
 import { administrator, oneWho } from '../words/describe';
 import { standsIn } from '../words/holding';
@@ -16,6 +17,7 @@ import { at, useFrame } from './frame';
 import { ListEditor } from './ListEditor';
 import { PartField } from './PartField';
 import { PathField } from './picks';
+import { More } from './Section';
 import { organisationOptions } from './suggestions';
 
 /** Edits posts and places. It shows who holds them today in one unit, which is chosen once for the whole page. */
@@ -30,6 +32,7 @@ export function WhoEditor({ edits, name }: { readonly edits: Edits; readonly nam
         change={(next, burst) => edits.change(next, burst)}
         path={edits.path}
         name={name}
+        startsOpen={value.length === 1 && ['who', 'to'].includes(edits.path)}
         summary={(who) => oneWho(who, vocabulary)}
         detail={(who) => (who['when'] === undefined ? '' : t('chỉ khi có điều kiện', 'only under a condition'))}
         fresh={() => ({ role: '', of: vocabulary.places[0]?.id ?? 'cell' })}
@@ -92,6 +95,11 @@ function One({
     path: `${edits.path}.orElse`,
     change: (next, burst) => edits.change({ ...who, orElse: next ?? {} }, burst),
   };
+  // the place follows the post, until somebody chooses another place
+  const changeRole = (role: Json | undefined): void => {
+    const follows = who['of'] === placeOf(stringOf(who['role']));
+    edits.change({ ...who, role, of: follows ? placeOf(stringOf(role)) : who['of'] });
+  };
   const members = (mayNotifyEverybody || everybody) && (
     <div className="f">
       <label>
@@ -145,7 +153,7 @@ function One({
             wants={(type) => type === 'member'}
           />
           <p className="hint">
-            {t('Khi người đó không có tài khoản, việc chuyển cho:', 'When he has no account, it goes to:')}
+            {t('Khi người đó không có tài khoản, việc chuyển cho:', 'If they have no account, it goes to:')}
           </p>
           <SelectField label={t('Chức danh', 'Post')} edits={at(owner, 'role')} options={vocabulary.roles} />
           <SelectField label={t('Ở', 'At')} edits={at(owner, 'of')} options={vocabulary.places} />
@@ -154,7 +162,7 @@ function One({
         <>
           <SelectField
             label={t('Chức danh', 'Post')}
-            edits={at(edits, 'role')}
+            edits={{ ...at(edits, 'role'), change: changeRole }}
             options={who['role'] === administrator.id ? [...vocabulary.roles, administrator] : vocabulary.roles}
           />
           <SelectField
@@ -173,12 +181,14 @@ function One({
           )}
         </>
       )}
-      <CheckField
-        label={t('Kể cả khi hồ sơ về chính người đó', 'Even if the case is about that person')}
-        edits={at(edits, 'own')}
-      />
-      <PartField edits={at(edits, 'part')} empty={t('Mọi phần', 'Every part')} />
-      <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(edits, 'when')} />
+      <More title={t('Thêm cho chức danh này', 'More of this post')} settings={[who['own'], who['part'], who['when']]}>
+        <CheckField
+          label={t('Kể cả khi hồ sơ về chính người đó', 'Even if the case is about that person')}
+          edits={at(edits, 'own')}
+        />
+        <PartField edits={at(edits, 'part')} empty={t('Mọi phần', 'Every part')} />
+        <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(edits, 'when')} />
+      </More>
     </>
   );
 }

@@ -96,7 +96,7 @@ describe('a reminder schedule', () => {
     fireEvent.click(dialog().getByText('Thêm chức danh'));
     fill('Chức danh', 'clerk');
     fill('Cấp', 'grassroots');
-    fill(/Lời nhắc trong thư/, 'Đề nghị đôn đốc.');
+    fill(/^Lời nhắc trong thư/, 'Đề nghị đôn đốc.');
     const added = { offset: 3, unit: 'working-days', to: ['clerk@grassroots'], note: { vi: 'Đề nghị đôn đốc.' } };
     expect(rows(session)).toEqual([early, late, added]);
     expect(deadline(session)).not.toHaveProperty('ladder');

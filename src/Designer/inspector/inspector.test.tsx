@@ -375,7 +375,7 @@ describe('texts of mails', () => {
     const section = open('Mail');
     const subject: HTMLTextAreaElement = within(section).getByLabelText('Tiêu đề thư');
     subject.setSelectionRange(0, 0);
-    fireEvent.click(within(section).getAllByRole('button', { name: 'Chèn trường' })[0] as HTMLElement);
+    fireEvent.click(within(section).getByRole('button', { name: 'Chèn trường: Tiêu đề thư' }));
     fireEvent.change(screen.getByRole('combobox', { name: 'Chèn trường' }), { target: { value: 'ho ten' } });
     fireEvent.keyDown(screen.getByRole('combobox', { name: 'Chèn trường' }), { key: 'Enter' });
     expect(valueAt(step(session, 'decision-notice'), ['mail', 'subject', 'vi'])).toMatch(

@@ -6,6 +6,7 @@ import { objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { outcomesOf } from '../model/kinds';
 import { free, textOf } from '../model/text';
+import { withBody } from '../model/usual';
 import { activityOf, procedureOf } from '../model/workflow';
 import { WordingEditor } from '../papers/WordingEditor';
 import { effectWords } from '../words/describe';
@@ -356,8 +357,13 @@ export function BodyEditor({
   readonly label: string;
   readonly others: readonly Option[];
 }) {
-  const { vocabulary } = useFrame();
-  const own: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change: edits.change };
+  const { vocabulary, workflow, step = '', changeStep } = useFrame();
+  const change = (body: Json | undefined): void => {
+    const isVote = activityOf(workflow, step)?.type === 'Procedures.Vote';
+    if (isVote && body !== undefined) changeStep((vote) => withBody(vote, body), 'body');
+    else edits.change(body);
+  };
+  const own: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change };
   const isNamed = own.value?.['rows'] !== undefined;
   const kind = isNamed ? 'rows' : typeof edits.value === 'string' ? edits.value : stringOf(own.value?.['kind']);
   const byTable = kind === 'proposer' || kind === 'decider';
@@ -375,12 +381,13 @@ export function BodyEditor({
     ].filter((each) => !vocabulary.bodies.some((body) => body.id === each.id)),
     ...others,
   ];
-  const bodyOf = (next: string): Json =>
-    next === 'proposer' || next === 'decider'
-      ? next
-      : next === 'rows'
-        ? { rows: '' }
-        : { kind: next, of: stringOf(own.value?.['of']) || (next === 'cell-meeting' ? 'cell' : 'grassroots') };
+  const bodyOf = (next: string): Json => {
+    if (next === 'proposer' || next === 'decider') return next;
+    if (next === 'rows') return { rows: '' };
+    if (next.startsWith('cell-')) return { kind: next, of: 'cell' };
+    const place = own.value?.['of'] ?? 'cell';
+    return { kind: next, of: place === 'cell' ? 'grassroots' : place };
+  };
   return (
     <>
       <SelectField
@@ -388,7 +395,7 @@ export function BodyEditor({
         edits={{
           value: kind,
           path: edits.path,
-          change: (next) => edits.change(next === undefined ? undefined : bodyOf(stringOf(next))),
+          change: (next) => change(next === undefined ? undefined : bodyOf(stringOf(next))),
         }}
         options={options}
       />

@@ -9,12 +9,14 @@ import type { JsonObject } from '../model/json';
 import { stringOf, stringsOf } from '../model/json';
 import { outcomesOf } from '../model/kinds';
 import { textOf } from '../model/text';
-import { activitiesOf, labelOf } from '../model/workflow';
+import { activitiesOf, activityOf, labelOf } from '../model/workflow';
 import { ruleOf } from '../words/describe';
 import { pathWords, rowFieldsOf } from '../words/paths';
 import { day, t, words } from '../words/say';
 import { AddButton, ClearButton, RemoveButton } from './buttons';
+import { FieldPicker } from './FieldPicker';
 import { Field } from './fields';
+import { fittingRules } from './fittingRules';
 import type { Edits, Frame } from './frame';
 import { useFrame } from './frame';
 
@@ -50,7 +52,9 @@ export function PathButton({
   describedBy,
   rows,
   label,
+  extra = [],
 }: {
+  readonly extra?: readonly Choice[];
   readonly id?: string | undefined;
   readonly value: string;
   readonly choose: (path: string) => void;
@@ -85,10 +89,9 @@ export function PathButton({
         <Icon name="chevronDown" size={16} />
       </button>
       {picking && (
-        <Picker
+        <FieldPicker
           title={t('Chọn trường', 'Choose a field')}
-          placeholder={t('Tên trường hoặc tên bước', 'Name of a field or step')}
-          choices={pathChoices(frame, wants, rows ?? rowFieldsOf(frame.paths, frame.list ?? ''))}
+          choices={[...extra, ...pathChoices(frame, wants, rows ?? rowFieldsOf(frame.paths, frame.list ?? ''))]}
           close={() => setPicking(false)}
           choose={(path) => {
             choose(path);
@@ -142,13 +145,14 @@ const ruleChoices = (vocabulary: Vocabulary, rules: readonly Rule[]): readonly C
   rules.map((each) => {
     const now = inForce(each, vocabulary.today);
     // two rules may read the same: their ids tell them apart
+    const hasTwin = rules.some((other) => other !== each && words(other.label) === words(each.label));
     return {
       id: each.id,
       label: words(each.label),
       detail:
         now === undefined
           ? each.id
-          : `${now.short ? `${words(now.short)} · ` : ''}${now.basis ?? t('chưa có căn cứ', 'no source')} · ${stateWords[now.state]} · ${each.id}`,
+          : `${now.short ? `${words(now.short)} · ` : ''}${now.basis ?? t('chưa có căn cứ', 'no source')} · ${stateWords[now.state]}${hasTwin ? ` · ${each.id}` : ''}`,
     };
   });
 
@@ -166,17 +170,15 @@ export function RuleField({
   readonly kinds?: readonly string[];
   readonly extra?: readonly { readonly id: string; readonly label: string }[];
 }) {
-  const { vocabulary, locked } = useFrame();
+  const { vocabulary, locked, workflow, step = '' } = useFrame();
   const [picking, setPicking] = useState(false);
   const id = stringOf(edits.value);
   const rule = ruleOf(vocabulary, id);
   const value = rule === undefined ? undefined : inForce(rule, vocabulary.today);
   const named = extra.find((each) => each.id === id);
-  const fitting = vocabulary.rules.filter((each) => kinds === undefined || kinds.includes(each.kind));
-  const choices: readonly Choice[] = [
-    ...extra,
-    ...ruleChoices(vocabulary, fitting.length === 0 ? vocabulary.rules : fitting),
-  ];
+  const ofKinds = vocabulary.rules.filter((each) => kinds === undefined || kinds.includes(each.kind));
+  const fitting = picking ? fittingRules(ofKinds, edits.path, activityOf(workflow, step)?.type ?? '') : [];
+  const choices: readonly Choice[] = [...extra, ...ruleChoices(vocabulary, fitting)];
   return (
     <Field label={label} path={edits.path} help={help}>
       {({ id: control, describedBy }) => (

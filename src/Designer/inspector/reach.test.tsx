@@ -43,7 +43,7 @@ function show(): Session {
   return session;
 }
 
-const panel = (): HTMLElement => screen.getByRole('complementary');
+const panel = (): HTMLElement => screen.getByLabelText('Thuộc tính');
 const standing = (): string => {
   const [first] = placesOf(panel(), null).filter((place) => place.element === document.activeElement);
   return first?.label ?? '';

@@ -47,7 +47,7 @@ function whereOf(control: HTMLElement, panel: Element): string {
       ? room.parentElement?.querySelector('.item-words > span')
       : room.matches('details')
         ? (room.querySelector('.section-title') ?? room.querySelector('summary'))
-        : room.querySelector(':scope > :is(label, .label, legend, .label-row > label)');
+        : room.querySelector(':scope > :is(label, .label, legend)');
     const name = wordsOf(head);
     if (name !== '' && !head?.contains(control) && name !== names[0] && name !== calledOf(control)) names.unshift(name);
   }
@@ -108,7 +108,7 @@ export function addRow(control: Element, panel: Element): boolean {
 /** Up and down between sections, and between the rows of a list. */
 export function neighbour(control: Element, panel: Element, by: 1 | -1): HTMLElement | undefined {
   const all = control.matches('.section > summary')
-    ? [...panel.querySelectorAll<HTMLElement>('.section > summary')]
+    ? [...panel.querySelectorAll<HTMLElement>('.section:not(details:not([open]) *) > summary')]
     : control.matches('.item-open')
       ? [...(control.closest('ol')?.querySelectorAll<HTMLElement>(':scope > li > .item-head > .item-open') ?? [])]
       : [];

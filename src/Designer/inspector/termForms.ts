@@ -95,6 +95,10 @@ export function formOf(term: Json | undefined): TermForm | undefined {
   return termForms.find((form) => form.id === id);
 }
 
+export const mayGiveDate = ({ id, shape }: TermForm): boolean =>
+  ['path', 'rule', 'first', 'later', 'date', 'day', 'records'].includes(shape) ||
+  ['value', 'latest', 'min', 'max', 'endOfYear'].includes(id);
+
 const freshLiterals = { value: '', yesNo: true, several: [] };
 
 /** The first value of a new term. A path that was chosen before becomes its first part. */

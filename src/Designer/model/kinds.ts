@@ -301,7 +301,8 @@ export function outcomesOf(activity: Activity, kind: StepKind): readonly JsonObj
   return kind.outcomes.map((each) => ({
     id: each.id,
     vi: each.label.vi,
-    en: each.label.en,
+    // an outcome that was renamed does not keep the English of its kind
+    en: drawn.some((outcome) => outcome['id'] === each.id && 'vi' in outcome) ? undefined : each.label.en,
     ...each.content,
     ...drawn.find((outcome) => outcome['id'] === each.id),
   }));

@@ -1,8 +1,8 @@
 import { useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { PaperPreview } from '../api/designer';
-import { Picker } from '../editor/Picker';
 import { AddButton } from '../inspector/buttons';
+import { FieldPicker, insertField } from '../inspector/FieldPicker';
 import type { Edits } from '../inspector/frame';
 import { useFrame } from '../inspector/frame';
 import { t } from '../words/say';
@@ -56,7 +56,7 @@ export function PassagesEditor({ edits, preview }: { readonly edits: Edits; read
     <div className="passages" ref={list}>
       <div className="passage-tools">
         <AddButton disabled={locked || passage === undefined} onClick={() => setPicking(true)}>
-          {t('Chèn trường', 'Insert a field')}
+          {insertField}
         </AddButton>
         <AddButton disabled={locked || !isLine} onClick={() => rearrange(withPassageAfter, chosen + 1)}>
           {t('Thêm đoạn', 'Add a paragraph')}
@@ -94,9 +94,8 @@ export function PassagesEditor({ edits, preview }: { readonly edits: Edits; read
         </button>
       )}
       {isPicking && (
-        <Picker
-          title={t('Chèn trường', 'Insert a field')}
-          placeholder={t('Tên trường hoặc tên bước', 'Name of a field or step')}
+        <FieldPicker
+          title={insertField}
           choices={fields.map(({ path, name, group }) => ({ id: path, label: name, group }))}
           choose={insert}
           close={() => setPicking(false)}

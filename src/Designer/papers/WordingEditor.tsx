@@ -4,6 +4,7 @@ import { paperFields } from '../api/designer';
 import { SelectField } from '../inspector/fields';
 import type { Edits } from '../inspector/frame';
 import { at, useFrame, withProperty } from '../inspector/frame';
+import { MergeText } from '../inspector/MergeText';
 import type { Json, JsonObject } from '../model/json';
 import { objectOf, objectsOf, same } from '../model/json';
 import type { Activity } from '../model/workflow';
@@ -11,7 +12,6 @@ import { activityOf } from '../model/workflow';
 import { t } from '../words/say';
 import type { Pattern } from './wording';
 import { patterns } from './wording';
-import { WordingText } from './WordingText';
 
 /** Milliseconds without an edit. */
 export const Pause = 400;
@@ -40,7 +40,7 @@ function withPattern(paper: JsonObject, next: Pattern, symbol: string): JsonObje
   return {
     issuer: 'handler',
     ...withProperty(withProperty(paper, 'html', undefined), 'template', undefined),
-    vi: typed('vi', before?.name.vi) ?? next.name.vi,
+    ...(typed('vi', before?.name.vi) === undefined ? next.name : {}),
     series: typed('series', `${before?.letters}/${symbol}`) ?? `${next.letters}/${symbol}`,
     wording: isUntouched ? wordingOf(next) : { ...wording, pattern: next.id },
   };
@@ -77,8 +77,8 @@ export function WordingParts({ wording }: { readonly wording: Edits<JsonObject> 
   const fields = usePaperFields();
   return (
     <>
-      <WordingText label={t('Trích yếu', 'What it is about')} rows={2} edits={at(wording, 'about')} fields={fields} />
-      <WordingText
+      <MergeText label={t('Trích yếu', 'What it is about')} rows={2} edits={at(wording, 'about')} fields={fields} />
+      <MergeText
         label={t('Nội dung văn bản', 'Text')}
         help={t(
           'Mỗi dòng là một đoạn. Chữ trong [ ] được lấy từ hồ sơ.',
@@ -89,7 +89,7 @@ export function WordingParts({ wording }: { readonly wording: Edits<JsonObject> 
         fields={fields}
       />
       {wording.value?.['pattern'] !== 'minutes' && (
-        <WordingText label={t('Nơi nhận', 'Recipients')} rows={3} edits={at(wording, 'to')} fields={fields} />
+        <MergeText label={t('Nơi nhận', 'Recipients')} rows={3} edits={at(wording, 'to')} fields={fields} />
       )}
     </>
   );

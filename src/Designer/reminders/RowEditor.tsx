@@ -3,7 +3,7 @@ import type { Choice } from '../editor/Picker';
 import type { Control } from '../inspector/fields';
 import { NumberField, SelectField, TextObject } from '../inspector/fields';
 import type { Edits } from '../inspector/frame';
-import { at, withProperty } from '../inspector/frame';
+import { at, useFrame, withProperty } from '../inspector/frame';
 import { LengthField } from '../inspector/LengthEditor';
 import { MergeText } from '../inspector/MergeText';
 import type { Json, JsonObject } from '../model/json';
@@ -22,9 +22,12 @@ const sides = [
 ];
 
 /** A reminder is sent before its step is completed, so the step's own fields and its outcome are empty. */
-const isKnownWhileOpen = (field: Choice): boolean => field.group !== stepGroup && field.id !== 'outcome';
-
-const Sentence = (control: Control) => <MergeText {...control} offers={isKnownWhileOpen} />;
+function Sentence(control: Control) {
+  const { step } = useFrame();
+  const isKnown = ({ id, group }: Choice): boolean =>
+    group !== stepGroup && id !== 'outcome' && !id.startsWith(`${step}.`);
+  return <MergeText {...control} offers={isKnown} />;
+}
 
 /** Edits one reminder: its day, its recipients and its sentence. */
 export function RowEditor({ edits }: { readonly edits: Edits<JsonObject> }) {

@@ -6,22 +6,30 @@ import { t, words } from './say';
 export type Marks = ReadonlyMap<string, string>;
 
 const MergeField = /\{([^{}\s]+)\}/g;
-const markOf = (name: string): string => `[${name.replace(/[[\]{}]/g, '')}]`;
 
-/** Fields of one name are told apart by their group, and then by a number. */
-export function namedMarks(fields: readonly Pick<KnownPath, 'path' | 'label' | 'group'>[]): Marks {
-  const marks = new Map<string, string>();
+type Named = Pick<KnownPath, 'path' | 'label' | 'group'>;
+
+/** A name for each path. Fields of one name are told apart by their group, and then by a number. */
+export function distinctNames(fields: readonly Named[]): ReadonlyMap<string, string> {
+  const firstOfLabel = new Map(fields.toReversed().map(({ label, path }) => [label, path]));
+  const shared = new Set(
+    fields.filter(({ label, path }) => firstOfLabel.get(label) !== path).map(({ label }) => label),
+  );
+  const names = new Map<string, string>();
   const taken = new Set<string>();
   for (const { path, label, group } of fields) {
-    if (marks.has(path)) continue;
-    let mark = markOf(label);
-    if (taken.has(mark) && group !== '') mark = markOf(`${label} – ${group}`);
-    for (let number = 2; taken.has(mark); number++) mark = markOf(`${label} (${number})`);
-    taken.add(mark);
-    marks.set(path, mark);
+    if (names.has(path)) continue;
+    const wanted = (shared.has(label) && group !== '' ? `${label} (${group})` : label).replace(/[[\]{}]/g, '');
+    let name = wanted;
+    for (let number = 2; taken.has(name); number++) name = `${wanted} (${number})`;
+    taken.add(name);
+    names.set(path, name);
   }
-  return marks;
+  return names;
 }
+
+export const namedMarks = (fields: readonly Named[]): Marks =>
+  new Map([...distinctNames(fields)].map(([path, name]) => [path, `[${name}]`]));
 
 const cache = new WeakMap<Paths, Marks>();
 
@@ -39,7 +47,10 @@ export function marksFor(stored: string, names: Names): Marks {
 function marksOfPaths(known: readonly string[], { paths, vocabulary }: Names): Marks {
   const rules = t('quy định', 'rule');
   return namedMarks([
-    ...known.map((path) => ({ path, label: pathWords(path, paths), group: '' })),
+    ...known.map((path) => {
+      const { label = path, group = '' } = knownAt(path, paths) ?? {};
+      return { path, label, group: pathWords(path, paths) === label ? '' : group };
+    }),
     ...vocabulary.rules.map((rule) => ({ path: `rule.${rule.id}`, label: words(rule.label), group: rules })),
     { path: 'name', label: t('Tên đối tượng', 'Name of the subject'), group: '' },
   ]);

@@ -251,9 +251,10 @@ internal sealed record BlueprintStep(
 /// <summary>A property of a step, or of an object in one: how it is edited (<see cref="StepInput.Editor"/>) and what it is.</summary>
 internal sealed record BlueprintInput(StepInput Input, JsonNode Value)
 {
-    /// <summary>Names stand together under "Chung", what is compound has a section of its own.</summary>
+    /// <summary>Simple properties stand together under "Chung". Main and compound ones have their own sections.</summary>
     public bool IsPlain =>
-        Input.Known != StepInput.Connections
+        Input.Property
+            is not ("connection" or "deadline" or "grades" or "meeting" or "names" or "points" or "threshold")
             && Input.Editor
                 is InputEditor.Text
                     or InputEditor.LongText

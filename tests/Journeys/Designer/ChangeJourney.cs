@@ -23,8 +23,7 @@ public sealed class ChangeJourney(Browser browser, DemoApp shared) : IClassFixtu
         await hand.PressAsync(page.Locator("dialog").GetByText("Phê duyệt", new() { Exact = true }));
         await hand.FillAsync("Tên bước", "Đảng ủy duyệt");
         await hand.PressAsync(drawer.Inspector.Locator("summary").GetByText("Ai xử lý"));
-        await hand.PressAsync("Thêm chức danh");
-        await hand.ChooseAsync("Chức danh", "Bí thư đảng ủy");
+        await hand.ChooseAsync("Ở", "Chi bộ của hồ sơ");
         await Assertions.Expect(drawer.Inspector).ToContainTextAsync("việc sẽ đến “Bí thư chi bộ”");
         await hand.ChooseAsync("Ở", "Đảng ủy (chi ủy) cơ sở");
         await hand.PressAsync(page.Locator("main").GetByText("+ Không đồng ý"));

@@ -31,8 +31,9 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app) : IClassF
         if (width == 1280)
             await drawer.Page.PictureAsync("designer-outline", 1440, 900);
         await drawer.Page.Locator("[data-row=cell-vote]").DblClickAsync();
-        foreach (var section in await drawer.Inspector.Locator(".section > summary").AllAsync())
-            await section.ClickAsync();
+        var closed = drawer.Inspector.Locator(".section:not([open]) > summary");
+        while (await closed.CountAsync() > 0)
+            await closed.First.ClickAsync();
         await drawer.Inspector.Locator(".item-open").First.ClickAsync();
         await LookAsync(drawer);
         await drawer.Page.Keyboard.PressAsync("Control+k");

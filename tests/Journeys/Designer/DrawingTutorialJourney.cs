@@ -37,6 +37,7 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
         await hand.PressAsync(page.GetByRole(AriaRole.Link, new() { Name = Name }).First);
         await hand.PressAsync(page.GetByRole(AriaRole.Button, new() { Name = tutorial["Start the case"] }));
         await Assertions.Expect(page.GetByLabel("Purpose")).ToBeVisibleAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Main)).ToContainTextAsync("Ask for the hall");
         tutorial.ShouldHaveBeenFollowed();
     }
 
@@ -53,15 +54,12 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
         await page.Locator(".designer").WaitForAsync();
 
         await AddAsync("Intake", "Ask for the hall");
-        await GiveToAsync("Cell secretary");
-        await OpenSectionAsync("Form");
         await hand.PressAsync(tutorial["Add a field"], inspector);
         await hand.FillAsync(tutorial["Label"], "Purpose", inspector.Locator("li[data-path='fields[0]']"));
 
         await AddAsync("Approval", "Answer the request");
         await GiveToAsync("Organisation officer");
         await hand.ChooseAsync(tutorial["At"], "The next committee above", inspector.Locator("li[data-path='who[0]']"));
-        await OpenSectionAsync("Deadline");
         await hand.FillAsync(tutorial["Has to be done within"], "5", inspector);
 
         await AddAsync("Finish", "Answered");
@@ -76,7 +74,6 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
         async Task GiveToAsync(string post)
         {
             await OpenSectionAsync("Who handles it");
-            await hand.PressAsync(tutorial["Add a post"], inspector);
             await hand.ChooseAsync(tutorial["Post"], post, inspector.Locator("li[data-path='who[0]']"));
         }
 

@@ -64,9 +64,7 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) 
         await hand.PressAsync("Tiếp nhận hồ sơ", palette);
         await hand.FillAsync("Tên bước", "Ghi kiến nghị", inspector);
         await WhoAsync("Bí thư chi bộ", null);
-        await hand.PressAsync(Section("Biểu mẫu"));
         await FieldAsync(0, "Nội dung kiến nghị", "Đoạn văn");
-        await hand.PressAsync(Row("fields[0]").GetByLabel("Bắt buộc", new() { Exact = true }));
         await FieldAsync(1, "Lĩnh vực", "Chọn một");
         await hand.FillAsync(
             "Các lựa chọn, mỗi dòng một lựa chọn",
@@ -79,7 +77,6 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) 
         await hand.PressAsync("Phê duyệt", palette);
         await hand.FillAsync("Tên bước", "Xử lý kiến nghị", inspector);
         await WhoAsync("Cán bộ tổ chức", "Cấp ủy cấp trên trực tiếp");
-        await hand.PressAsync(Section("Thời hạn"));
         await hand.FillAsync("Phải xong trong", "15", inspector);
 
         await hand.PressAsync("Kết thúc", palette);
@@ -96,7 +93,6 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) 
         async Task WhoAsync(string post, string? place)
         {
             await hand.PressAsync(Section("Ai xử lý"));
-            await hand.PressAsync("Thêm chức danh", inspector);
             await hand.ChooseAsync("Chức danh", post, Row("who[0]"));
             if (place is not null)
                 await hand.ChooseAsync("Ở", place, Row("who[0]"));
@@ -129,7 +125,6 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) 
         await hand.PressAsync(page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ", Exact = true }));
         var @case = await page.StartedCaseAsync();
         await hand.FillAsync("Nội dung kiến nghị", Asked);
-        await hand.PressAsync(page.Locator(".folded.optional > summary"));
         await hand.TickAsync("Hạ tầng");
         await hand.AttachAsync(
             "Tệp kèm theo",

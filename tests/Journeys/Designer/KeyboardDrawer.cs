@@ -273,9 +273,21 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     private async Task InputAsync(BlueprintInput input, BlueprintStep step)
     {
         var (label, value) = (input.Input.Label.Vi, input.Value);
+        if (input.Input.Editor is InputEditor.Rule or InputEditor.Step or InputEditor.Path && !input.IsPlain)
+            await InsideAsync(label);
         switch (input.Input.Editor)
         {
             case InputEditor.Who:
+                // a new step comes with a post
+                var near = (await hand.HereAsync()).Ahead.TakeWhile(name => name != "Thêm chức danh");
+                if (
+                    input.Input.Property is "who" or "to"
+                    && near.FirstOrDefault(name => name.StartsWith("Bỏ “", StringComparison.Ordinal)) is { } remove
+                )
+                {
+                    await hand.ToAsync(remove);
+                    await hand.PressAsync("Enter");
+                }
                 await WhoIsAsync(value);
                 break;
             case InputEditor.Form:
@@ -433,6 +445,8 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         }
         await SelectAsync("Chức danh", who["role"]);
         await SelectAsync("Ở", who["of"]);
+        if (who["when"] is not null)
+            await MoreAsync("Thêm cho chức danh này");
         await ConditionAsync("Chỉ khi", who["when"]);
     }
 
@@ -440,9 +454,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     {
         await PairAsync("Tên trường", field);
         await SelectAsync("Kiểu", field["type"]);
-        await TickAsync("Bắt buộc", field["required"]);
-        await TickAsync("Điều chính: hiện đầu tiên cho người quyết định", field["key"]);
-        await TextAsync("Giải thích dưới tên trường", field["help"]);
+        await TickAsync("Bắt buộc", field["required"] ?? false);
         await RowsInsideAsync("Thêm lựa chọn", field["options"], async option =>
         {
             await PairAsync("Tên lựa chọn", option);
@@ -458,6 +470,9 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         );
         await FillAsync("Nhiều nhất", field["maxItems"]);
         await RowsInsideAsync("Thêm cột", field["fields"], FieldAsync);
+        await MoreAsync("Thêm cho trường này");
+        await TickAsync("Điều chính: hiện đầu tiên cho người quyết định", field["key"]);
+        await TextAsync("Giải thích dưới tên trường", field["help"]);
         await TickAsync(
             "Được chọn ngày trong tương lai",
             field["future"] ?? ((string?)field["type"] == "date" ? false : null)
@@ -465,7 +480,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         var number = field["type"]!.GetValue<string>() == "number";
         await BoundsAsync(number ? "Không nhỏ hơn" : "Không trước", field["notBefore"]);
         await BoundsAsync(number ? "Không lớn hơn" : "Không sau", field["notAfter"]);
-        await MoreAsync("Thêm cho trường này");
+
         await TermFieldAsync("Điền sẵn", field["prefill"]);
         await ConditionAsync("Bắt buộc khi", field["requiredWhen"]);
         await ConditionAsync("Chỉ hiện khi", field["shownWhen"]);
@@ -526,26 +541,11 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await TextAsync("Hệ quả, nói với người chọn", outcome["consequence"]);
         await SeveralAsync("Trả về bước", outcome["returnsTo"]);
         await TickAsync("Phải ghi ý kiến", Drawn("commentRequired", given?.CommentRequired));
+        await MoreAsync("Thêm cho kết quả này");
         await TickAsync("Yêu cầu bổ sung, xong quay thẳng về đây", Drawn("supplement", given?.Supplement));
         await TickAsync("Không cần điền hết biểu mẫu", outcome["unfinished"]);
         await TickAsync("Hỏi lại một lần trước khi thực hiện", outcome["final"]);
         await ManyAsync(Strings(outcome["lapse"]).Select(PaperName));
-        string[] more =
-        [
-            "when",
-            "otherwise",
-            "document",
-            "movesTo",
-            "suspendsUntil",
-            "byItself",
-            "closesHost",
-            "extendsHost",
-            "class",
-            "neutral",
-        ];
-        if (!step.Kind.DrawsOutcomes && !more.Any(outcome.ContainsKey))
-            return;
-        await MoreAsync("Thêm cho kết quả này");
         await ConditionAsync("Chỉ cho chọn khi", outcome["when"]);
         await TextAsync("Câu nói khi chưa chọn được", outcome["otherwise"]);
         await FillAsync("Mã mẫu văn bản gửi kèm", outcome["document"]);
@@ -644,9 +644,10 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task DocumentAsync(JsonObject document)
     {
+        await SelectAsync("Soạn văn bản tại đây", "");
         await PairAsync("Tên văn bản", document);
         await FillAsync("Mẫu số", document["code"]);
-        await FillAsync("Ký hiệu", document["series"]);
+        await FillAsync("Ký hiệu", document["series"] ?? "");
         await SelectAsync("Nơi ban hành", document["issuer"]);
         await SelectAsync("Mỗi dòng một văn bản", document["rows"]);
         await SelectAsync("Số lấy từ trường", document["numberField"]);

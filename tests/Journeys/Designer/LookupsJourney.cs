@@ -12,10 +12,6 @@ public sealed class LookupsJourney(Browser browser, DemoApp app) : IClassFixture
     {
         var drawer = await Drawer.AtAsync(browser, await app.UrlAsync());
         await OpenStepAsync(drawer, "sponsor-statements", "who");
-        await drawer
-            .Inspector.GetByRole(AriaRole.List, new() { Name = "Ai xử lý" })
-            .Locator(".item-open")
-            .First.ClickAsync();
         var holders = drawer.Inspector.Locator(".holders");
         await Assertions.Expect(holders).ToContainTextAsync("Hôm nay, ");
         await Assertions.Expect(holders.Locator("strong")).Not.ToBeEmptyAsync();
@@ -37,7 +33,7 @@ public sealed class LookupsJourney(Browser browser, DemoApp app) : IClassFixture
         await drawer.Page.Keyboard.PressAsync("Control+1");
         await drawer.DragKindAsync("Thực hiện");
         await drawer.Inspector.Locator("[data-path=who] > summary").ClickAsync();
-        await drawer.Inspector.GetByRole(AriaRole.Button, new() { Name = "Thêm chức danh" }).ClickAsync();
+
         await drawer
             .Inspector.Locator("[data-path='who[0]']")
             .GetByLabel("Chức danh", new() { Exact = true })

@@ -17,14 +17,14 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
     /// <summary>Everything that a chosen step holds beside its names and its id.</summary>
     public async Task FillAsync(BlueprintStep step)
     {
-        // outcomes and form first: the other properties choose from them
+        // outcomes, body and form first: the other properties depend on them
         foreach (
             var input in step
                 .Inputs.Where(each => !each.IsPlain)
                 .OrderBy(each =>
                     each.Input.Editor switch
                     {
-                        InputEditor.Outcomes => 0,
+                        InputEditor.Outcomes or InputEditor.Body => 0,
                         InputEditor.Form => 1,
                         _ => 2,
                     }
@@ -43,7 +43,7 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
         var plain = step.Inputs.Where(each => each.IsPlain).ToList();
         if (plain.Count == 0)
             return;
-        await OpenAsync("details.section:not([data-path]):has(.section-title:text-is(\"Chung\"))");
+        await OpenAsync(Titled("Chung"));
         foreach (var input in plain)
         {
             await EditAsync(input, input.Input.Property, step);
@@ -200,7 +200,7 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
     {
         await TextAsync("name", step.Name);
         await TextAsync("en.displayText", step.English["displayText"]);
-        await OpenAsync("details.section:not([data-path]):has(.section-title:text-is(\"Chung\"))");
+        await OpenAsync(Titled("Chung"));
         await TextAsync("id", step.Id);
         await LeaveAsync();
     }
@@ -209,6 +209,9 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
 
     private async Task WhoAsync(string path, JsonNode? value)
     {
+        // a new step comes with a post
+        if (path is "who" or "to" && await At($"{path}[0]").CountAsync() > 0)
+            await At($"{path}[0]").Locator("> .item-head > button").Last.ClickAsync();
         foreach (var (item, who) in Items(path, value))
         {
             await AddAsync(path);
@@ -219,6 +222,8 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
                 await SelectAsync($"{item}.orElse.role", who["orElse"]?["role"]);
                 await SelectAsync($"{item}.orElse.of", who["orElse"]?["of"]);
             }
+            if (who.ContainsKey("own") || who.ContainsKey("when"))
+                await MoreAsync(item);
             await CheckAsync($"{item}.own", who["own"]);
             await SelectAsync($"{item}.role", who["role"]);
             await SelectAsync($"{item}.of", who["of"]);
@@ -235,6 +240,8 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
             if (Text(field["type"]) != "text")
                 await SelectAsync($"{item}.type", field["type"]);
             await MoreAsync(item);
+            if (field["required"] is null)
+                await CheckAsync($"{item}.required", false);
             if (Text(field["type"]) == "date" && field["future"] is null)
                 await CheckAsync($"{item}.future", false);
             await TextAsync($"{item}.id", field["id"]);
@@ -303,6 +310,7 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
             if (number < given)
             {
                 await UnfoldAsync(item);
+                await MoreAsync(item);
                 // what a new step says in its place
                 if (
                     step.Kind.DrawsOutcomes
@@ -320,24 +328,7 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
             else
                 await AddAsync("outcomes");
             await PairAsync(item, outcome);
-            if (
-                step.Kind.DrawsOutcomes
-                || outcome.Any(each =>
-                    each.Key
-                        is "when"
-                            or "otherwise"
-                            or "document"
-                            or "movesTo"
-                            or "opens"
-                            or "suspendsUntil"
-                            or "byItself"
-                            or "closesHost"
-                            or "extendsHost"
-                            or "class"
-                            or "neutral"
-                )
-            )
-                await MoreAsync(item);
+            await MoreAsync(item);
             if (step.Kind.DrawsOutcomes)
                 await TextAsync($"{item}.id", outcome["id"]);
             foreach (var (name, property) in outcome)
@@ -438,6 +429,7 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
             await Panel.GetByLabel("Cách đặt thời hạn").SelectOptionAsync("due");
             await TermFieldAsync("deadline.due", due);
         }
+        await OpenAsync("[data-path=deadline] details.more");
         await RuleAsync("deadline.rule", deadline["rule"]);
         await TermFieldAsync("deadline.from", deadline["from"]);
         foreach (var (item, each) in Items("deadline.when", deadline["when"]))
@@ -508,9 +500,11 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
             foreach (var part in (string[])["about", "text", "to"])
                 await TextAsync($"document.wording.{part}", wording[part]);
         }
+        else
+            await SelectAsync("document.wording.pattern", "");
         await PairAsync("document", document.AsObject());
         await TextAsync("document.code", document["code"]);
-        await TextAsync("document.series", document["series"]);
+        await TextAsync("document.series", document["series"] ?? "");
         foreach (var name in new[] { "issuer", "rows", "numberField", "dateField" })
             await SelectAsync($"document.{name}", document[name]);
         await PrintedAsync("document", document.AsObject());
@@ -564,7 +558,7 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
     {
         if (step is { Phase: null, MainWay: null })
             return;
-        await Panel.GetByText("Giai đoạn, lối chính").ClickAsync();
+        await OpenAsync(Titled("Giai đoạn"));
         if (step.Phase is not null)
             await WordsAsync("metadata.phase", step.Phase);
         if (step.MainWay is not null)
@@ -602,7 +596,17 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
         }
     }
 
-    private Task OpenAsync(string section) => Panel.Locator($"{section} > summary").ClickAsync();
+    private static string Titled(string title) =>
+        $"details.section:has(> summary > .section-title:text-matches(\"^{title}\"))";
+
+    /// <summary>Opens a section, and first the one that holds it.</summary>
+    private async Task OpenAsync(string section)
+    {
+        await Panel.Locator(section).WaitForAsync(new() { State = WaitForSelectorState.Attached });
+        var closed = Panel.Locator(section).Locator("xpath=ancestor-or-self::details[not(@open)]/summary");
+        while (await closed.CountAsync() > 0)
+            await closed.First.ClickAsync();
+    }
 
     private static IEnumerable<(string Path, JsonObject Item)> Items(string path, JsonNode? list) =>
         (list?.AsArray() ?? []).Select((item, index) => ($"{path}[{index}]", item!.AsObject()));

@@ -20,6 +20,8 @@ public sealed class OneDraftJourney(Browser browser, DemoApp demo) : IClassFixtu
         await hand.PressAsync(page.Locator(".section-title").GetByText("Biểu mẫu", new() { Exact = true }));
         await hand.PressAsync("Thêm trường");
         await hand.FillAsync("Tên trường", "Nơi làm lễ");
+        await hand.PressAsync(page.GetByLabel("Bắt buộc", new() { Exact = true }));
+        await Assertions.Expect(page.Locator(".official-page")).ToContainTextAsync("Nơi làm lễ (không bắt buộc)");
         await hand.PressAsync(page.Locator(".paper-button").First);
         await hand.PressAsync(page.Locator(".passages textarea", new() { HasText = "Điều 2." }));
         await page.Keyboard.PressAsync("Control+End");

@@ -25,10 +25,8 @@ public sealed class OwnPaperJourney(Browser browser)
         await hand.ChooseAsync("Hồ sơ về", "Tổ chức đảng (đề nghị, báo cáo, góp ý …)");
         await hand.PressAsync("Tạo và mở");
         await AddAsync(hand, "Thực hiện", "Bí thư chi bộ");
-        await OpenAsync(hand, "Biểu mẫu");
         await hand.PressAsync("Thêm trường");
         await hand.FillAsync("Tên trường", "Việc cần hỗ trợ");
-        await hand.PressAsync(page.GetByLabel("Bắt buộc", new() { Exact = true }));
         await AddAsync(hand, "Ban hành văn bản", "Cán bộ tổ chức");
         await hand.ChooseAsync("Ở", "Đảng ủy (chi ủy) cơ sở");
         await WriteAsync(hand);
@@ -112,7 +110,6 @@ public sealed class OwnPaperJourney(Browser browser)
     {
         await hand.PressAsync(kind, hand.Page.Locator(".palette"));
         await OpenAsync(hand, "Ai xử lý");
-        await hand.PressAsync("Thêm chức danh");
         await hand.ChooseAsync("Chức danh", post);
     }
 

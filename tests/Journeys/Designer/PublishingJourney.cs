@@ -210,6 +210,7 @@ public sealed class PublishingJourney(Browser browser)
         await drawer.Page.Keyboard.PressAsync("Control+2");
         await drawer.Page.Locator("[data-row=take]").DblClickAsync();
         await drawer.NameAsync("Tiếp nhận đơn và vào sổ");
+        await drawer.Inspector.GetByText("Thiết lập khác").ClickAsync();
         await drawer
             .Inspector.Locator(".section > summary")
             .Filter(new() { HasTextRegex = new(@"^\s*Chung") })

@@ -1,0 +1,28 @@
+import type { ComponentProps } from 'react';
+import type { Choice } from '../editor/Picker';
+import { Picker } from '../editor/Picker';
+import { objectsOf } from '../model/json';
+import { activitiesOf } from '../model/workflow';
+import { distinctNames } from '../words/marks';
+import { t } from '../words/say';
+import { useFrame } from './frame';
+
+export const insertField = t('Chèn trường', 'Insert a field');
+
+/** The list of a case's fields, for papers, emails, reminders and conditions. No two lines read the same. */
+export function FieldPicker({ choices, ...picker }: Omit<ComponentProps<typeof Picker>, 'placeholder'>) {
+  const { workflow } = useFrame();
+  const names = distinctNames(choices.map(({ id, label, group = '' }) => ({ path: id, label, group })));
+  // what the author has put on the forms comes before the many built-in values
+  const drawn = new Set(
+    activitiesOf(workflow).flatMap((step) => objectsOf(step['fields']).map((field) => field['id'])),
+  );
+  const rank = ({ id, group }: Choice): number => (group === undefined || drawn.has(id.split('.').at(-1)) ? 0 : 1);
+  const named = choices
+    .toSorted((first, second) => rank(first) - rank(second))
+    .map((choice) => {
+      const label = names.get(choice.id) ?? choice.label;
+      return label === choice.label ? choice : { ...choice, label, group: '' };
+    });
+  return <Picker {...picker} placeholder={t('Tên trường hoặc tên bước', 'Name of a field or step')} choices={named} />;
+}

@@ -1,0 +1,89 @@
+import { useEffect, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { post } from '../api/http';
+import type { Simulation, WorkItem } from '../api/simulator';
+import { connect } from '../model/edits';
+import type { Workflow } from '../model/workflow';
+import { activitiesOf, DefaultPort, procedureOf, withProcedure } from '../model/workflow';
+import { Form } from '../simulator/Form';
+import { beginning } from '../simulator/story';
+import { day, t } from '../words/say';
+import { RemoveButton } from './buttons';
+import { useFrame } from './frame';
+
+const PauseInTyping = 300;
+export const officialPage = t('Trang của người xử lý', 'The official’s page');
+
+/** A copy of the draft whose cases begin at this step, so that the steps before it need not work yet. */
+function beginningAt(step: string, workflow: Workflow): Workflow {
+  const first = activitiesOf(workflow).find(({ type }) => type === 'Elsa.Start');
+  const start = { who: [{ role: 'cell-secretary', of: 'cell' }] };
+  return connect(first?.id ?? '', DefaultPort, step)(withProcedure(workflow, { ...procedureOf(workflow), start }));
+}
+
+/** The step as the engine opens it for a sample case, or a sentence in its place. */
+function useWorkItem(): WorkItem | string {
+  const { workflow, step = '', vocabulary } = useFrame();
+  const [item, setItem] = useState<WorkItem | string>(t('Đang tải…', 'Loading…'));
+  useEffect(() => {
+    let isOutdated = false;
+    const show = (simulation?: Simulation): void => {
+      const opened = simulation?.workItems.find((work) => work.step === step);
+      if (!isOutdated)
+        setItem(
+          opened ??
+            t(
+              'Chưa xem trước được bước này. Hãy chạy thử quy trình.',
+              'This step has no preview yet. Simulate the procedure to see it.',
+            ),
+        );
+    };
+    const timer = setTimeout(() => {
+      const sample = { definition: beginningAt(step, workflow), scenario: beginning(vocabulary.today) };
+      post<Simulation>(`/api/procedures/${encodeURIComponent(workflow.definitionId)}/simulate`, sample).then(show, () =>
+        show(),
+      );
+    }, PauseInTyping);
+    return () => {
+      isOutdated = true;
+      clearTimeout(timer);
+    };
+  }, [workflow, step, vocabulary]);
+  return item;
+}
+
+/** Shows beside the inspector what the step will ask of its official. It follows every edit. */
+export function OfficialPage({ close }: { readonly close: () => void }) {
+  const item = useWorkItem();
+  return createPortal(
+    <aside className="official-page" aria-label={officialPage} tabIndex={0}>
+      <div className="inspector-top">
+        {officialPage}
+        <RemoveButton label={t('Đóng bản xem trước', 'Close the preview')} remove={close} />
+      </div>
+      {typeof item === 'string' ? (
+        <p>{item}</p>
+      ) : (
+        <article inert>
+          <h2>{item.name}</h2>
+          <p className="soft">
+            {item.assignees[0]?.post}
+            {item.deadline && ` · ${t('hạn', 'due')} ${day(item.deadline.due)}`}
+          </p>
+          <p>
+            {item.instructions} {item.vote?.words}
+          </p>
+          <Form fields={item.form.fields} values={{}} errors={{}} change={() => undefined} />
+          <p className="acts">
+            {item.outcomes.map((outcome) => (
+              <span key={outcome.id} className="button">
+                {outcome.label}
+              </span>
+            ))}
+          </p>
+        </article>
+      )}
+    </aside>,
+    document.body,
+  );
+}

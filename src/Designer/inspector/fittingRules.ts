@@ -1,0 +1,34 @@
+import type { Rule } from '../api/vocabulary';
+
+/** The properties that take each kind of rule. Where kinds of steps differ, the type of the step stands in front. */
+const propertiesOf: Readonly<Record<string, readonly string[]>> = {
+  fraction: ['threshold', 'quorum', 'represented', 'support', 'fallback', 'needed', 'waits', 'Consultation.minimum'],
+  count: ['minimum', 'minutes', 'minutesCombined', 'seatsMin', 'seatsMax', 'rounds', 'invitations'],
+  duration: ['deadline', 'notice', 'byItself', 'Consultation.extension'],
+  flag: ['required', 'bound', 'tie'],
+  cap: ['cap', 'prepared', 'max', 'quota.rule', 'most.rule'],
+  ladder: ['ladder'],
+  grades: ['grades'],
+  list: ['groups'],
+};
+
+/** These rules set how the system itself works. No step takes them. */
+const OfSystem = /^(account|circle|correction|digest|figures|opening)\./;
+const OfCounting = /^(vote|poll|quorum)\./;
+
+/** How the ids of the usual rules of a property begin. */
+function familyOf(path: string, type: string): string {
+  if (/(quorum|represented)$/.test(path)) return 'quorum.';
+  if (/(threshold|fallback)$/.test(path)) return type === 'Procedures.Poll' ? 'poll.' : 'vote.';
+  return path.startsWith('deadline') ? 'sla.usual.' : '';
+}
+
+/** The rules that a property of a step can take, the usual ones first. */
+export function fittingRules(rules: readonly Rule[], path: string, type: string): readonly Rule[] {
+  const isHere = (property: string): boolean => `${type}.${path}`.endsWith(`.${property}`);
+  const [kind] = Object.entries(propertiesOf).find(([, properties]) => properties.some(isHere)) ?? [];
+  const family = familyOf(path, type);
+  const ofKind = rules.filter((rule) => (kind === undefined || rule.kind === kind) && !OfSystem.test(rule.id));
+  const usual = ofKind.filter((rule) => rule.id.startsWith(family));
+  return [...usual, ...ofKind.filter((rule) => !usual.includes(rule) && !OfCounting.test(rule.id))];
+}
