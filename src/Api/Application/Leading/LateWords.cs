@@ -22,7 +22,7 @@ internal static class LateWords
             var count => context.Say($"{Written.Number(count)} việc", $"{Written.Number(count)} are"),
         };
         var stuck = context.Say($"{which} ở bước {place}", $"{which} at the step {place}");
-        return SituationWords.Joined(stuck, MainHolder(HeldWork.Of(most), context));
+        return SituationWords.Joined(stuck, MainHolder(HeldWork.Of(most), group, context));
     }
 
     /// <summary>Empty if nobody holds the work.</summary>
@@ -32,17 +32,18 @@ internal static class LateWords
         if (holders.Length == 0)
             return "";
         var people = Written.Number(holders.Length);
-        return MainHolder(holders, context) ?? context.Say($"do {people} người giữ", $"assigned to {people} people");
+        return MainHolder(holders, group, context)
+            ?? context.Say($"do {people} người giữ", $"assigned to {people} people");
     }
 
     /// <summary>Nobody is singled out who holds no more than the next person.</summary>
-    private static string? MainHolder(HeldWork[] holders, ViewContext context)
+    /// <param name="listed">the work that the line links to. The number counts all that the person holds of it</param>
+    private static string? MainHolder(HeldWork[] holders, LateGroup listed, ViewContext context)
     {
         if (holders is not [var most, ..] || holders.ElementAtOrDefault(1)?.Items.Count == most.Items.Count)
             return null;
-        return context.Say(
-            $"{most.Holder.Name} giữ {most.Items.Count} việc",
-            $"{most.Holder.Name} holds {most.Items.Count}"
-        );
+        var held = listed.Items.Count(item => item.IsHeldBy(most.Person));
+        var holds = context.Say($"{most.Holder.Name} giữ {held} việc", $"{most.Holder.Name} holds {held}");
+        return held == most.Items.Count ? holds : holds + context.Say(", kể cả ở bước khác", ", other steps included");
     }
 }
