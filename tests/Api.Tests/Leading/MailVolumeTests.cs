@@ -29,6 +29,9 @@ public sealed class MailVolumeTests(LivedInHost host) : IClassFixture<LivedInHos
                 .ShouldBeInRange(3, 6, $"month {month}");
         foreach (var officer in new[] { "tochuc.xa01", "tochuc.trungtam", "chuyenvien.tinh" })
             idle.To(officer).Length.ShouldBeInRange(16, 40, officer);
+        idle.Where(mail => mail.Subject.StartsWith("Vừa quá hạn", StringComparison.Ordinal))
+            .Select(mail => mail.Text)
+            .ShouldNotContain(text => Regex.IsMatch(text, @"Còn \d+ ngày làm việc: Quyết định kết nạp"));
         // a mail about restricted work gives only a count, so its reminders read alike
         var restricted = mails.FindAll(mail => mail.Text.Contains("chỉ xem được sau khi đăng nhập"));
         restricted.CountBy(mail => mail.To).Max(reader => reader.Value).ShouldBeInRange(1, 40);

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
@@ -127,6 +128,9 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         while (found.State.Deadlines.GetValueOrDefault(limit.Id)?.Next is { } next)
         {
             var day = next.Day > office.Today ? next.Day : office.Today.AddDays(1);
+            var briefDay = Weeks.NextStart(office.Today, calendar.IsWorkingDay);
+            if (briefDay < day)
+                mails.AddRange(await MorningAsync(briefDay));
             mails.AddRange(await MorningAsync(calendar.FirstWorkingDayOnOrAfter(day)));
             found = await office.ReadAsync(id);
         }
@@ -161,9 +165,15 @@ public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<W
         reminded.To.ShouldNotBeEmpty(span.Id);
         var mayWait = !span.Statutory || span.ComesByItself;
         var calendar = office.Reference.CalendarOf(found.State.Organisation, office.Today);
-        var latest = mayWait ? office.Today : calendar.AddWorkingDays(entry.At.Day, 1);
+        var briefDay = Weeks.NextStart(entry.At.Day, calendar.IsWorkingDay);
+        var isBriefInTime = briefDay < reminded.Due && !reminded.IsDesigned && !found.State.Class.IsNeedToKnow();
         foreach (var to in reminded.To)
         {
+            var readsBrief = mails.Exists(mail =>
+                mail.Name == to.Name && mail.Subject.StartsWith("Tuần ", StringComparison.Ordinal)
+            );
+            var latestIfStatutory = readsBrief && isBriefInTime ? briefDay : calendar.AddWorkingDays(entry.At.Day, 1);
+            var latest = mayWait ? office.Today : latestIfStatutory;
             var why = $"{span.Id} to {to.Name} ({to.As}) on {entry.At.Day:O}";
             var own = mails.FindAll(mail =>
                 mail.Name == to.Name && mail.QueuedAt.Day >= entry.At.Day && mail.QueuedAt.Day <= latest

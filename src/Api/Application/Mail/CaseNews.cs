@@ -25,7 +25,7 @@ internal sealed record CaseNews(long Id, Instant At, MailModel Says, MailSubject
     /// <summary>The reminder is about a day that simply arrives, so nobody can be late.</summary>
     public bool IsOfWatchedDay => Span?.ComesByItself == true;
 
-    /// <summary>A statutory or designed reminder never waits for a weekly brief.</summary>
+    /// <summary>A statutory or designed reminder. It comes before the others.</summary>
     public bool IsImportant => Reminder?.IsDesigned == true || (Limit?.Statutory == true && !IsOfWatchedDay);
 
     public bool IsUrgent => IsImportant && Reminder!.DaysLeft <= 0;

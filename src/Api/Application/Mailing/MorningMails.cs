@@ -142,6 +142,7 @@ public sealed class MorningMails(
             var concerned = off.Contains(person) ? leader with { Leads = [], Administrator = false } : leader;
             var rhythm = MailChoices.RhythmOf(chosen.GetValueOrDefault(person), current, today);
             var getsBrief = readers.ContainsKey(person) && rhythm != MailChoice.UrgentOnly;
+            var briefUnit = getsBrief ? CommitteeOf(concerned, current, today) : null;
             return new(concerned, rhythm, today)
             {
                 Lines = Digest.Lines(board.For(concerned), Known(mailed[person], unsent[person]), today, soon),
@@ -149,7 +150,8 @@ public sealed class MorningMails(
                 Unsent = [.. unsent[person]],
                 // a host that was down on Monday begins the week when it is back
                 BeginsWeek = due <= Instant.StartOf(firstWorkingDay) + Morning,
-                BriefUnit = getsBrief ? CommitteeOf(concerned, current, today) : null,
+                BriefUnit = briefUnit,
+                NextBriefDay = briefUnit is null ? null : Weeks.NextStart(today, Works),
             };
         }
     }

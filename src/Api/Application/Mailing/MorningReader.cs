@@ -26,6 +26,9 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
     /// <summary>The committee whose weekly brief they get; null: they get none.</summary>
     public OrganisationId? BriefUnit { get; init; }
 
+    /// <summary>Their first working day of a later week. Null if they get no brief.</summary>
+    public DateOnly? NextBriefDay { get; init; }
+
     public PersonId Person => Leader.Person;
 
     public bool IsBriefDue => BriefUnit is not null && (BeginsWeek || Unsent.Any(mail => mail.Kind == MailKinds.Brief));
@@ -65,6 +68,8 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
             yield return new(work.Case, new("Việc mới", "New"));
         foreach (var work in tasks.Where(work => work.Due == Today))
             yield return new(work.Case, new("Hạn hôm nay", "Due today"));
+        foreach (var news in ordinary.Where(news => news.IsImportant))
+            yield return news.Cause;
         foreach (var line in late.Where(IsNewlyLate))
             yield return new(line.Item.Case, new("Vừa quá hạn", "Just late"));
         foreach (var news in ordinary)
@@ -90,12 +95,17 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
         return BriefUnit is null || line.Item.IsParked || (IsOwn(line) && IsNewlyLate(line));
     }
 
-    /// <summary>A preset reminder of an internal deadline causes no email to a leader, unless it is about own work that is not overdue yet.</summary>
+    /// <summary>
+    /// A preset reminder causes no email to a leader if the brief comes before the due day. Otherwise it does if the deadline is statutory,
+    /// or if it is about own work that is not overdue yet.
+    /// </summary>
     private bool WaitsForBrief(CaseNews news, OwnWork[] tasks)
     {
-        if (BriefUnit is null || BeginsWeek || news.Reminder is null || news.IsImportant)
+        if (BriefUnit is null || BeginsWeek || news.Reminder is not { IsDesigned: false } reminder)
             return false;
-        return news.Reminder.Due < Today || !tasks.Any(news.IsAbout);
+        if (NextBriefDay < reminder.Due)
+            return true;
+        return !news.IsImportant && (reminder.Due < Today || !tasks.Any(news.IsAbout));
     }
 
     private bool IsOwn(DigestLine line) => line.Item.Handlers.Contains(Person);

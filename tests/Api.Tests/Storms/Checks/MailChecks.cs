@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Secrecy;
@@ -32,6 +33,8 @@ internal sealed partial class MailChecks(Office office, CaseBook cases)
     public int Compared { get; private set; }
 
     private Instant Morning => Instant.StartOf(office.Today) + TimeSpan.FromHours(7.75);
+
+    private DateOnly NextBriefDay => Weeks.NextStart(office.Today, office.Reference.Calendars.Province.IsWorkingDay);
 
     public void Note(CaseChange change) =>
         promises.AddRange(
@@ -102,7 +105,8 @@ internal sealed partial class MailChecks(Office office, CaseBook cases)
         var isTrue = reason switch
         {
             MailReasons.Weekly => rhythm == MailChoice.Weekly,
-            MailReasons.Brief => promise.Sent is Reminded { IsDesigned: false } && !IsStatutoryLimit(promise),
+            MailReasons.Brief => promise.Sent is Reminded { IsDesigned: false } reminded
+                && (!IsStatutoryLimit(promise) || NextBriefDay < reminded.Due),
             _ => false,
         };
         Require(isTrue, "a reminder or notice waits without a true reason", promise, reason);
