@@ -30,7 +30,7 @@ public sealed class RestrictedMailTests
                 Mở Việc của tôi: https://quytrinh.tinhuy.example/work
 
                 --
-                Nội dung chỉ xem được sau khi đăng nhập.
+                Nội dung chỉ xem được sau khi đăng nhập. Thư này chỉ đếm những việc không được nêu qua thư; các thư khác không tính những việc ấy.
 
                 """
             );

@@ -48,8 +48,8 @@ internal static class RestrictedContent
             Lines = due is { } by ? [new(Say("Ngày", "Day"), by.InWords(language))] : [],
             Button = new(Say("Mở Việc của tôi", "Open my work"), addresses.OfWork),
             Footer = Say(
-                "Nội dung chỉ xem được sau khi đăng nhập.",
-                "What it is about can be read after signing in only."
+                "Nội dung chỉ xem được sau khi đăng nhập. Thư này chỉ đếm những việc không được nêu qua thư; các thư khác không tính những việc ấy.",
+                "What it is about can be read after signing in only. This email counts only work that no email may name; your other emails leave that work out."
             ),
         };
     }
