@@ -24,7 +24,9 @@ public abstract class UrgingResultTests(AHost host)
     {
         await host.Factory.Services.SwitchOffAllButAsync();
         var page = await Visitor.AtAsync(host, Leader, "/");
-        page.Texts(".urged-sum").ShouldBe(["Đã đôn đốc 1 người, 1 đã trả lời"]);
+        page.Texts(".urged-sum a").ShouldBe(["Đã đôn đốc 1 người, 1 đã trả lời"]);
+        const string Answer = $"trả lời, hẹn 09/01: “{DemoEvents.UrgingAnswer}”";
+        page.Texts(".urged-sum small").ShouldHaveSingleItem().ShouldEndWith(Answer);
         await page.OpenAsync("/units/1/below");
         page.Texts(".heat .follow a").ShouldBe(["Hẹn 09/01", "Đôn đốc"]);
         var silent = (await host.GetAsync("bithu.thon1", "/api/me")).Id("person");
@@ -34,7 +36,9 @@ public abstract class UrgingResultTests(AHost host)
         await host.MoveClockAsync("2026-01-12");
 
         const string Tally = "Đã đôn đốc 2 người, 1 đã trả lời, 1 lỡ hẹn";
-        (await host.MailsSinceAsync(new(2026, 1, 12))).To(Leader)[0].Text.ShouldContain(Tally);
+        var brief = (await host.MailsSinceAsync(new(2026, 1, 12))).To(Leader)[0].Text;
+        brief.ShouldContain(Tally);
+        brief.ShouldContain(Answer);
         await page.OpenAsync("/");
         page.Texts(".follow .missed").ShouldBe(["Lỡ hẹn 09/01"]);
         await page.FollowAsync(Tally);
@@ -48,5 +52,7 @@ public abstract class UrgingResultTests(AHost host)
         await page.PostAsync("urge", ("message", "Đề nghị chấn chỉnh."), ("asks", "nothing"), ("people", $"{head}"));
         await page.OpenAsync("/units/1/urgings");
         page.Link("Đã đôn đốc").ShouldBe("/late?organisation=2", "a head answers for the whole unit");
+        await page.OpenAsync("/late?organisation=2");
+        page.Texts(".late-steps .urged").ShouldContain("Đã đôn đốc ngày 12/01");
     }
 }

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Leading;
 
 namespace Procedures.Api.Application.Leading;
 
@@ -13,13 +14,17 @@ public sealed record LateStepView(
     string Holders,
     string Address,
     string? UrgeAddress
-);
+)
+{
+    /// <summary>How much of it was followed up, and when. Null if none was.</summary>
+    public string? FollowUp { get; init; }
+}
 
 /// <param name="Steps">those with most late work</param>
 public sealed record LateGroupView(string Place, int Count, string Address, IReadOnlyList<LateStepView> Steps);
 
 /// <summary>Sums up a long list of late work by unit and step, the largest first.</summary>
-public sealed class LateGroups(LateQueries late, Views views)
+public sealed class LateGroups(LateQueries late, UrgingStore urgings, Views views)
 {
     private const int LongestPlainList = 10;
     private const int UnitsOnPage = 8;
@@ -43,7 +48,9 @@ public sealed class LateGroups(LateQueries late, Views views)
         var units = work.ByHoldingUnit(filter);
         var skipped = int.TryParse(cursor, out var number) ? Math.Clamp(number, 0, units.Length) : 0;
         var next = skipped + UnitsOnPage < units.Length ? $"{skipped + UnitsOnPage}" : null;
-        return new([.. units.Skip(skipped).Take(UnitsOnPage).Select(UnitView)], next);
+        LateGroup[] shown = [.. units.Skip(skipped).Take(UnitsOnPage)];
+        var history = await urgings.OfAsync(shown.SelectMany(unit => unit.Items));
+        return new([.. shown.Select(UnitView)], next);
 
         LateGroupView UnitView(LateGroup unit) =>
             new(
@@ -61,6 +68,30 @@ public sealed class LateGroups(LateQueries late, Views views)
                 Holders: LateWords.HoldersOf(step, context),
                 Address: step.Filter.EachAddress,
                 UrgeAddress: context.ToActOn(step.Items, step.Filter).Any() ? step.Filter.UrgeAddress : null
-            );
+            )
+            {
+                FollowUp = FollowUpOf(step, history, context),
+            };
+    }
+
+    /// <param name="history">by case and deadline, the latest first</param>
+    private static string? FollowUpOf(LateGroup step, ILookup<(CaseId, int), Urging> history, ViewContext context)
+    {
+        Urging[] latest = [.. step.Items.SelectMany(item => history[(item.Case.Id, item.Deadline)].Take(1))];
+        if (latest.Length == 0)
+            return null;
+        var day = latest.Max(urging => urging.Day);
+        var share = $"{latest.Length}/{step.Items.Count}";
+        var words =
+            latest.Count(urging => urging.Day == day) == step.Items.Count
+                ? context.Say($"Đã đôn đốc ngày {day:dd/MM}", $"Followed up on {day:dd/MM}")
+                : context.Say(
+                    $"Đã đôn đốc {share} việc, gần nhất ngày {day:dd/MM}",
+                    $"{share} followed up, last on {day:dd/MM}"
+                );
+        var answered = latest.Count(urging => urging.IsAnswered);
+        return answered == 0
+            ? words
+            : words + context.Say($"; {answered} việc đã có trả lời", $"; {answered} answered");
     }
 }

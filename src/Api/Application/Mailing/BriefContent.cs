@@ -49,7 +49,14 @@ internal static class BriefContent
 
         MailItem[] UrgedItems() =>
             brief.Urged is { } urged
-                ? [new(urged.Words, "", new(new Text("Xem", "Look").In(language), addresses.Of(urged.Address)))]
+                ?
+                [
+                    new(
+                        urged.Words,
+                        urged.LatestAnswers ?? "",
+                        new(new Text("Xem", "Look").In(language), addresses.Of(urged.Address))
+                    ),
+                ]
                 : [];
 
         MailItem ItemOf(BriefLine line) =>

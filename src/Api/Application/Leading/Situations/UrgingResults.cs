@@ -8,6 +8,9 @@ namespace Procedures.Api.Application.Leading.Situations;
 /// <summary>What came of the urgings in a unit and below it. Each person counts once, however often they were urged.</summary>
 internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext context)
 {
+    private const int MostAnswers = 2;
+    private const int LongestAnswer = 120;
+
     /// <summary>In the order in which a leader wants to hear of them.</summary>
     private enum State
     {
@@ -46,7 +49,7 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
                 $", {missed} lỡ hẹn",
                 missed == 1 ? ", 1 promise missed" : $", {missed} promises missed"
             );
-        return new(results.Length, answered, missed, words, AddressOf(unit));
+        return new(results.Length, answered, missed, words, AddressOf(unit)) { LatestAnswers = LatestAnswersIn(unit) };
     }
 
     /// <summary>The worst state of those whose work is still late. Null if there is nobody.</summary>
@@ -75,6 +78,29 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
             Figures = figures,
             Message = figures.Count > 0 ? result.Latest.Urging.Message : null,
         };
+
+    private string? LatestAnswersIn(OrganisationId unit)
+    {
+        var answers = WorkIn(unit)
+            .Where(work => work is { IsLate: true, Urging.IsAnswered: true })
+            .OrderByDescending(work => (work.Urging.Day, work.Urging.Person))
+            .DistinctBy(work => work.Urging.Person)
+            .Take(MostAnswers)
+            .Select(AnswerOf)
+            .ToArray();
+        return answers.Length == 0 ? null : string.Join('\n', answers);
+    }
+
+    private string AnswerOf(UrgedWork work)
+    {
+        var words = work.Urging.PromisedDay is { } day
+            ? context.Say($"{work.Name} trả lời, hẹn {day:dd/MM}", $"{work.Name} answered and promised {day:dd/MM}")
+            : context.Say($"{work.Name} trả lời", $"{work.Name} answered");
+        if (work.Urging.Answer?.ReplaceLineEndings(" ") is not { } answer)
+            return words;
+        var quoted = answer.Length > LongestAnswer ? $"{Spelling.Cut(answer, LongestAnswer)}…" : answer;
+        return $"{words}: “{quoted}”";
+    }
 
     /// <summary>The lowest unit that has all the work of an urging. The head of a commune is urged about many cells at once.</summary>
     private OrganisationId PlaceOf(UrgedWork urged, OrganisationId unit)
