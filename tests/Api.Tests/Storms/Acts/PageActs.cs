@@ -3,6 +3,7 @@ using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using Procedures.Api.Tests.Portal;
 using Procedures.Api.Tests.Ways;
+using Procedures.Deadlines;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Storms;
@@ -22,6 +23,7 @@ internal static partial class PageActs
             @case => !@case.WorkItems.IsEmpty
         ),
         new("other-page", 30, turn => VisitAsync(turn, route => !IsOfCase(route.Pattern))),
+        new("confirm-year", 1, ConfirmYearAsync),
     ];
 
     /// <summary>The pages whose one parameter the storm knows. From them it follows links to the longer routes.</summary>
@@ -86,6 +88,30 @@ internal static partial class PageActs
         // many acts ask once more before they are done
         for (var presses = 0; presses < 2 && await PressAsync(turn, screen); presses++)
             await turn.Desk.FollowAsync(about: null);
+    }
+
+    /// <summary>The notice adds a day off in the next weeks, so that running deadlines move. Chance alone never fills this form rightly.</summary>
+    private static async Task ConfirmYearAsync(Turn turn)
+    {
+        var day = turn.Today.AddDays(turn.Dice.Between(1, 20));
+        while (!WorkingCalendar.IsWeekday(day))
+            day = day.AddDays(1);
+        var address = $"/administration/calendar/year?year={day.Year}";
+        var screen = await turn.Office.OpenPageAsync(turn.Staff.Administrator, address, loaded => Read(turn, loaded));
+        screen.Type("issuer", "Tỉnh ủy");
+        screen.Type("number", "6-TB/TU");
+        screen.Type("date", $"{turn.Today:dd/MM/yyyy}");
+        screen.Type("days0", $"{screen.ValueOf("days0")}, {day:dd/MM}");
+
+        await screen.ActAsync("preview");
+        await screen.ActAsync("confirm");
+        await turn.Desk.FollowAsync(about: null);
+
+        turn.Office.Findings.AddUnless(
+            screen.Address.Contains("/changes/") && !turn.Office.Reference.Calendars.Province.IsWorkingDay(day),
+            "a year is not confirmed as its notice says",
+            () => $"{day:O} at {screen.Address}: {screen.Errors}"
+        );
     }
 
     private static PersonId VisitorOf(Turn turn, ServedRoute page)
