@@ -21,6 +21,15 @@ public sealed class StartPageTests(LivedInHost host) : IClassFixture<LivedInHost
     }
 
     [Fact]
+    public async Task Elsa_Studio_opens_in_one_press()
+    {
+        var visitor = await EnterAsync(DemoDoor.Studio);
+
+        visitor.Address.ShouldBe("/studio/workflows/definitions/admission/edit");
+        visitor.Page.Title.ShouldBe("Elsa Studio");
+    }
+
+    [Fact]
     public async Task The_bar_follows_a_case_to_other_pages_for_the_account_that_entered_it()
     {
         var session = await PortalSession.OpenAsync(host, DemoForms.StartPage);

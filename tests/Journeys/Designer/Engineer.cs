@@ -55,6 +55,18 @@ internal sealed class Engineer
         return new(drawer, url);
     }
 
+    /// <summary>Comes through the door of the demo's start page, with an English browser and without an account.</summary>
+    public static async Task<Engineer> VisitAsync(Browser browser, string url)
+    {
+        var engineer = new Engineer(new(await browser.NewPageAsync(url, locale: "en-GB")), url);
+        await engineer.Page.GotoAsync("/demo");
+        await engineer.Page.GetByRole(AriaRole.Button, new() { Name = "Open Elsa Studio" }).ClickAsync();
+        await engineer.Steps.First.WaitForAsync();
+        return engineer;
+    }
+
+    public ILocator Card(string step) => Page.Locator($".x6-node[data-cell-id='{step}'] elsa-activity-wrapper");
+
     public async Task ImportAsync(string json)
     {
         await Page.GotoAsync("/designer");
@@ -168,8 +180,7 @@ internal sealed class Engineer
         return step;
     }
 
-    public Task SelectAsync(string step) =>
-        Page.Locator($".x6-node[data-cell-id='{step}'] elsa-activity-wrapper").ClickAsync();
+    public Task SelectAsync(string step) => Card(step).ClickAsync();
 
     /// <summary>Writes an input that Studio edits as JSON.</summary>
     public Task TypeJsonAsync(string label, string json) => EnterAsync(JsonElement.Parse(json), async () =>

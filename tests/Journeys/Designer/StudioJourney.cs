@@ -110,6 +110,35 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
         engineer.Wrong.ShouldBeEmpty();
     }
 
+    [Fact, Trait("part", "designer")]
+    public async Task The_door_of_the_demo_opens_the_admission_at_its_start_and_in_English()
+    {
+        const string Renamed = "readmission-check";
+        var engineer = await Engineer.VisitAsync(browser, await app.UrlAsync());
+        var before = await engineer.DraftAsync("admission");
+        var english = Step(before, Renamed).GetProperty("en").GetProperty("displayText").GetString()!;
+
+        await Assertions.Expect(engineer.Card(Renamed)).ToContainTextAsync(english);
+        await Assertions.Expect(engineer.Card("start")).ToBeInViewportAsync();
+        await Assertions.Expect(engineer.Card(Renamed)).ToBeInViewportAsync();
+
+        await engineer.SelectAsync(Renamed);
+        await engineer.Page.GetByRole(AriaRole.Tab, new() { Name = "Common" }).ClickAsync();
+        await engineer.FillAsync("Display text", "Check the earlier membership");
+
+        // only the English name has changed
+        var after = await engineer.DraftAsync("admission");
+        NamesIn(after, "metadata").ShouldBe(NamesIn(before, "metadata"), ignoreOrder: true);
+        NamesIn(after, "en").Except(NamesIn(before, "en")).ShouldBe(["Check the earlier membership"]);
+        after.GetProperty("name").GetString().ShouldBe("Kết nạp đảng viên");
+        after.GetRawText().ShouldNotContain("InVietnamese");
+        engineer.Wrong.ShouldBeEmpty();
+
+        static IEnumerable<string?> NamesIn(JsonElement definition, string property) =>
+            from step in definition.GetProperty("root").GetProperty("activities").EnumerateArray()
+            select step.GetProperty(property).GetProperty("displayText").GetString();
+    }
+
     [Fact]
     public async Task A_sign_in_that_has_ended_is_asked_for_and_what_was_changed_is_sent_afterwards()
     {

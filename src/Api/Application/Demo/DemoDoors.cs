@@ -19,6 +19,7 @@ public enum DemoDoor
     Brief,
     Clock,
     Reminder,
+    Studio,
 }
 
 /// <summary>Says which case a door opens. The demo's data registers one for each of the first four doors.</summary>
@@ -65,6 +66,10 @@ public sealed class DemoDoors(
                 DemoDoor.Leader => AtProvinceAsync(Roles.CommitteeSecretary, "/"),
                 DemoDoor.Brief => AtProvinceAsync(Roles.CommitteeSecretary, "/brief"),
                 DemoDoor.Designer => AtProvinceAsync(Roles.Administrator, $"/designer/{showcases.First().Procedure}"),
+                DemoDoor.Studio => AtProvinceAsync(
+                    Roles.Administrator,
+                    $"/studio/workflows/definitions/{showcases.First().Procedure}/edit"
+                ),
                 _ => AtProvinceAsync(Roles.Administrator, "/administration/outbox"),
             }
         );

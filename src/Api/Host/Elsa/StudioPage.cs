@@ -63,6 +63,17 @@ internal static class StudioPage
 
     private static string Encoded(string text) => HtmlEncoder.Default.Encode(text);
 
+    private static string LanguageSwitch(HttpContext http)
+    {
+        var (code, name) = http.Language() == Language.English ? ("vi", "Tiếng Việt") : ("en", "English");
+        return $"""
+            <form method="post" action="/language">
+              <input type="hidden" name="back" value="{Encoded(http.Request.Path)}" />
+              <button name="language" value="{code}" lang="{code}">{name}</button>
+            </form>
+            """;
+    }
+
     private static ContentHttpResult Shown(HttpContext http, string element)
     {
         var language = http.Language();
@@ -89,6 +100,8 @@ internal static class StudioPage
               <link rel="stylesheet" href="Elsa.Studio.Host.CustomElements.styles.css" />
               <link rel="stylesheet" href="/studio.css" />
               <script src="/studio.js"></script>
+              <script type="module" src="/studio-language.js"></script>
+              <script type="module" src="/studio-fit.js"></script>
             </head>
             <body>
               <nav class="ways" aria-label="{T("Chính", "Main")}">{Way(
@@ -97,7 +110,7 @@ internal static class StudioPage
             )}<strong>Elsa Studio</strong>{Way(Definitions, T("Quy trình", "Definitions"))}{Way(
                 Instances,
                 T("Hồ sơ", "Cases")
-            )}</nav>
+            )}{LanguageSwitch(http)}</nav>
               <elsa-backend-provider></elsa-backend-provider>
               <main>{element}</main>
               <div id="blazor-error-ui" role="alert">{T(
