@@ -1,12 +1,14 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { post } from '../api/http';
-import type { Simulation, WorkItem } from '../api/simulator';
+import type { Simulation, Story, WorkItem } from '../api/simulator';
 import { connect } from '../model/edits';
+import type { Kinds } from '../model/kinds';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, DefaultPort, procedureOf, withProcedure } from '../model/workflow';
 import { Form } from '../simulator/Form';
-import { beginning } from '../simulator/story';
+import { routesFrom, runTo } from '../simulator/route';
+import { beginning, withStep } from '../simulator/story';
 import { day, t } from '../words/say';
 import { RemoveButton } from './buttons';
 import { useFrame } from './frame';
@@ -14,21 +16,29 @@ import { useFrame } from './frame';
 const PauseInTyping = 300;
 export const officialPage = t('Trang của người xử lý', 'The official’s page');
 
-/** A copy of the draft whose cases begin at this step, so that the steps before it need not work yet. */
-function beginningAt(step: string, workflow: Workflow): Workflow {
-  const first = activitiesOf(workflow).find(({ type }) => type === 'Elsa.Start');
+/**
+ * Opens a sample case right at the step, so that the steps before it need not work yet.
+ * If the step depends on their answers, the case goes through them with examples.
+ */
+async function sampleOf(step: string, workflow: Workflow, kinds: Kinds, today: string): Promise<WorkItem | undefined> {
+  const address = `/api/procedures/${encodeURIComponent(workflow.definitionId)}/simulate`;
+  const run = async (definition: Workflow, scenario: Story) =>
+    (await post<Simulation>(address, { definition, scenario })).workItems.find((work) => work.step === step);
+  const first = activitiesOf(workflow).find(({ type }) => type === 'Elsa.Start')?.id ?? '';
   const start = { who: [{ role: 'cell-secretary', of: 'cell' }] };
-  return connect(first?.id ?? '', DefaultPort, step)(withProcedure(workflow, { ...procedureOf(workflow), start }));
+  const draft = withProcedure(workflow, { ...procedureOf(workflow), start });
+  const direct = await run(connect(first, DefaultPort, step)(draft), beginning(today));
+  const outcomes = routesFrom([first], draft, kinds).get(step) ?? {};
+  return direct ?? run(draft, withStep(beginning(today), runTo(step, outcomes)));
 }
 
 /** The step as the engine opens it for a sample case, or a sentence in its place. */
 function useWorkItem(): WorkItem | string {
-  const { workflow, step = '', vocabulary } = useFrame();
+  const { workflow, step = '', kinds, vocabulary } = useFrame();
   const [item, setItem] = useState<WorkItem | string>(t('Đang tải…', 'Loading…'));
   useEffect(() => {
     let isOutdated = false;
-    const show = (simulation?: Simulation): void => {
-      const opened = simulation?.workItems.find((work) => work.step === step);
+    const show = (opened?: WorkItem): void => {
       if (!isOutdated)
         setItem(
           opened ??
@@ -39,16 +49,13 @@ function useWorkItem(): WorkItem | string {
         );
     };
     const timer = setTimeout(() => {
-      const sample = { definition: beginningAt(step, workflow), scenario: beginning(vocabulary.today) };
-      post<Simulation>(`/api/procedures/${encodeURIComponent(workflow.definitionId)}/simulate`, sample).then(show, () =>
-        show(),
-      );
+      sampleOf(step, workflow, kinds, vocabulary.today).then(show, () => show());
     }, PauseInTyping);
     return () => {
       isOutdated = true;
       clearTimeout(timer);
     };
-  }, [workflow, step, vocabulary]);
+  }, [workflow, step, kinds, vocabulary]);
   return item;
 }
 

@@ -40,7 +40,7 @@ function withPattern(paper: JsonObject, next: Pattern, symbol: string): JsonObje
   return {
     issuer: 'handler',
     ...withProperty(withProperty(paper, 'html', undefined), 'template', undefined),
-    ...(typed('vi', before?.name.vi) === undefined ? next.name : {}),
+    vi: typed('vi', before?.name.vi) ?? next.name.vi,
     series: typed('series', `${before?.letters}/${symbol}`) ?? `${next.letters}/${symbol}`,
     wording: isUntouched ? wordingOf(next) : { ...wording, pattern: next.id },
   };
