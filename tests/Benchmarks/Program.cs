@@ -57,6 +57,8 @@ try
                 await BoardBenchmark.RunAsync(databases);
             if (options.Measure is "forms" or "all")
                 await FormsBenchmark.RunAsync(databases);
+            if (options.Measure is "rehearsal" or "all")
+                await RehearsalBenchmark.RunAsync(databases);
             if (options.Measure is "sheets" or "all")
                 await SheetsBenchmark.RunAsync(databases, options.Cases ?? 2_000);
             if (options.Measure is "deadlines" or "all")

@@ -1,6 +1,7 @@
 import type { Problem } from './designer';
 import { get, post } from './http';
 import type { Refined, Schema } from './schemas';
+import type { Story } from './simulator';
 
 /** The running cases of one version that wait at one step. The step's id is null if they only wait for a day. */
 export type CaseGroup = Schema<'GroupView'>;
@@ -13,11 +14,15 @@ export type Preview = Refined<'PreviewView', { problems: readonly Problem[]; sce
 export type Move = Schema<'CaseGroup'>;
 /** `undoUntil` names the event that ends the chance to undo. It is null if that chance is over. */
 export type Published = Schema<'PublicationView'>;
+export type Finding = Refined<'FindingView', { scenario: Story }>;
+export type Rehearsal = Refined<'RehearsalView', { findings: readonly Finding[] }>;
+export type RehearsalPart = Partial<Schema<'RehearsalRequest'>>;
 
 const of = (id: string, rest: string) => `/api/designer/procedures/${encodeURIComponent(id)}/${rest}`;
 /** `mapping` gives the new step for cases whose step was removed. */
 export const previewPublication = (id: string, mapping: Readonly<Record<string, string>>): Promise<Preview> =>
   post(of(id, 'publication-preview'), { mapping });
+export const rehearse = (id: string, part: RehearsalPart): Promise<Rehearsal> => post(of(id, 'rehearsal'), part);
 export const publish = (
   id: string,
   revision: number | undefined,

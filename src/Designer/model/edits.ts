@@ -61,7 +61,7 @@ export function stepOf(workflow: Workflow, kind: StepKind, at: Point, label: Tex
     type: kind.type,
     version: 1,
     ...(label.en === undefined ? {} : { en: { displayText: label.en } }),
-    ...contentOf(kind),
+    ...kind.fresh,
     customProperties: {},
     metadata: { displayText: label.vi, designer: { position: at, size: { width: 0, height: 0 } } },
   };
@@ -72,28 +72,6 @@ const pascal = (id: string): string =>
     .split('-')
     .map((word) => word.charAt(0).toUpperCase() + word.slice(1))
     .join('');
-
-/** The least content that a new step of a kind needs to be readable. */
-function contentOf(kind: StepKind): JsonObject {
-  switch (kind.type) {
-    case 'Elsa.FlowDecision':
-      return { condition: { typeName: 'Boolean', expression: { type: 'Condition', value: { all: [] } } } };
-    case 'Elsa.FlowSwitch':
-      return { cases: [], mode: 'MatchFirst' };
-    case 'Elsa.FlowFork':
-      return { branches: { typeName: null, expression: { type: 'Object', value: '["a","b"]' } } };
-    case 'Elsa.FlowJoin':
-      return { mode: { typeName: null, expression: { type: 'Literal', value: 'WaitAllActive' } } };
-    case 'Procedures.Notice':
-      return { to: [], mail: { subject: { vi: '' }, text: { vi: '' } } };
-    case 'Procedures.RegisterChange':
-      return { effects: [] };
-    case 'Procedures.Wait':
-      return { until: 'today' };
-    default:
-      return { ...(kind.isHuman ? { who: [] } : {}), ...kind.fresh };
-  }
-}
 
 export const add =
   (activity: Activity): Edit =>

@@ -17,6 +17,9 @@ import { activitiesOf, labelOf } from '../model/workflow';
 import { TwoDrawings } from '../picture/TwoDrawings';
 import { number, t, words } from '../words/say';
 import { chosenMoves, groupKey, mayPublish, revisionIn } from './choices';
+import { MoveLater } from './MoveLater';
+import { RehearsalReport } from './RehearsalReport';
+import { blocks, findingsOf, useRehearsal } from './rehearsed';
 import { Scenarios } from './Scenarios';
 
 interface Opened {
@@ -91,6 +94,13 @@ function Publishing({
     };
   }, [id, mapping, nothing]);
 
+  const canRun = preview?.problems.every((problem) => problem.severity !== 'error') === true;
+  const movable = (preview?.cases ?? []).filter(
+    (group) => moving.has(groupKey(group)) && (!group.vanished || (group.step.id ?? '') in mapping),
+  );
+  const rehearsing = useRehearsal(canRun && done === undefined ? id : undefined, movable, mapping);
+  const deadEnds = findingsOf(rehearsing.parts).filter(blocks).length;
+
   const doing = async (work: () => Promise<void>): Promise<void> => {
     setBusy(true);
     setWrong(undefined);
@@ -116,32 +126,40 @@ function Publishing({
         </p>
       </section>
     );
+  const earlier = versions.filter((version) => version.id !== draft.id);
+  const left = earlier.reduce((sum, version) => sum + version.open, 0) - (done?.moved ?? 0);
+  const moveLater = left > 0 && <MoveLater id={id} version={draft.id} again={again} />;
   const latest = done ?? (nothing ? last : undefined);
   if (latest !== undefined && !latest.undone)
     return (
-      <Done
-        id={id}
-        done={latest}
-        wrong={wrong}
-        busy={busy}
-        undo={() =>
-          void doing(async () => {
-            await undoPublication(id);
-            again();
-          })
-        }
-      />
+      <>
+        <Done
+          id={id}
+          done={latest}
+          wrong={wrong}
+          busy={busy}
+          undo={() =>
+            void doing(async () => {
+              await undoPublication(id);
+              again();
+            })
+          }
+        />
+        {moveLater}
+      </>
     );
   if (nothing)
     return (
-      <section className="sheet">
-        <p>
-          {t(
-            'Không có bản nháp để công bố: bản đang dùng chưa có thay đổi nào.',
-            'There is no draft to publish: the version in use has not been changed.',
-          )}
-        </p>
-      </section>
+      moveLater || (
+        <section className="sheet">
+          <p>
+            {t(
+              'Không có bản nháp để công bố: bản đang dùng chưa có thay đổi nào.',
+              'There is no draft to publish: the version in use has not been changed.',
+            )}
+          </p>
+        </section>
+      )
     );
   if (preview === undefined)
     return wrong === undefined ? (
@@ -198,7 +216,9 @@ function Publishing({
           </p>
         </div>
       )}
-      {preview.scenarios !== null && <Scenarios report={preview.scenarios} update={update} />}
+      {preview.scenarios !== null && preview.scenarios.count > 0 && (
+        <Scenarios report={preview.scenarios} update={update} />
+      )}
       {before !== undefined && (
         <details className="more" open>
           <summary>
@@ -273,6 +293,7 @@ function Publishing({
           </>
         )}
       </section>
+      {canRun && <RehearsalReport draft={draft} kinds={surroundings.kinds} {...rehearsing} />}
       <form
         className="sheet"
         onSubmit={(event) => {
@@ -337,7 +358,7 @@ function Publishing({
             disabled={
               busy ||
               lacksExcuse ||
-              !mayPublish({ errors: errors.length, reason, sure, unmapped: move.unmapped.length })
+              !mayPublish({ errors: errors.length + deadEnds, reason, sure, unmapped: move.unmapped.length })
             }
           >
             <Icon name="flag" size={16} />

@@ -88,11 +88,6 @@ function Failure({ scenario }: { readonly scenario: FailedScenario }) {
 }
 
 function summaryOf({ count, failed }: ScenarioReport): string {
-  if (count === 0)
-    return t(
-      'Chưa có kịch bản nào. Đồng chí có thể lưu một lần chạy thử làm kịch bản.',
-      'There is no scenario yet. You can save a run of the simulator as one.',
-    );
   if (failed.length === 0)
     return t(`Cả ${count} kịch bản đều đúng với bản nháp.`, `All ${count} scenarios hold under the draft.`);
   return t(

@@ -68,7 +68,8 @@ export function Beside({ simulation, drawing, tab, setTab }: BesideProps) {
                     <span>
                       <strong>{paper.name}</strong>
                       <small>
-                        {t('số', 'no.')} {paper.number} · {day(paper.date)} · {paper.issuer}
+                        {paper.number !== '' && `${t('số', 'no.')} ${paper.number} · `}
+                        {day(paper.date)} · {paper.issuer}
                         {paper.lapsed ? ` · ${t('hết hiệu lực', 'lapsed')}` : ''}
                       </small>
                     </span>

@@ -23,7 +23,7 @@ import { Beside } from './Beside';
 import { Interrupt } from './Interrupt';
 import { RunTo } from './RunTo';
 import { Stories } from './Stories';
-import { beginning, branchesOf, rewound, withStep, wordsOf } from './story';
+import { branchesOf, keepStory, keptStory, rewound, withStep, wordsOf } from './story';
 import { Work } from './Work';
 
 interface Opened {
@@ -31,7 +31,9 @@ interface Opened {
   readonly surroundings: Surroundings;
   readonly versions: readonly Version[];
 }
-const keyOf = (id: string) => `designer:story:${id}`;
+
+/** The rehearsal's “Show me” opens these. */
+const linkedTabs = ['papers', 'history'] as const;
 
 async function open(id: string): Promise<Opened> {
   const [{ workflow }, surroundings, versions] = await Promise.all([
@@ -54,15 +56,6 @@ export function SimulatorPage({ id }: { readonly id: string }) {
   );
 }
 
-function keptStory(id: string, today: string): Story {
-  try {
-    const kept = JSON.parse(sessionStorage.getItem(keyOf(id)) ?? 'null') as Story | null;
-    return kept?.given?.clock === undefined ? beginning(today) : kept;
-  } catch {
-    return beginning(today);
-  }
-}
-
 function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly id: string }) {
   const field = useId();
   const subjectKind = stringOf(procedureOf(workflow)['subject']);
@@ -78,7 +71,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
   const [covered, setCovered] = useState<Coverage>();
   const [interrupt, setInterrupt] = useState<Simulation['interrupts'][number]>();
   const [until, setUntil] = useState('');
-  const [tab, setTab] = useState<Tab>('drawing');
+  const [tab, setTab] = useState<Tab>(linkedTabs.find((name) => location.hash === `#${name}`) ?? 'drawing');
 
   /** A refused step is not added to the story. The typed values stay, and the form shows the reason. */
   const take = useCallback(
@@ -87,7 +80,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
       setRefused(answer.refused === null ? null : { answer: answer.refused, step: next.steps[answer.refused.step] });
       if (adding && answer.refused?.step === next.steps.length - 1) return;
       setStory(next);
-      sessionStorage.setItem(keyOf(id), JSON.stringify(next));
+      keepStory(id, next);
     },
     [id],
   );
@@ -171,7 +164,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
   }, [coverage, covered, simulation, workflow]);
 
   const real = story.given.unit !== undefined;
-  const begin = (given: Story['given']) => {
+  const begin = ({ version: _, ...given }: Story['given']) => {
     setCovered(undefined);
     replay({ given, steps: [{ do: 'open' }] }, false);
   };

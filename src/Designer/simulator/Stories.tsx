@@ -4,6 +4,7 @@ import type { Compared, Coverage, Ran, Scenario, Story, Simulation } from '../ap
 import { compareVersions, deleteScenario, runScenarios, saveScenario, scenarios } from '../api/simulator';
 import { sentenceOf } from '../editor/states';
 import { Icon } from '../icons/Icon';
+import { objectsOf, stringOf } from '../model/json';
 import { moment, t } from '../words/say';
 import { kept, storyIn } from './story';
 
@@ -74,6 +75,13 @@ export function Stories({
       await load();
     });
 
+  // a file may hold several variants, and each counts as a scenario
+  const listed = (saved ?? []).flatMap((file) =>
+    objectsOf(file.scenario['cases']).map((variant, index, all) => {
+      const own = t(stringOf(variant['name']), stringOf(variant['en'] ?? variant['name']));
+      return { ...file, index, variant: all.length > 1 ? `: ${own}` : '' };
+    }),
+  );
   const failed = ran?.items.filter((item) => !item.passed) ?? [];
   return (
     <section className="sheet stories" aria-labelledby={`${field}-h`}>
@@ -137,14 +145,14 @@ export function Stories({
         <details className="more">
           <summary>
             <Icon name="chevronRight" size={16} />
-            {t(`Các kịch bản đã có (${saved.length})`, `Stories there are (${saved.length})`)}
+            {t(`Các kịch bản đã có (${listed.length})`, `Saved scenarios (${listed.length})`)}
           </summary>
           <ul className="plain-list">
-            {saved.map((each) => (
-              <li key={each.name}>
+            {listed.map((each) => (
+              <li key={`${each.name} ${each.index}`}>
                 <Icon name="bookOpen" size={16} />
                 <span>
-                  <strong>{each.title}</strong>
+                  <strong>{each.title + each.variant}</strong>
                   <small>
                     {each.shipped
                       ? t('đi kèm hệ thống', 'comes with the system')
@@ -156,13 +164,13 @@ export function Stories({
                     type="button"
                     className="button small"
                     onClick={() => {
-                      const read = storyIn(each.scenario);
+                      const read = storyIn(each.scenario, each.index);
                       if (read !== undefined) open(read);
                     }}
                   >
                     {t('Mở', 'Open')}
                   </button>
-                  {!each.shipped && (
+                  {!each.shipped && each.index === 0 && (
                     <button
                       type="button"
                       className="button small"

@@ -7,16 +7,29 @@ import { text } from '../model/text';
 /** A story that begins on a day in the built-in scene; its first step opens the case. */
 export const beginning = (clock: string): Story => ({ given: { clock }, steps: [{ do: 'open' }] });
 
+const keyOf = (id: string) => `designer:story:${id}`;
+/** The simulator opens with the story that was kept last. */
+export const keepStory = (id: string, story: Story): void => sessionStorage.setItem(keyOf(id), JSON.stringify(story));
+
+export function keptStory(id: string, today: string): Story {
+  try {
+    const kept = JSON.parse(sessionStorage.getItem(keyOf(id)) ?? 'null') as Story | null;
+    return kept?.given?.clock === undefined ? beginning(today) : kept;
+  } catch {
+    return beginning(today);
+  }
+}
+
 export const withStep = (story: Story, step: StoryStep): Story => ({ ...story, steps: [...story.steps, step] });
 /** Goes back by dropping the last steps of the story. */
 export const rewound = (story: Story, steps: number): Story => ({ ...story, steps: story.steps.slice(0, steps) });
 
-/** The first variant of a saved scenario. */
-export function storyIn(scenario: JsonObject): Story | undefined {
-  const first = objectsOf(scenario['cases'])[0];
-  const given = objectOf(first?.['given']);
-  if (first === undefined || typeof given['clock'] !== 'string') return undefined;
-  return { given: { ...given, clock: given['clock'] }, steps: objectsOf(first['steps']) };
+/** One variant of a saved scenario. */
+export function storyIn(scenario: JsonObject, at = 0): Story | undefined {
+  const variant = objectsOf(scenario['cases'])[at];
+  const given = objectOf(variant?.['given']);
+  if (variant === undefined || typeof given['clock'] !== 'string') return undefined;
+  return { given: { ...given, clock: given['clock'] }, steps: objectsOf(variant['steps']) };
 }
 
 /** Ends a story with its present state as an expectation. A later run must reach the same state. */
@@ -106,6 +119,8 @@ export function wordsOf(
         return text('Lấy lại việc vừa làm', 'Take back the last act');
       case 'calendar':
         return text('Đổi lịch làm việc', 'Change the calendar');
+      case 'migrate':
+        return text('Chuyển hồ sơ sang bản mới', 'Move the case to the new version');
       case 'receive':
         return text('Chi bộ có thêm một đảng viên', 'The cell has one more member');
       default:

@@ -22,6 +22,7 @@ public static class DefinitionChecks
         new BranchEndsAndReturns(),
         new Soundness(),
         new StepWithoutWho(),
+        new UnfinishedStep(),
         new UnknownRoleOrPlace(),
         new PostNotAtPlace(),
         new PostNobodyHolds(),

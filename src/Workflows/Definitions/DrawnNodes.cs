@@ -33,11 +33,20 @@ internal readonly record struct DrawnNodes(JsonElement Activities)
         return [.. redrawn.Select(node => node.Id).Order(StringComparer.Ordinal)];
 
         bool IsSame(string id) =>
-            before.TryGetValue(id, out var was)
-            && after.TryGetValue(id, out var now)
-            && Contains(was, now, BesideTheForm)
-            && Contains(now, was, BesideTheForm);
+            before.TryGetValue(id, out var was) && after.TryGetValue(id, out var now) && DoSame(was, now);
     }
+
+    /// <summary>Whether both versions have the same nodes, and each asks for and does the same.</summary>
+    public static bool AreSame(Definition version, Definition next)
+    {
+        var before = version.Sources.ById();
+        var after = next.Sources.ById();
+        return before.Count == after.Count
+            && before.All(was => after.TryGetValue(was.Key, out var now) && DoSame(was.Value, now));
+    }
+
+    private static bool DoSame(JsonElement was, JsonElement now) =>
+        Contains(was, now, BesideTheForm) && Contains(now, was, BesideTheForm);
 
     private static bool Contains(JsonElement node, JsonElement other, string[] ignored) =>
         other

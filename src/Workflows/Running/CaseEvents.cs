@@ -484,6 +484,12 @@ public sealed record RulesApplied(ImmutableArray<string> Rules) : CaseEvent
 /// </summary>
 public sealed record TokenFaulted(int Token, string Reason) : CaseEvent
 {
+    /// <summary>The reason in English, for a rehearsal. It is not stored.</summary>
+    internal string? English { get; init; }
+
+    /// <summary>The terms that had no value, for a rehearsal. They are not stored.</summary>
+    internal IReadOnlyList<Definitions.Term>? Lacking { get; init; }
+
     public override CaseState ApplyTo(CaseState @case) =>
         @case with
         {

@@ -24,6 +24,11 @@ public sealed record ExampleWork
     /// <summary>False: only what is given is sent.</summary>
     public bool FromExamples { get; init; } = true;
 
+    /// <summary>Examples fill only what the given answers and the outcome require. Other fields keep what the form begins with.</summary>
+    public bool RequiredOnly { get; init; }
+
+    private const string SampleFile = "00000000-0000-0000-0000-000000000001";
+
     internal const string Reason = "Lý do mẫu";
 
     /// <summary>The command that a person gives.</summary>
@@ -36,10 +41,12 @@ public sealed record ExampleWork
         var chosen = step.Outcome(outcome ?? "");
         var data = FromExamples ? JsonNode.Parse(offer.Examples.GetRawText())!.AsObject() : [];
         Lay(data, Data);
+        if (RequiredOnly)
+            AddRequired(province, @case, step, outcome, data);
         if (Told is { } shortForm)
             step.Lay(data, shortForm);
         if (FromExamples)
-            Drop(province, @case, step, chosen, data);
+            Drop(province, @case, step, chosen, data, offer.Prefill);
         var given = JsonSerializer.SerializeToElement(data);
         return new CompleteWorkItem(
             item.Id,
@@ -64,13 +71,43 @@ public sealed record ExampleWork
                 data[name] = value.DeepClone();
     }
 
+    /// <summary>Adds what the usual example lacks: files, and fields that only this outcome or these answers bring.</summary>
+    private static void AddRequired(
+        SimulatedProvince province,
+        SimulatedCase @case,
+        HumanStep step,
+        string? outcome,
+        JsonObject data
+    )
+    {
+        foreach (var field in step.Fields.Where(field => !data.ContainsKey(field.Id)))
+        {
+            if (field.Type == FieldType.File)
+                data[field.Id] = new JsonArray(SampleFile);
+            else if (
+                field.ShownWhen is not null
+                && province.See(@case, run => ExampleIfShown(field, run)) is { } example
+            )
+                data[field.Id] = example;
+        }
+
+        JsonNode? ExampleIfShown(Field field, Run run)
+        {
+            var values = run.Values(step, JsonSerializer.SerializeToElement(data), outcome);
+            return field.ShownWhen!.Holds(values)
+                ? FormExamples.Of(field, new(values, run.Today, new RunDirectory(run, run.Today)))
+                : null;
+        }
+    }
+
     /// <summary>Removes the fields that a person would leave empty: optional fields, and fields that only another outcome requires.</summary>
     private void Drop(
         SimulatedProvince province,
         SimulatedCase @case,
         HumanStep step,
         Outcome? outcome,
-        JsonObject data
+        JsonObject data,
+        JsonElement prefill
     )
     {
         var given = JsonSerializer.SerializeToElement(data);
@@ -79,7 +116,7 @@ public sealed record ExampleWork
             if (
                 !data.ContainsKey(field.Id)
                 || field.Required
-                || field.Example is not null
+                || (RequiredOnly ? !Value.At(prefill, field.Id).IsEmpty : field.Example is not null)
                 || Data?.ContainsKey(field.Id) == true
                 || Told?.ContainsKey(field.Id) == true
             )
@@ -153,6 +190,10 @@ public sealed partial class SimulatedProvince
             return Decision.Refuse(Refusal.AlreadyDone);
         if (work?.Data is null && @case.Definition.Step(step).Automatic(item, work?.Told) is { } command)
             return Handle(@case, command);
+        if (by is null && item.Assignees.IsEmpty)
+            return Decision.Refuse(
+                new Refusal("no-assignee", "Không có ai nhận việc này.", "Nobody is assigned to this step.")
+            );
         var actor = by
             ?? ActorOf(
                 item.Assignees.FirstOrDefault(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy)

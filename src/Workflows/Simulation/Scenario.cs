@@ -1,4 +1,6 @@
 using System.Text.Json.Serialization;
+using Procedures.Deadlines;
+using Procedures.Rules;
 using Procedures.Steps;
 
 namespace Procedures.Simulation;
@@ -72,7 +74,11 @@ public sealed record ScenarioGiven(
     ScenarioSubject? Subject = null,
     int? Unit = null,
     ImmutableArray<ScenarioRecord>? Records = null
-);
+)
+{
+    /// <summary>The id of an earlier version on which the case runs until the step "migrate". Only a host knows it.</summary>
+    public string? Version { get; init; }
+}
 
 /// <summary>A record in the register about a person ("@official-5", or null for the subject) or an organisation ("@cell").</summary>
 public sealed record ScenarioRecord(
@@ -148,6 +154,7 @@ public sealed record ScenarioStep
         "take-back",
         "calendar",
         "receive",
+        "migrate",
     ];
 
     public DateOnly? At { get; init; }
@@ -172,6 +179,12 @@ public sealed record ScenarioStep
     public string? ReturnTo { get; init; }
     public string? By { get; init; }
     public bool Example { get; init; } = true;
+
+    /// <summary>Examples fill only the required fields. The others keep what the form begins with.</summary>
+    public bool RequiredOnly { get; init; }
+
+    /// <summary>For "migrate": the steps that replace removed ones.</summary>
+    public ImmutableSortedDictionary<string, string>? Mapping { get; init; }
     public string? To { get; init; }
     public string? Until { get; init; }
     public ImmutableSortedDictionary<string, JsonElement>? With { get; init; }
@@ -189,6 +202,26 @@ public sealed record ScenarioStep
     public ImmutableArray<CalendarChange>? Set { get; init; }
     public ImmutableArray<DateOnly>? Remove { get; init; }
     public ScenarioExpectation? Expect { get; init; }
+
+    /// <summary>The calendar with the days that this step removes and sets.</summary>
+    internal WorkingCalendar Changed(WorkingCalendar calendar)
+    {
+        foreach (var day in Remove ?? [])
+            calendar = calendar.Without(day);
+        foreach (var change in Set ?? [])
+            calendar = calendar.With(
+                new CalendarRow(
+                    change.Date,
+                    change.Off ? DayKind.Off : DayKind.Working,
+                    "Ngày đặt",
+                    "Set",
+                    "scenario",
+                    Confidence.Assumed,
+                    false
+                )
+            );
+        return calendar;
+    }
 }
 
 public sealed record CalendarChange(DateOnly Date, bool Off);

@@ -16,6 +16,9 @@ public sealed record ScenarioGround(SimulatedScene Scene, OrganisationId Cell)
     /// <summary>Official members of the cell in the story's order: @official-1 is the first.</summary>
     public ImmutableArray<PersonId> Officials { get; init; } = [];
 
+    /// <summary>The version that <see cref="ScenarioGiven.Version"/> names.</summary>
+    public Definitions.Definition? Earlier { get; init; }
+
     /// <summary>The built-in scene.</summary>
     public static ScenarioGround Of(ScenarioScene scene, ScenarioSubject subject, SimulationTables tables) =>
         new(SceneTree.Build(scene, tables, subject), SceneTree.Cell)

@@ -1,4 +1,3 @@
-using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Rules;
@@ -12,10 +11,11 @@ public sealed partial class ScenarioRun
     private readonly Scenario scenario;
     private readonly ScenarioGround ground;
     private readonly ScenarioSubject subject;
-    private readonly ScenarioComparison compare;
-    private readonly List<ScenarioFailure> failures = [];
-    private readonly List<SimulatedCase> opened = [];
-    private readonly List<ScenarioMoment> moments = [];
+    private readonly Definition? tried;
+    private ScenarioComparison compare;
+    private List<ScenarioFailure> failures = [];
+    private List<SimulatedCase> opened = [];
+    private List<ScenarioMoment> moments = [];
     private readonly bool isAboutOrganisation;
     private readonly string opener;
 
@@ -38,12 +38,12 @@ public sealed partial class ScenarioRun
         (this.scenario, this.ground) = (scenario, ground);
         subject = variant.Given.Subject ?? new ScenarioSubject();
         Definition[] drawn = [.. definitions];
-        var procedure = drawn.FirstOrDefault(definition => definition.Id == scenario.Procedure);
-        isAboutOrganisation = procedure?.SubjectKind == Subject.OrganisationKind;
-        opener = OpenerOf(procedure);
+        tried = drawn.FirstOrDefault(definition => definition.Id == scenario.Procedure);
+        isAboutOrganisation = tried?.SubjectKind == Subject.OrganisationKind;
+        opener = OpenerOf(ground.Earlier ?? tried);
         Province = new SimulatedProvince(
             ground.Scene,
-            drawn,
+            drawn.Select(definition => definition.Id == ground.Earlier?.Id ? ground.Earlier : definition),
             Instant.StartOf(variant.Given.Clock) + TimeSpan.FromHours(8),
             cancel
         )
@@ -51,7 +51,7 @@ public sealed partial class ScenarioRun
             ChecksReplay = checksReplay,
         };
         compare = new(Province, Fail);
-        var isOnlyForProvince = procedure?.Start.For is [OrganisationTypes.Province];
+        var isOnlyForProvince = tried?.Start.For is [OrganisationTypes.Province];
         var named = subject.Organisation ?? (isOnlyForProvince ? Places.Province : null);
         about = named is { } place
             ? Place(place) ?? throw new FormatException($"“{place}” is no place of the scene")
@@ -62,7 +62,7 @@ public sealed partial class ScenarioRun
     }
 
     /// <summary>The province as the story leaves it.</summary>
-    public SimulatedProvince Province { get; }
+    public SimulatedProvince Province { get; private set; }
     public IReadOnlyList<ScenarioFailure> Failures => failures;
 
     /// <summary>The first failure. Within one step, a refused command comes before the expectations that failed because of it.</summary>
@@ -131,6 +131,28 @@ public sealed partial class ScenarioRun
                     : run;
         }
         return run;
+    }
+
+    /// <summary>Plays one more step in a copy of this run. The copy has only that step's failures, and no moments.</summary>
+    internal ScenarioRun After(ScenarioStep step)
+    {
+        var copy = (ScenarioRun)MemberwiseClone();
+        copy.Province = Province.Copy();
+        copy.current = copy.Province.Cases.FirstOrDefault(@case => @case.Id == current?.Id);
+        copy.compare = new(copy.Province, copy.Fail);
+        copy.failures = [];
+        copy.opened = [];
+        copy.moments = [];
+        copy.number++;
+        try
+        {
+            copy.Play(step);
+        }
+        catch (RuleFaultException fault)
+        {
+            copy.Fail(fault.Sentence.En, fault.Sentence.Vi);
+        }
+        return copy;
     }
 
     private bool Play(ScenarioStep step)
@@ -222,6 +244,13 @@ public sealed partial class ScenarioRun
             case "calendar":
                 ChangeCalendar(step);
                 break;
+            case "migrate":
+                decision = Province.Migrate(
+                    Current,
+                    tried!,
+                    step.Mapping ?? ImmutableSortedDictionary<string, string>.Empty
+                );
+                break;
             case "receive":
                 Province.Register.Add(
                     SceneTree.OfficialRow(
@@ -308,6 +337,7 @@ public sealed partial class ScenarioRun
             Told = shortForm is { } counts ? Named(counts).AsObject() : null,
             Comment = step?.Comment,
             ReturnTo = step?.ReturnTo,
+            RequiredOnly = step?.RequiredOnly ?? false,
             FromExamples = step?.Example ?? true,
             Dossier = step?.Dossier is { } lines
                 ? lines.EnumerateObject().ToImmutableSortedDictionary(line => line.Name, line => Tick(line.Value))
@@ -360,21 +390,7 @@ public sealed partial class ScenarioRun
 
     private void ChangeCalendar(ScenarioStep step)
     {
-        var calendar = Province.Calendar;
-        foreach (var day in step.Remove ?? [])
-            calendar = calendar.Without(day);
-        foreach (var change in step.Set ?? [])
-            calendar = calendar.With(
-                new CalendarRow(
-                    change.Date,
-                    change.Off ? DayKind.Off : DayKind.Working,
-                    "Ngày đặt",
-                    "Set",
-                    "scenario",
-                    Confidence.Assumed,
-                    false
-                )
-            );
+        var calendar = step.Changed(Province.Calendar);
         moved = Province.Preview(calendar);
         Province.Recount(calendar, step.Reason ?? "Lịch làm việc thay đổi");
     }

@@ -14,7 +14,7 @@ public sealed class SimulatedCase
         State = state;
     }
 
-    public Definition Definition { get; }
+    public Definition Definition { get; internal set; }
     public CaseState State { get; private set; }
     public CaseId Id => State.Id;
     public IReadOnlyList<CaseEntry> Entries => entries;
@@ -26,6 +26,13 @@ public sealed class SimulatedCase
     /// <summary>The open deadline of a step or span; null when there is none.</summary>
     public Deadline? DeadlineOf(string id) =>
         State.Deadlines.Values.LastOrDefault(deadline => deadline.Of == id && deadline.Reminder is null);
+
+    internal SimulatedCase Copy()
+    {
+        var copy = new SimulatedCase(Definition, State);
+        copy.entries.AddRange(entries);
+        return copy;
+    }
 
     internal void Append(CaseEntry entry, CaseState state)
     {

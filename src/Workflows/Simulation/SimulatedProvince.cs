@@ -40,15 +40,15 @@ public sealed partial class SimulatedProvince
     private readonly SimulatedScene scene;
     private readonly Instant start;
     private readonly CancellationToken cancel;
-    private readonly Dictionary<string, Definition> definitions;
-    private readonly List<SimulatedCase> cases = [];
-    private readonly List<SimulatedMail> mails = [];
-    private readonly Dictionary<(string Prefix, int Year), int> caseNumbers = [];
-    private readonly HashSet<(PaperBook Book, string Number)> paperNumbers = [];
-    private readonly Dictionary<(CaseId Case, int WorkItem), JsonElement> drafts = [];
-    private readonly Dictionary<(string Procedure, string Value), SimulatedCase> identities = [];
-    private readonly HashSet<string> openedOnce = [];
-    private readonly HashSet<PersonId> accounts;
+    private Dictionary<string, Definition> definitions;
+    private List<SimulatedCase> cases = [];
+    private List<SimulatedMail> mails = [];
+    private Dictionary<(string Prefix, int Year), int> caseNumbers = [];
+    private HashSet<(PaperBook Book, string Number)> paperNumbers = [];
+    private Dictionary<(CaseId Case, int WorkItem), JsonElement> drafts = [];
+    private Dictionary<(string Procedure, string Value), SimulatedCase> identities = [];
+    private HashSet<string> openedOnce = [];
+    private HashSet<PersonId> accounts;
 
     /// <param name="cancel">stops a scenario that takes too long; it is checked between two due events</param>
     public SimulatedProvince(
@@ -81,7 +81,7 @@ public sealed partial class SimulatedProvince
     public CompetenceTable Competence { get; }
     public RuleBook Rules { get; }
     public WorkingCalendar Calendar { get; private set; }
-    public SimulatedRegister Register { get; }
+    public SimulatedRegister Register { get; private set; }
     public IReadOnlyList<SimulatedCase> Cases => cases;
     public IReadOnlyList<SimulatedMail> Mails => mails;
 

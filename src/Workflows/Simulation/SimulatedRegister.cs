@@ -11,7 +11,10 @@ namespace Procedures.Simulation;
 /// </summary>
 public sealed class SimulatedRegister
 {
-    private readonly SortedDictionary<PersonId, List<MemberRow>> rows = [];
+    private ImmutableSortedDictionary<PersonId, MemberRow[]> rows = ImmutableSortedDictionary<
+        PersonId,
+        MemberRow[]
+    >.Empty;
     private readonly KnownPeople? known;
 
     internal SimulatedRegister(KnownPeople? known) => this.known = known;
@@ -28,11 +31,14 @@ public sealed class SimulatedRegister
             : throw new MissingPeopleException { Person = person };
     }
 
-    public void Add(MemberRow row)
+    public void Add(MemberRow row) =>
+        rows = rows.SetItem(row.Person, [.. rows.GetValueOrDefault(row.Person) ?? [], row]);
+
+    internal SimulatedRegister Copy()
     {
-        if (!rows.TryGetValue(row.Person, out var history))
-            rows[row.Person] = history = [];
-        history.Add(row);
+        var copy = new SimulatedRegister(known) { rows = rows };
+        copy.records.AddRange(records);
+        return copy;
     }
 
     /// <summary>What is true of a person on a day, as far as it is known at a moment; null when nothing is.</summary>

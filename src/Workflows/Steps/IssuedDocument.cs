@@ -72,7 +72,8 @@ public sealed record IssuedDocument(
 
     private PaperBook BookOf(StepContext context, DateOnly on)
     {
-        var issuer = (Issuer == Handler ? context.By.Organisation : context.Place(Issuer)) ?? context.Case.Organisation;
+        var issuer = (Issuer is Handler or "" ? context.By.Organisation : context.Place(Issuer))
+            ?? context.Case.Organisation;
         return context.Facts.BookOn(issuer, SeriesAt(issuer, context.Case), on);
     }
 

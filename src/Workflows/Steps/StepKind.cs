@@ -56,7 +56,11 @@ public sealed record StepKind
     public string? ToldAs { get; init; }
 
     /// <summary>The properties with which a new step is drawn, as JSON; null: none.</summary>
-    public string? Fresh { get; init; }
+    public string? Fresh
+    {
+        get => field ?? FreshSteps.Of(TypeName);
+        init;
+    }
     public ImmutableArray<StepInput> Inputs { get; init; } = [];
 
     /// <summary>

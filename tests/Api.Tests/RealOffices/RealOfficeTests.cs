@@ -29,6 +29,14 @@ public sealed class RealOfficeTests(WalkedRealOffice office) : IClassFixture<Wal
         gaps.Where(gap => gap.GetProperty("blocks").GetBoolean()).ShouldBeEmpty();
     }
 
+    [Fact, Trait("part", "office")]
+    public async Task No_shipped_procedure_has_a_dead_end_in_the_real_office()
+    {
+        await office.BeginAsync();
+
+        await ShippedRehearsals.ShouldPassAsync(office);
+    }
+
     [Theory, MemberData(nameof(Shipped))]
     public async Task A_case_ends_with_its_decision(string procedure)
     {

@@ -19,7 +19,7 @@ internal static class LeftOut
         ("The storm drives the clock itself.", "/clock /api/simulation /demo"),
         (
             "It changes drafts and scenarios, which no case sees. The storm publishes through the designer's own route.",
-            "/designer /elsa /api/procedures /api/designer/checks /api/designer/paper-fields /api/designer/paper-preview /api/designer/reminder-preview /api/designer/deadline /api/designer/bundles /api/designer/procedures/*/lock /api/designer/procedures/*/publication-preview /api/designer/procedures/*/scenario-updates /api/designer/procedures/*/versions"
+            "/designer /elsa /api/procedures /api/designer/checks /api/designer/paper-fields /api/designer/paper-preview /api/designer/reminder-preview /api/designer/deadline /api/designer/bundles /api/designer/procedures/*/lock /api/designer/procedures/*/publication-preview /api/designer/procedures/*/rehearsal /api/designer/procedures/*/scenario-updates /api/designer/procedures/*/versions"
         ),
         (
             "It writes rules by the same command as the change of one rule, which is an act.",

@@ -2,6 +2,7 @@ using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Simulation;
 using Procedures.Workflows.Tests.Checks;
+using Procedures.Workflows.Tests.Rehearsing;
 using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Definitions;
@@ -27,6 +28,10 @@ public sealed class PatternTests
             .Where(problem => problem.Check != "post-nobody-holds")
             .Select(problem => $"{problem.Check} {problem.Node} {problem.Path}: {problem.Sentence.En}")
             .ShouldBeEmpty();
+
+    [Theory, MemberData(nameof(Patterns))]
+    public void The_rehearsal_of_a_pattern_finds_nothing(string pattern) =>
+        Rehearsed.Of(WorkflowDocument.Parse(Read(pattern)).ToDefinition())!.Findings.ShouldBeEmpty();
 
     [Theory]
     [InlineData("request", "answered")]

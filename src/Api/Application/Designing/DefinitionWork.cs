@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Designing.Rehearsing;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
@@ -24,6 +25,7 @@ public sealed class DefinitionWork(
     DefinitionVersionStore versions,
     ReferenceDataCache referenceData,
     DraftChecks checks,
+    Rehearsals rehearsals,
     Retiring retiring,
     VersionInForce inForce
 )
@@ -135,6 +137,8 @@ public sealed class DefinitionWork(
         }
         if (Errors(latest.Json) is { IsEmpty: false } errors)
             return DefinitionRefusals.Of(errors);
+        if (await rehearsals.RefusalAsync(WorkflowDocument.Parse(latest.Json).ToDefinition(), []) is { } stuck)
+            return stuck;
         var act = new GuardedAct.Publish(
             procedure,
             latest.Version.Revision,

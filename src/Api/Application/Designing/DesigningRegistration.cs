@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Designing.Bundles;
 using Procedures.Api.Application.Designing.Descriptions;
+using Procedures.Api.Application.Designing.Rehearsing;
 using Procedures.Api.Application.Designing.Simulator;
 
 namespace Procedures.Api.Application.Designing;
@@ -24,6 +25,7 @@ public static class DesigningRegistration
             .AddSingleton<BundleImport>()
             .AddSingleton<ScenarioReview>()
             .AddSingleton<Simulations>()
+            .AddSingleton<Rehearsals>()
             .AddSingleton<SimulatorDesk>()
             .AddSingleton<ScenarioShelf>()
             .AddSingleton<EditingLocks>()

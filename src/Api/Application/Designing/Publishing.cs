@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Designing.Rehearsing;
 using Procedures.Api.Application.Designing.Simulator;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
@@ -10,6 +11,7 @@ using Procedures.Organisations;
 using Procedures.Publishing;
 using Procedures.Rules;
 using Procedures.Running;
+using Procedures.Simulation;
 
 namespace Procedures.Api.Application.Designing;
 
@@ -71,6 +73,7 @@ public sealed class PublishingWork(
     CaseClock clock,
     VersionInForce inForce,
     ScenarioReview scenarios,
+    Rehearsals rehearsals,
     VersionComparison comparison
 )
 {
@@ -160,6 +163,29 @@ public sealed class PublishingWork(
         );
     }
 
+    /// <summary>Rehearses the stored draft with a new case in one place or, if a group is given, with the move of that group.</summary>
+    public async Task<(RehearsalView? View, Refusal? Refusal)> RehearseAsync(
+        string procedure,
+        int place,
+        CaseGroup? group,
+        ImmutableSortedDictionary<string, string> mapping,
+        Viewer viewer,
+        CancellationToken cancel
+    )
+    {
+        if (await work.FindAsync(procedure, VersionOptions.Latest, cancel) is not { } latest)
+            return (null, DefinitionRefusals.NoSuchDefinition);
+        if (work.Errors(latest.Json) is { IsEmpty: false } errors)
+            return (null, DefinitionRefusals.Of(errors));
+        var draft = WorkflowDocument.Parse(latest.Json).ToDefinition();
+        if (group is not { } moving)
+            return await rehearsals.OfNewCaseAsync(draft, place, cancel) is { } view
+                ? (view, null)
+                : (null, Refusals.NotFound);
+        var moves = await MovesAsync(procedure, [moving], mapping, viewer);
+        return (await rehearsals.OfMoveAsync(draft, moves.FirstOrDefault(), cancel), null);
+    }
+
     /// <summary>Updates the given scenarios to match the draft of this revision.</summary>
     public async Task<Refusal?> UpdateScenariosAsync(
         string procedure,
@@ -206,6 +232,9 @@ public sealed class PublishingWork(
             var (total, vanished) = await CountMovingAsync(procedure, move, mapping, document.ToDefinition(), viewer);
             if (vanished is not null)
                 return (null, vanished);
+            var moves = await MovesAsync(procedure, move, mapping, viewer);
+            if (await rehearsals.RefusalAsync(document.ToDefinition(), moves) is { } stuck)
+                return (null, stuck);
             var previous = referenceData.Current.Definitions.LatestDrawn(procedure)?.VersionId;
             var publication = new Publication(
                 latest.Version.Id,
@@ -430,6 +459,31 @@ public sealed class PublishingWork(
                 ),
             }
         );
+    }
+
+    /// <summary>The groups to rehearse, with those of their cases that the viewer may know of.</summary>
+    private async Task<MoveRehearsal[]> MovesAsync(
+        string procedure,
+        ImmutableArray<CaseGroup> groups,
+        ImmutableSortedDictionary<string, string> mapping,
+        Viewer viewer
+    )
+    {
+        if (groups.IsEmpty)
+            return [];
+        var moves = new Dictionary<CaseGroup, MoveRehearsal>();
+        await foreach (var (state, shown) in OpenStatesAsync(procedure, null, viewer, default))
+        {
+            if (!shown || referenceData.Current.Definitions.Find(state.DefinitionVersion) is not { } from)
+                continue;
+            var group = GroupOf(state, from);
+            if (group.Step is null || !groups.Contains(group))
+                continue;
+            var move = moves.GetValueOrDefault(group) ?? new(from, group.Step, mapping, []);
+            if (move.Cases.Count < Block)
+                moves[group] = move with { Cases = [.. move.Cases, state] };
+        }
+        return [.. moves.Values];
     }
 
     /// <summary>Cases at a secret step may move only to another secret step.</summary>

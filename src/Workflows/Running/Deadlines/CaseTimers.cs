@@ -49,7 +49,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         var token = State.Tokens.Values.FirstOrDefault(token => own is null || token.Id == own);
         Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
         if (token is not null && !State.IsClosed)
-            Run.Park(token, fault.Sentence.Vi);
+            Run.Park(token, fault.Sentence);
         return Accept(Nothing);
     }
 
@@ -99,7 +99,11 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
     {
         if (wait.Until.Of(Values()).Day is not { } day)
         {
-            Run.Park(token, $"Bước “{wait.Label.Vi}” chưa tính được ngày chờ.");
+            Run.Park(
+                token,
+                new($"Bước “{wait.Label.Vi}” chưa tính được ngày chờ.", "The day to wait for is not known."),
+                [wait.Until]
+            );
             return;
         }
         if (day <= Today)

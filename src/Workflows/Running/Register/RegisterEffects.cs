@@ -33,7 +33,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
                     ? Refusal.At(at, "register-refuses", no.Sentence)
                     : new Refusal("register-refuses", no.Sentence.Vi, no.Sentence.En)
             );
-            Run.Park(token, no.Sentence.Vi);
+            Run.Park(token, no.Sentence, no.Lacking);
             return false;
         }
         if (effects.IsEmpty)
@@ -63,7 +63,8 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             if (Read(effect, row) is not { } read)
             {
                 Run.PendingRegister.RollBackTo(before);
-                return ([], new(null, Incomplete(effect, row), null, null));
+                Term[] lacking = [.. effect.Values.Values.Where(term => effect.Each is null && term.Of(row).IsEmpty)];
+                return ([], new(null, Incomplete(effect, row), null, null, lacking));
             }
             if (Resolved(read) is not { } found)
                 continue;
@@ -180,7 +181,13 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     /// <param name="Effect">null: a value that it needs is missing</param>
     /// <param name="At">the path of the field in the current form that names the effect's subject</param>
     /// <param name="Barred">the person who is barred from the change</param>
-    private sealed record Hindrance(RegisterEffect? Effect, Text Sentence, string? At, PersonId? Barred);
+    private sealed record Hindrance(
+        RegisterEffect? Effect,
+        Text Sentence,
+        string? At,
+        PersonId? Barred,
+        Term[]? Lacking = null
+    );
 
     /// <summary>
     /// Expands an effect: once, or once for each row. At is the field that names the row's member or organisation, if

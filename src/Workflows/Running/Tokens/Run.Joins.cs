@@ -51,7 +51,13 @@ internal sealed partial class Run
             if (full)
                 Leave(onward, "Done", onward.From);
             else
-                Park(onward, $"“{join.Label.Vi}” chờ đủ mọi nhánh, nhưng có nhánh không còn đi tới được.");
+                Park(
+                    onward,
+                    new Text(
+                        $"“{join.Label.Vi}” chờ đủ mọi nhánh, nhưng có nhánh không còn đi tới được.",
+                        "It waits for all branches, but one of them can no longer arrive."
+                    )
+                );
             return true;
         }
         return false;

@@ -85,11 +85,20 @@ internal sealed partial class Run
     {
         if (++moves <= MostMoves)
             return false;
-        Park(token, "Quy trình chạy vòng mà không dừng ở bước nào có người xử lý.");
+        Park(
+            token,
+            new Text(
+                "Quy trình chạy vòng mà không dừng ở bước nào có người xử lý.",
+                "The case loops without stopping at anybody's step."
+            )
+        );
         return true;
     }
 
     internal void Park(Token token, string reason) => Emit(new TokenFaulted(token.Id, reason));
+
+    internal void Park(Token token, Text reason, IReadOnlyList<Definitions.Term>? lacking = null) =>
+        Emit(new TokenFaulted(token.Id, reason.Vi) { English = reason.En, Lacking = lacking });
 
     /// <summary>Lets a token arrive at its node. If the rules cannot answer, discards what began there and parks the token.</summary>
     private void ArriveOrPark(Token token, Returned? returned)
@@ -107,7 +116,7 @@ internal sealed partial class Run
             arrivals.Clear();
             foreach (var other in others)
                 arrivals.Enqueue(other);
-            Park(token, fault.Sentence.Vi);
+            Park(token, fault.Sentence);
         }
     }
 

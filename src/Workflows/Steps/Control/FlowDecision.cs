@@ -19,7 +19,7 @@ internal static class FlowDecisionKind
 {
     public static readonly StepKind Kind = new(
         "Elsa.FlowDecision",
-        new("Rẽ nhánh", "Decision"),
+        new("Rẽ nhánh", "Branch"),
         new("Một câu hỏi: có hay không.", "A question: yes or no."),
         (activity, id, label) => new FlowDecision(id, label, StepReader.RequiredCondition(activity["condition"].Input))
     )

@@ -154,7 +154,6 @@ internal static class ElectionKind
         Parts = [Election.ListPart, Election.BallotPart],
         Icon = "user-check",
         ToldAs = "ballots",
-        Fresh = """{"elects":{"body":"cell-committee"},"threshold":"vote.election"}""",
         Paths =
         [
             new(ElectionFields.MeetingDate, RecordPath.Date, new("Ngày bầu", "Day of the election")),

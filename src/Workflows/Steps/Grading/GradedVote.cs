@@ -351,7 +351,6 @@ internal static class GradedVoteKind
         IsHuman = true,
         Icon = "list-checks",
         ToldAs = "grades",
-        Fresh = """{"body":{"kind":"cell-meeting","of":"cell"}}""",
         Paths =
         [
             new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),

@@ -409,7 +409,6 @@ internal static class HearingKind
         Icon = "ear",
         IsHuman = true,
         DrawsOutcomes = true,
-        Fresh = """{"of":"decider"}""",
         Paths = [new(HearingFields.HeardOn, RecordPath.Date, HearingFields.All[1].Label), .. Hearing.Found],
         Outcomes =
         [

@@ -404,7 +404,6 @@ internal static class MeetingKind
         IsHuman = true,
         Parts = [Meeting.ConvenePart, Meeting.HoldPart],
         Icon = "users",
-        Fresh = """{"body":{"kind":"cell-meeting","of":"cell"}}""",
         Paths =
         [
             new(MeetingFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),

@@ -274,13 +274,12 @@ internal static class VoteKind
             new(VoteSheetFields.MeetingDate, RecordPath.Date, new("Ngày họp", "Date of the meeting")),
             .. Vote.Found,
         ],
-        Fresh = """{"body":{"kind":"cell-meeting","of":"cell"},"eventDate":"meetingDate"}""",
         IsHuman = true,
         Outcomes =
         [
             new(Vote.Reached, new("Đạt", "Reached")) { Computed = true },
             new(Vote.NotReached, new("Không đạt", "Not reached")) { Computed = true },
-            new(Vote.NoMeeting, new("Không đủ điều kiện họp", "No quorum")) { Computed = true },
+            new(Vote.NoMeeting, new("Không đủ điều kiện họp", "No quorum")) { Computed = true, ReturnsToItself = true },
         ],
         Ports = StepKind.Overdue,
         Inputs =

@@ -43,7 +43,7 @@ public sealed class SimulationViews(
             Now = Simulated.Now.InVietnam,
             Case = @case is null ? null : Case(@case, context),
             WorkItems =
-                @case is null || @case.Definition != definition
+                @case is null || @case.Definition.Id != definition.Id
                     ? []
                     : [.. @case.State.WorkItems.Values.Select(item => WorkItem(@case, item))],
             Mails =
@@ -57,7 +57,12 @@ public sealed class SimulationViews(
                 :
                 [
                     .. History
-                        .Of(@case.Entries, @case.Definition, _ => null, context)
+                        .Of(
+                            @case.Entries,
+                            @case.Definition,
+                            version => version == definition.VersionId ? definition : current.Definitions.Find(version),
+                            context
+                        )
                         .Entries.SelectMany(entry =>
                             entry.Lines.Select(line => new SimulatedLineView(
                                 entry.On,
@@ -225,18 +230,44 @@ public sealed class SimulationViews(
         var printed = SimulatedPapers
             .Of(Simulated, press.Citations, @case)
             .ToLookup(entry => (entry.Paper.Step, entry.Paper.Number, entry.Paper.Date));
-        return [.. @case.State.Papers.Select(paper => Paper(paper, HtmlOf(paper), @case.Definition, context))];
+        var issued = @case.State.Papers.Select(paper =>
+        {
+            var copies = printed[(paper.Step, paper.Number, paper.Date)];
+            return Paper(
+                paper,
+                copies.Select(copy => Print(copy.Paper, copy.Writer)).LastOrDefault(),
+                @case.Definition,
+                context
+            );
+        });
+        var unnumbered = printed
+            .SelectMany(copies => copies)
+            .Where(copy => copy.Paper.Number is null)
+            .Select(copy => Unnumbered(copy.Paper, Print(copy.Paper, copy.Writer), context));
+        return
+        [
+            .. issued.Concat(unnumbered).OrderBy(paper => @case.State.Written.GetValueOrDefault(paper.Step)?.Number),
+        ];
 
-        string? HtmlOf(IssuedPaper issued) =>
-            printed[(issued.Step, issued.Number, issued.Date)]
-                .Select(paper =>
-                    press
-                        .On(current.Own, issued.Date)
-                        .For(paper.Paper.Drawn, @case.Definition)
-                        .Print(paper.Paper.Drawn.Template, paper.Writer.Write())
-                )
-                .LastOrDefault();
+        string Print(CasePaper paper, PaperWriter writer) =>
+            press
+                .On(current.Own, paper.Date)
+                .For(paper.Drawn, @case.Definition)
+                .Print(paper.Drawn.Template, writer.Write());
     }
+
+    /// <summary>A paper that is printed from what a step has recorded, such as minutes.</summary>
+    private static SimulatedPaperView Unnumbered(CasePaper paper, string html, ViewContext context) =>
+        new(
+            paper.Drawn.Code,
+            context.Say(paper.Drawn.Name),
+            Number: "",
+            paper.Date,
+            context.Organisations.NameOf(paper.Issuer, context.English),
+            paper.Step,
+            paper.LapsedOn is not null,
+            html
+        );
 
     private static SimulatedPaperView Paper(
         IssuedPaper paper,

@@ -55,6 +55,14 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
         }
     }
 
+    /// <summary>A place with its people, and all procedures with the tried drawing among them.</summary>
+    internal sealed record Stage(
+        ScenarioGround Ground,
+        Definition[] Definitions,
+        IReadOnlyDictionary<PersonId, string> UserNames,
+        CancellationToken Cancel
+    );
+
     /// <summary>The office's reference data, with the overrides that wait in this drawing.</summary>
     internal ReferenceData DataFor(Definition tried) =>
         new PendingOverrides(tried, referenceData.Current, clock.Today).Applied;
@@ -69,28 +77,37 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
     {
         if (variant.Steps.Length > MostSteps)
             return (null, TooLong);
+        return await PlayAsync(variant.Given, tried, Play, cancel);
+
+        Simulation Play(Stage stage) =>
+            new(
+                ScenarioRun.Of(scenario, variant, stage.Ground, stage.Definitions, checksReplay: false, stage.Cancel),
+                stage.UserNames
+            );
+    }
+
+    /// <summary>Prepares the place that is given, and plays something in it. The play may be started several times.</summary>
+    internal async Task<(T? Result, Refusal? Refusal)> PlayAsync<T>(
+        ScenarioGiven given,
+        Definition tried,
+        Func<Stage, T?> play,
+        CancellationToken cancel
+    )
+        where T : class
+    {
         var current = DataFor(tried);
+        var earlier = given.Version is null ? null : current.Definitions.Find(given.Version);
+        if (given.Version is not null && earlier?.Id != tried.Id)
+            return (null, DefinitionRefusals.NoSuchDefinition);
         Definition[] definitions = [.. current.Definitions.Drawn.Where(each => each.Id != tried.Id), tried];
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         limit.CancelAfter(Longest);
         try
         {
-            if (variant.Given.Unit is not { } unit)
-            {
-                var ground = ScenarioGround.Of(
-                    variant.Given.Scene ?? new(),
-                    variant.Given.Subject ?? new(),
-                    new(current.Competence, current.Rules, current.Calendars.Province, current.Directory.Known)
-                );
-                return (
-                    new(
-                        ScenarioRun.Of(scenario, variant, ground, definitions, checksReplay: false, limit.Token),
-                        ImmutableDictionary<PersonId, string>.Empty
-                    ),
-                    null
-                );
-            }
-            return await RunInCellAsync(new OrganisationId(unit), scenario, variant, definitions, current, limit.Token);
+            if (given.Unit is { } unit)
+                return await PlayInCellAsync(new OrganisationId(unit), given, tried, current, PlayOn, limit.Token);
+            var sample = ScenarioGround.Of(given.Scene ?? new(), given.Subject ?? new(), TablesOf(current));
+            return (PlayOn(sample, ImmutableDictionary<PersonId, string>.Empty), null);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
@@ -112,21 +129,28 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
                 )
             );
         }
+
+        T? PlayOn(ScenarioGround ground, IReadOnlyDictionary<PersonId, string> userNames) =>
+            play(new(ground with { Earlier = earlier }, definitions, userNames, limit.Token));
     }
+
+    internal static SimulationTables TablesOf(ReferenceData data) =>
+        new(data.Competence, data.Rules, data.Calendars.Province, data.Directory.Known);
 
     /// <summary>
     /// Runs in a real cell. If the scenario needs people outside the cell and the committees above it, loads them and starts again.
     /// </summary>
-    private async Task<(Simulation? Simulation, Refusal? Refusal)> RunInCellAsync(
+    private async Task<(T? Result, Refusal? Refusal)> PlayInCellAsync<T>(
         OrganisationId cell,
-        Scenario scenario,
-        ScenarioCase variant,
-        Definition[] definitions,
+        ScenarioGiven given,
+        Definition tried,
         ReferenceData current,
+        Func<ScenarioGround, IReadOnlyDictionary<PersonId, string>, T?> play,
         CancellationToken cancel
     )
+        where T : class
     {
-        var day = variant.Given.Clock;
+        var day = given.Clock;
         var directory = current.Directory;
         if (
             directory.Find(cell) is not { } found
@@ -144,7 +168,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
                 directory.Bodies.All.SelectMany(body => directory.Body(place, body, day)).Select(seat => seat.Person)
             )
             .ToHashSet();
-        var subject = variant.Given.Subject?.Person is { } member ? new PersonId(member) : (PersonId?)null;
+        var subject = given.Subject?.Person is { } member ? new PersonId(member) : (PersonId?)null;
         if (subject is { } concerned)
             persons.Add(concerned);
         for (var loads = 0; loads < MostLoads; loads++)
@@ -159,7 +183,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
             ];
             if (subject is { } about && rows.All(row => row.Person != about))
                 return (null, NoMember);
-            if (subject is null && definitions[^1].SubjectKind == Subject.Member)
+            if (subject is null && tried.SubjectKind == Subject.Member)
                 return (null, NoMember);
             var scene = new SimulatedScene(
                 directory,
@@ -195,10 +219,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
             };
             try
             {
-                return (
-                    new(ScenarioRun.Of(scenario, variant, ground, definitions, checksReplay: false, cancel), userNames),
-                    null
-                );
+                return (play(ground, userNames), null);
             }
             catch (MissingPeopleException missing)
             {

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Designing.Rehearsing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
@@ -24,6 +25,14 @@ internal static class PublishingEndpoints
     /// <param name="Files">the names of the scenarios, as the preview gives them</param>
     public sealed record ScenarioUpdateRequest(int? Revision, string[]? Files);
 
+    /// <param name="Place">from 0; the answer says how many there are</param>
+    /// <param name="Move">a group of running cases to rehearse in place of a new case</param>
+    public sealed record RehearsalRequest(
+        int? Place = null,
+        CaseGroup? Move = null,
+        Dictionary<string, string>? Mapping = null
+    );
+
     public sealed record RestoreAnswer(string Id, int Version, int Revision);
 
     public static void MapPublishing(this RouteGroupBuilder designer)
@@ -36,6 +45,7 @@ internal static class PublishingEndpoints
         procedure
             .MapPost("scenario-updates", UpdateScenarios)
             .Describe("UpdateScenarios", "Fit failing scenarios to the draft");
+        procedure.MapPost("rehearsal", Rehearse).Describe("RehearseDraft", "Run the draft through its outcomes");
         procedure.MapPost("publications", Publish).Describe("PublishProcedure", "Publish the draft");
         procedure
             .MapGet("publications/latest", Latest)
@@ -64,6 +74,24 @@ internal static class PublishingEndpoints
             Sorted(request.Mapping),
             asking.Viewer,
             asking.Language,
+            asking.Aborted
+        );
+        return refusal is null ? TypedResults.Ok(view!) : asking.Refuse(refusal);
+    }
+
+    private static async Task<Results<Ok<RehearsalView>, ProblemHttpResult>> Rehearse(
+        string id,
+        RehearsalRequest request,
+        Asking asking,
+        PublishingWork work
+    )
+    {
+        var (view, refusal) = await work.RehearseAsync(
+            id,
+            request.Place ?? 0,
+            request.Move,
+            Sorted(request.Mapping),
+            asking.Viewer,
             asking.Aborted
         );
         return refusal is null ? TypedResults.Ok(view!) : asking.Refuse(refusal);

@@ -1,0 +1,86 @@
+using System.Text.RegularExpressions;
+using Procedures.Api.Application.Papers;
+using Procedures.Definitions;
+using Procedures.Papers;
+using Procedures.Simulation;
+
+namespace Procedures.Api.Application.Designing.Rehearsing;
+
+/// <summary>Prints the papers of a rehearsal, and finds the fields of forms that leave a dotted line.</summary>
+internal sealed partial class PaperGaps(Definition draft, PaperType templates, Citations citations)
+{
+    private const int MostNamed = 4;
+
+    private readonly Dictionary<PrintedPaper, Proof> proofs = [];
+
+    /// <summary>A template that prints the path of each field in front of its value.</summary>
+    private sealed record Proof(TemplateEngine Engine, PaperField[] Fields);
+
+    /// <summary>Reports each paper once.</summary>
+    public IEnumerable<RehearsalFinding> In(Rehearsal rehearsal)
+    {
+        var reported = new HashSet<PrintedPaper>();
+        foreach (var moment in rehearsal.Papers)
+        {
+            var made = SimulatedPapers
+                .Of(moment.Run.Province, citations, moment.Run.Case)
+                .Where(printed => printed.Paper.Step == moment.Node);
+            foreach (var (_, paper, writer) in made.Where(printed => !reported.Contains(printed.Paper.Drawn)))
+            {
+                var gaps = GapsIn(paper.Drawn, writer);
+                if (gaps.Length > 0 && reported.Add(paper.Drawn))
+                    yield return new(FindingKind.GapInPaper, moment.Node, Sentence(paper.Drawn, gaps), moment.Steps);
+            }
+        }
+    }
+
+    private PaperField[] GapsIn(PrintedPaper paper, PaperWriter writer)
+    {
+        if (!proofs.TryGetValue(paper, out var proof))
+            proofs[paper] = proof = ProofOf(paper);
+        if (proof.Fields.Length == 0)
+            return [];
+        var printed = proof.Engine.Print(TemplateTexts.Plain, writer.Write()).Html ?? "";
+        return
+        [
+            .. proof.Fields.Where(field =>
+                printed.Contains($"⟦{field.Path}⟧{PaperPress.Blank}", StringComparison.Ordinal)
+            ),
+        ];
+    }
+
+    private Proof ProofOf(PrintedPaper paper)
+    {
+        var text = paper.OwnTextIn(draft) ?? templates.TextOf(paper.Template);
+        var fields = PaperWording
+            .FieldsOf(draft, paper)
+            .Where(field => IsOfStep(field) && text.Contains(field.Mark, StringComparison.Ordinal));
+        var marked = FieldMark().Replace(SharedPart().Replace(text, ""), "⟦$1⟧$0");
+        return new(new(templates.Texts.With(TemplateTexts.Plain, marked)), [.. fields]);
+    }
+
+    /// <summary>A gap in a member's record is no fault of the drawing.</summary>
+    private bool IsOfStep(PaperField field)
+    {
+        var source = field.Path.Split('.')[0];
+        return source is "step" or "terms" || draft.Nodes.ContainsKey(source);
+    }
+
+    private static Text Sentence(PrintedPaper paper, PaperField[] gaps)
+    {
+        return new(
+            $"Văn bản “{paper.Name.Vi}” có thể bị bỏ trống chỗ {Names(Language.Vietnamese)}.",
+            $"The paper “{paper.Name.En}” can have a gap at {Names(Language.English)}."
+        );
+
+        string Names(Language language) =>
+            string.Join(", ", gaps.Take(MostNamed).Select(field => $"“{field.Label.In(language)}”").Distinct());
+    }
+
+    [GeneratedRegex(@"\{\{([\w-]+\.[\w.-]+)\}\}")]
+    private static partial Regex FieldMark();
+
+    /// <summary>The head and the signature are the same on all papers, and slow to compile.</summary>
+    [GeneratedRegex(@"\{\{>[^{}]*\}\}")]
+    private static partial Regex SharedPart();
+}

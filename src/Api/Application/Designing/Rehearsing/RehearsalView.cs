@@ -1,0 +1,37 @@
+using System.Text.Json.Serialization;
+using Procedures.Simulation;
+
+namespace Procedures.Api.Application.Designing.Rehearsing;
+
+/// <summary>One part of the rehearsal of a draft: a new case in one place, or one group of running cases that moves.</summary>
+/// <param name="Places">in how many places new cases are rehearsed</param>
+/// <param name="Place">where this part ran; null if it could not be run</param>
+/// <param name="Outcomes">how many outcomes and branches the draft has</param>
+/// <param name="Unreached">those that this part did not take, as "step:outcome"</param>
+/// <param name="CutShort">the draft has more paths than one rehearsal tries</param>
+public sealed record RehearsalView(
+    int Places,
+    TextView? Place,
+    IReadOnlyList<FindingView> Findings,
+    int Outcomes,
+    IReadOnlyList<string> Unreached,
+    bool CutShort
+);
+
+/// <param name="Kind">dead-end, which blocks publishing; stop, notice-to-nobody or gap-in-paper</param>
+/// <param name="Scenario">shows it in the simulator</param>
+public sealed record FindingView(string Kind, string Node, TextView Text, JsonElement Scenario)
+{
+    private static readonly JsonSerializerOptions Short = new(JsonSerializerDefaults.Web)
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
+    };
+
+    internal static FindingView Of(RehearsalFinding finding, ScenarioGiven given) =>
+        new(
+            JsonNamingPolicy.KebabCaseLower.ConvertName(finding.Kind.ToString()),
+            finding.Node,
+            TextView.Of(finding.Sentence),
+            JsonSerializer.SerializeToElement(new { given, finding.Steps }, Short)
+        );
+}

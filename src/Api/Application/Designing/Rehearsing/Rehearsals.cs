@@ -1,0 +1,167 @@
+using Procedures.Api.Application.Designing.Simulator;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Simulation;
+
+namespace Procedures.Api.Application.Designing.Rehearsing;
+
+/// <summary>Rehearses a draft that has passed the checks, in the office's own cells. Nothing is written.</summary>
+public sealed class Rehearsals(
+    Simulations simulations,
+    ReferenceDataCache referenceData,
+    PersonStore people,
+    PaperPress press,
+    CaseClock clock
+)
+{
+    private static readonly Refusal HasDeadEnd = new(
+        "dead-end",
+        "Chạy thử cho thấy hồ sơ sẽ bị tắc, nên chưa công bố được; bản nháp đã lưu.",
+        "The rehearsal shows that a case would get stuck, so the draft is saved but not published."
+    );
+
+    private sealed record Rehearsed(Rehearsal Rehearsal, ScenarioGiven Given);
+
+    /// <summary>Null is the built-in scene, for an office that has no cell yet.</summary>
+    private OrganisationId?[] Places =>
+        [
+            .. RehearsalPlaces
+                .Cells(referenceData.Current.Directory, clock.Today)
+                .Cast<OrganisationId?>()
+                .DefaultIfEmpty(),
+        ];
+
+    /// <param name="place">from 0</param>
+    /// <returns>null if there is no such place</returns>
+    public async Task<RehearsalView?> OfNewCaseAsync(Definition draft, int place, CancellationToken cancel)
+    {
+        var places = Places;
+        if (place < 0 || place >= places.Length)
+            return null;
+        return Show(draft, await RunAsync(draft, places[place], move: null, cancel), MayBlock(draft));
+    }
+
+    public async Task<RehearsalView> OfMoveAsync(Definition draft, MoveRehearsal? move, CancellationToken cancel) =>
+        move is null
+            ? Show(draft, null, mayBlock: false)
+            : Show(draft, await RunAsync(draft, move, cancel), MayBlock(draft, move));
+
+    /// <summary>Refuses a draft in which a new or a moved case is proven to get stuck.</summary>
+    public async Task<Refusal?> RefusalAsync(Definition draft, IEnumerable<MoveRehearsal> moves)
+    {
+        foreach (var place in MayBlock(draft) ? Places : [])
+            if (RefusalOf(await RunAsync(draft, place, move: null, default)) is { } refusal)
+                return refusal;
+        foreach (var move in moves.Where(move => MayBlock(draft, move)))
+            if (RefusalOf(await RunAsync(draft, move, default)) is { } refusal)
+                return refusal;
+        return null;
+    }
+
+    private bool MayBlock(Definition draft) =>
+        referenceData.Current.Definitions.LatestDrawn(draft.Id) is not { } inForce
+        || !Rehearsal.HaveSamePaths(inForce, draft);
+
+    private static bool MayBlock(Definition draft, MoveRehearsal move) =>
+        !move.Mapping.IsEmpty || !Rehearsal.HaveSamePaths(move.From, draft);
+
+    private static Refusal? RefusalOf(Rehearsed? rehearsed)
+    {
+        var errors = (rehearsed?.Rehearsal.Findings ?? [])
+            .Where(finding => finding.Kind == FindingKind.DeadEnd)
+            .ToImmutableSortedDictionary(finding => finding.Node, finding => ImmutableArray.Create(finding.Sentence));
+        return errors.IsEmpty ? null : HasDeadEnd with { Errors = errors };
+    }
+
+    /// <summary>Some steps exist only in one kind of cell, so a move is tried in each place until it gets there.</summary>
+    private async Task<Rehearsed?> RunAsync(Definition draft, MoveRehearsal move, CancellationToken cancel)
+    {
+        foreach (var place in Places)
+            if (await RunAsync(draft, place, move, cancel) is { } rehearsed)
+                return rehearsed;
+        return null;
+    }
+
+    private async Task<Rehearsed?> RunAsync(
+        Definition draft,
+        OrganisationId? cell,
+        MoveRehearsal? move,
+        CancellationToken cancel
+    )
+    {
+        foreach (var start in await StartsAsync(draft, cell, cancel))
+        {
+            var given = start with { Version = move?.From.VersionId };
+            var (rehearsal, refusal) = await simulations.PlayAsync(given, draft, Play, cancel);
+            if (rehearsal is not null)
+                return new(rehearsal, given);
+            if (refusal == Simulations.TooLong)
+                break;
+
+            Rehearsal? Play(Simulations.Stage stage) =>
+                move is null
+                    ? Rehearsal.Of(draft, given, stage.Ground, stage.Definitions, stage.Cancel)
+                    : move.Run(given, stage.Ground, stage.Definitions, stage.Cancel);
+        }
+        return null;
+    }
+
+    /// <summary>The subjects of the cell, and then those of the built-in scene in case the procedure applies to none of them.</summary>
+    private async Task<IEnumerable<ScenarioGiven>> StartsAsync(
+        Definition draft,
+        OrganisationId? place,
+        CancellationToken cancel
+    )
+    {
+        var today = clock.Today;
+        var current = referenceData.Current;
+        var samples = RehearsalPlaces
+            .SampleSubjects(draft, Simulations.TablesOf(current), today)
+            .Select(subject => new ScenarioGiven(today, Subject: subject));
+        if (place is not { } cell)
+            return samples;
+        var members = (await people.HistoriesAsync([cell], [], cancel))
+            .GroupBy(row => row.Person)
+            .Select(history => MemberHistory.AsOf(history, today, clock.Now))
+            .OfType<MemberRecord>();
+        return RehearsalPlaces
+            .Subjects(draft, current.Directory, cell, members, today)
+            .Select(subject => new ScenarioGiven(today, Subject: subject, Unit: cell.Value))
+            .Concat(samples);
+    }
+
+    private RehearsalView Show(Definition draft, Rehearsed? rehearsed, bool mayBlock)
+    {
+        string[] outcomes = [.. Rehearsal.OutcomesOf(draft)];
+        if (rehearsed is not var (rehearsal, given))
+            return new(Places.Length, null, [], outcomes.Length, outcomes, CutShort: false);
+        var templates = press.On(simulations.DataFor(draft).Own, clock.Today);
+        var findings = rehearsal
+            .Findings.Select(finding =>
+                finding.Kind == FindingKind.DeadEnd && !mayBlock ? finding with { Kind = FindingKind.Stop } : finding
+            )
+            .Concat(new PaperGaps(draft, templates, press.Citations).In(rehearsal));
+        return new(
+            Places.Length,
+            NameOf(given),
+            [.. findings.Select(finding => FindingView.Of(finding, given))],
+            outcomes.Length,
+            [.. outcomes.Except(rehearsal.Reached)],
+            rehearsal.IsCutShort
+        );
+    }
+
+    private TextView NameOf(ScenarioGiven given)
+    {
+        if (given.Unit is not { } unit)
+            return new("tổ chức mẫu", "the built-in sample");
+        var tree = referenceData.Current.Directory;
+        var cell = new OrganisationId(unit);
+        return new(tree.NameOf(cell), tree.NameOf(cell, english: true));
+    }
+}

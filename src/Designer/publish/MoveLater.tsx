@@ -1,0 +1,40 @@
+import { useState } from 'react';
+import { openDraft } from '../api/definitions';
+import { restoreVersion } from '../api/publishing';
+import { ErrorLine, sentenceOf } from '../editor/states';
+import { t } from '../words/say';
+
+/** Cases move only with a publication. So this makes the version in use a draft again, unless somebody has begun one meanwhile. */
+export function MoveLater({
+  id,
+  version,
+  again,
+}: {
+  readonly id: string;
+  readonly version: string;
+  readonly again: () => void;
+}) {
+  const [wrong, setWrong] = useState<string>();
+  const begin = async (): Promise<void> => {
+    if ((await openDraft(id)).workflow.id === version) await restoreVersion(id, version);
+    again();
+  };
+  return (
+    <section className="sheet">
+      <p>
+        {t(
+          'Còn hồ sơ chạy theo bản cũ. Muốn chuyển, đồng chí chọn hồ sơ rồi công bố lại chính bản này.',
+          'Some cases still run on an earlier version. To move them, choose them and publish this workflow again.',
+        )}
+      </p>
+      <ErrorLine text={wrong} />
+      <button
+        type="button"
+        className="button"
+        onClick={() => void begin().catch((fault: unknown) => setWrong(sentenceOf(fault)))}
+      >
+        {t('Chọn hồ sơ để chuyển', 'Choose cases to move')}
+      </button>
+    </section>
+  );
+}

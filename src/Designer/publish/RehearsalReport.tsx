@@ -1,0 +1,132 @@
+import { ErrorLine } from '../editor/states';
+import { Icon } from '../icons/Icon';
+import type { Kinds } from '../model/kinds';
+import { portsOf } from '../model/kinds';
+import type { Workflow } from '../model/workflow';
+import { activitiesOf, labelOf } from '../model/workflow';
+import { keepStory } from '../simulator/story';
+import { t, words } from '../words/say';
+import type { Found, Part, Rehearsing } from './rehearsed';
+import { blocks, findingsOf, unreachedIn } from './rehearsed';
+
+/** More warnings than this are folded away. */
+const MostShown = 3;
+
+export function RehearsalReport({
+  draft,
+  kinds,
+  parts,
+  wrong,
+  again,
+}: Rehearsing & { readonly draft: Workflow; readonly kinds: Kinds }) {
+  const done = parts.filter((part) => part.answer !== undefined).length;
+  const findings = findingsOf(parts);
+  const deadEnds = findings.filter(blocks).length;
+  const lines = findings.map((found) => <FindingLine key={found.text.vi} id={draft.definitionId} found={found} />);
+  const folded = lines.slice(deadEnds + MostShown);
+  const unreached = done < parts.length ? [] : unreachedIn(parts);
+  const untried = parts.flatMap(({ group, answer }) => (group && answer?.place === null ? [group.step.name] : []));
+  const title = t('Tự chạy thử', 'Rehearsal');
+  return (
+    <section className="sheet rehearsal" aria-label={title}>
+      <h2>{title}</h2>
+      <p aria-live="polite">
+        {done < parts.length
+          ? t(`Đang chạy thử lượt ${done + 1}…`, `Running part ${done + 1}…`)
+          : summaryOf(parts, deadEnds)}{' '}
+        {done < parts.length && <progress aria-label={title} max={parts.length} value={done || undefined} />}
+      </p>
+      <ErrorLine text={wrong} />
+      {wrong !== undefined && (
+        <button type="button" className="button" onClick={again}>
+          {t('Chạy lại', 'Try again')}
+        </button>
+      )}
+      {lines.length > 0 && <ul className="plain-list">{lines.slice(0, deadEnds + MostShown)}</ul>}
+      {folded.length > 0 && (
+        <details className="more">
+          <summary>
+            <Icon name="chevronRight" size={16} />
+            {t(`Lưu ý khác (${folded.length})`, `More warnings (${folded.length})`)}
+          </summary>
+          <ul className="plain-list">{folded}</ul>
+        </details>
+      )}
+      {untried.length > 0 && (
+        <p>
+          {t('Chưa thử được việc chuyển hồ sơ ở bước:', 'The move could not be rehearsed for cases at:')}{' '}
+          {untried.join('; ')}
+        </p>
+      )}
+      {unreached.length > 0 && (
+        <details className="more">
+          <summary>
+            <Icon name="chevronRight" size={16} />
+            {t(`Kết quả chưa thử được (${unreached.length})`, `Outcomes not reached (${unreached.length})`)}
+          </summary>
+          <p>
+            {t(
+              'Có thể cần số liệu, người hoặc đơn vị khác. Đề nghị tự thử ở trang Chạy thử.',
+              'They may need other values, people or units. Try them in the simulator.',
+            )}
+          </p>
+          <ul>
+            {activitiesOf(draft).map((step) => {
+              const ports = portsOf(step, kinds.get(step.type)).filter((port) =>
+                unreached.includes(`${step.id}:${port.id}`),
+              );
+              const names = ports.map((port) => words(port.label)).join('; ');
+              return names !== '' && <li key={step.id}>{`${words(labelOf(step))} → ${names}`}</li>;
+            })}
+          </ul>
+        </details>
+      )}
+    </section>
+  );
+}
+
+function FindingLine({ id, found }: { readonly id: string; readonly found: Found }) {
+  const { group, answer } = found.part;
+  const tab = { 'gap-in-paper': '#papers', 'notice-to-nobody': '#history' }[found.kind] ?? '';
+  const show = (): void => {
+    keepStory(id, found.scenario);
+    location.assign(`/designer/${encodeURIComponent(id)}/simulator${tab}`);
+  };
+  return (
+    <li>
+      <Icon name="triangleAlert" size={16} />
+      <span>
+        {blocks(found) ? <strong className="late">{t('Lỗi: ', 'Error: ')}</strong> : t('Lưu ý: ', 'Warning: ')}
+        {words(found.text)}
+        <small>
+          {group === undefined
+            ? answer?.place && words(answer.place)
+            : t(
+                `Nếu chuyển hồ sơ đang ở bước “${group.step.name}”. Bỏ chọn nhóm này thì hồ sơ giữ bản cũ.`,
+                `If the cases at “${group.step.name}” move. Untick them to keep their version.`,
+              )}
+        </small>
+      </span>
+      <button type="button" className="button small" onClick={show}>
+        {t('Xem thử', 'Show me')}
+      </button>
+    </li>
+  );
+}
+
+function summaryOf(parts: readonly Part[], deadEnds: number): string {
+  if (deadEnds > 0)
+    return t('Hồ sơ sẽ bị tắc, nên chưa công bố được.', 'A case would get stuck, so you cannot publish yet.');
+  const places = [...new Set(parts.flatMap(({ answer }) => (answer?.place ? [words(answer.place)] : [])))].join('; ');
+  if (places === '')
+    return t('Hệ thống không tự chạy thử được quy trình này.', 'This procedure could not be rehearsed.');
+  const all = parts[0]?.answer?.outcomes ?? 0;
+  const reached = all - unreachedIn(parts).length;
+  return [
+    t(`Đã thử ${reached}/${all} kết quả tại ${places}.`, `Tried ${reached} of ${all} outcomes in ${places}.`),
+    parts.some(({ answer }) => answer?.cutShort)
+      ? t('Quá nhiều lối nên chưa thử hết.', 'There are too many paths to try all.')
+      : '',
+    findingsOf(parts).length === 0 ? t('Không thấy vướng mắc.', 'No problem found.') : '',
+  ].join(' ');
+}

@@ -1,0 +1,64 @@
+import { useEffect, useState } from 'react';
+import type { CaseGroup, Finding, Rehearsal, RehearsalPart } from '../api/publishing';
+import { rehearse } from '../api/publishing';
+import { sentenceOf } from '../editor/states';
+
+/** A new case in one place, or a group of running cases that moves. It has no answer until the host has run it. */
+export interface Part {
+  readonly group?: CaseGroup;
+  readonly answer: Rehearsal | undefined;
+}
+
+export interface Rehearsing {
+  readonly parts: readonly Part[];
+  readonly wrong: string | undefined;
+  readonly again: () => void;
+}
+
+/** Asks the host for one part after the other, so that the page can show progress. `id` is undefined while the draft cannot run. */
+export function useRehearsal(
+  id: string | undefined,
+  moving: readonly CaseGroup[],
+  mapping: Readonly<Record<string, string>>,
+): Rehearsing {
+  const [answers, setAnswers] = useState<Readonly<Record<string, Rehearsal>>>({});
+  const [wrong, setWrong] = useState<string>();
+  const partOf = (request: RehearsalPart) => {
+    const key = JSON.stringify(request);
+    return { key, answer: answers[key] };
+  };
+  const places = Object.values(answers)[0]?.places ?? 1;
+  const parts = [
+    ...Array.from({ length: places }, (_, place) => partOf({ place })),
+    ...moving.map((group) => ({
+      group,
+      ...partOf({ move: { version: group.version, step: group.step.id }, mapping }),
+    })),
+  ];
+  const next = parts.find((part) => part.answer === undefined)?.key;
+  useEffect(() => {
+    if (id === undefined || next === undefined || wrong !== undefined) return;
+    rehearse(id, JSON.parse(next) as RehearsalPart).then(
+      (answer) => setAnswers((before) => ({ ...before, [next]: answer })),
+      (fault: unknown) => setWrong(sentenceOf(fault)),
+    );
+  }, [id, next, wrong]);
+  return { parts, wrong, again: () => setWrong(undefined) };
+}
+
+export type Found = Finding & { readonly part: Part };
+
+export const blocks = (finding: Finding): boolean => finding.kind === 'dead-end';
+
+/** Each finding once, with the first part that has it. Dead ends come first. */
+export function findingsOf(parts: readonly Part[]): readonly Found[] {
+  const all = parts.flatMap((part) => part.answer?.findings.map((finding) => ({ ...finding, part })) ?? []);
+  const sorted = [...all.filter(blocks), ...all.filter((finding) => !blocks(finding))];
+  return sorted.filter((finding) => sorted.find((other) => other.text.vi === finding.text.vi) === finding);
+}
+
+/** The outcomes that no part has taken. */
+export const unreachedIn = (parts: readonly Part[]): readonly string[] =>
+  (parts[0]?.answer?.unreached ?? []).filter((outcome) =>
+    parts.every((part) => part.answer?.unreached.includes(outcome) !== false),
+  );

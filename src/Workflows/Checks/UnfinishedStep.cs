@@ -1,0 +1,52 @@
+using Procedures.Definitions;
+using Procedures.Steps;
+
+namespace Procedures.Checks;
+
+/// <summary>A step that can be read, but lacks what gives it a purpose. It is an error only if no case could pass the step.</summary>
+internal sealed class UnfinishedStep : DefinitionCheck
+{
+    public override string Id => "unfinished-step";
+
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        drawing.Definition.Nodes.Values.Select(ProblemOf).OfType<DefinitionProblem>();
+
+    private DefinitionProblem? ProblemOf(Node node) =>
+        node switch
+        {
+            Vote { Quorum: "" } => Error(
+                node.Id,
+                "quorum",
+                $"{At(node).Vi}: đề nghị chọn “{VoteInputs.Quorum.Label.Vi}”. Thiếu mục này thì không nhập được kết quả biểu quyết.",
+                $"{At(node).En}: choose the quorum. Without it nobody can enter the vote."
+            ),
+            FlowDecision { Condition: All { Conditions.IsEmpty: true } } => Ask(
+                node,
+                "condition",
+                "đề nghị đặt điều kiện. Hiện mọi hồ sơ đều đi theo nhánh “Đúng”.",
+                "set the condition. Now every case takes “Yes”."
+            ),
+            FlowSwitch { Cases.IsEmpty: true } => Ask(
+                node,
+                "cases",
+                "đề nghị thêm các trường hợp. Hiện mọi hồ sơ đều đi theo nhánh “Còn lại”.",
+                "add the branches. Now every case takes “Otherwise”."
+            ),
+            WaitStep { Until: PathTerm { Path: "today" } } => Ask(
+                node,
+                "until",
+                "đề nghị chọn ngày phải chờ tới. Hiện hồ sơ đi tiếp ngay.",
+                "choose the day to wait for. Now a case continues at once."
+            ),
+            RegisterChange { Effects.IsEmpty: true } => Ask(
+                node,
+                "effects",
+                "đề nghị chọn thay đổi cần ghi vào danh sách.",
+                "choose what changes in the register."
+            ),
+            _ => null,
+        };
+
+    private DefinitionProblem Ask(Node node, string path, string vi, string en) =>
+        Warning(node.Id, path, $"{At(node).Vi}: {vi}", $"{At(node).En}: {en}");
+}

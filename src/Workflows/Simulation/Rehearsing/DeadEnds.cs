@@ -1,0 +1,171 @@
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Simulation;
+
+/// <summary>
+/// Tells a proven dead end from a mere stop. A proof rests only on the drawing and on what people have entered. It never rests on the
+/// register, the day, or the rehearsal's failure to invent a fitting value.
+/// </summary>
+internal sealed class DeadEnds(Walk walk)
+{
+    private Definition Drawing => walk.Case.Definition;
+
+    /// <summary>Another branch or an event could still move the case.</summary>
+    private bool HasOtherWay =>
+        walk.State.Tokens.Count > 1
+        || Drawing.Interrupts.Any(interrupt => interrupt is { GoTo: not null, Command: not "withdraw" });
+
+    public RehearsalFinding OfParked(Token token)
+    {
+        var node = Drawing[token.Node];
+        var fault = walk.Case.Events.OfType<TokenFaulted>().Last(faulted => faulted.Token == token.Id);
+        var lacking = Drawing.Expand(fault.Lacking?.SelectMany(term => term.References) ?? []);
+        var own = node as HumanStep;
+        var fields = lacking.Select(path => Drawing.FieldAt(path, own)).ToArray();
+        if (!fields.All(IsTyped) || fields.FirstOrDefault(IsEmpty) is not var (step, field))
+            return Stop(node, new(fault.Reason, fault.English));
+
+        Text advice = walk.State.Visits.ContainsKey(step.Id)
+            ? new("Đề nghị đặt trường này là bắt buộc.", "Make that field required.")
+            : new("Trên lối này hồ sơ không qua bước đó.", "On this path the case does not pass that step.");
+        if (field.Required && walk.State.Visits.ContainsKey(step.Id))
+            advice = new("Hồ sơ đã qua bước đó mà không phải nhập.", "The case has passed that step without it.");
+        Text why = new(
+            $"Bước này cần “{field.Label.Vi}” của bước “{step.Label.Vi}”, nhưng trường đó trống. {advice.Vi}",
+            $"It needs “{field.Label.En}” of “{step.Label.En}”, which is empty. {advice.En}"
+        );
+        return DeadEnd(node, why, lacking);
+    }
+
+    public RehearsalFinding OfRefused(HumanStep step, Text refusal)
+    {
+        var endsByTime =
+            !Drawing.Map.From(step.Id, HumanStep.Overdue).IsEmpty
+            || step.Outcomes.Any(outcome => outcome.ByItself is not null);
+        if (HasOtherWay || endsByTime)
+            return Stop(step, refusal);
+        if (
+            step.Outcomes.All(FormReader.Demands)
+            && step.Fields.Except(step.OwnFields).FirstOrDefault(HasNoAnswer) is { } field
+        )
+        {
+            Text why = new(
+                $"Trường bắt buộc “{field.Label.Vi}” không nhận giá trị nào. Đề nghị xem lại các lựa chọn hoặc giới hạn của trường.",
+                $"The required field “{field.Label.En}” accepts no value. Check its options or limits."
+            );
+            return DeadEnd(step, why, []);
+        }
+        var bars = step.Outcomes.Select(outcome => BarOf(step, outcome)).ToArray();
+        if (bars.Contains(null))
+            return Stop(step, refusal);
+        Text noOutcome = new(
+            "Với nội dung đã nhập ở các bước trước, không chọn được kết quả nào. Đề nghị xem lại điều kiện của các kết quả.",
+            "With what was entered before, no outcome can be chosen. Check the conditions of its outcomes."
+        );
+        return DeadEnd(step, noOutcome, Drawing.Expand(bars.SelectMany(bar => bar!.References)));
+    }
+
+    /// <summary>Finds a loop whose branches only read fields that the case can no longer return to.</summary>
+    public RehearsalFinding? OfLoop()
+    {
+        if (HasOtherWay)
+            return null;
+        var taken = walk.Case.Events.OfType<RouteTaken>().ToLookup(route => route.Node, route => route.Port);
+        var ahead = NodesAhead(taken);
+        var branches = ahead.Where(taken.Contains).Select(id => Drawing[id]).ToArray();
+        if (branches.Length == 0 || ahead.Any(id => Drawing[id].Ports.IsEmpty))
+            return null;
+        var causes = Drawing.Expand(branches.SelectMany(branch => Drawing.ReadBy(branch)));
+        var readsRules = branches
+            .SelectMany(branch => branch.Uses.OfType<LookUse>())
+            .SelectMany(use => use.References)
+            .Any(path => path.IsRule);
+        if (readsRules || !causes.All(path => IsSettled(path, ahead)))
+            return null;
+        Text why = new(
+            "Hồ sơ cứ quay lại đây mãi, vì không bước nào trong vòng lặp đổi được câu trả lời. Đề nghị xem lại điều kiện.",
+            "It returns here for ever, because no step of the loop can change the answer. Check the condition."
+        );
+        return DeadEnd(branches[0], why, causes);
+    }
+
+    public RehearsalFinding OfGrowth()
+    {
+        var node = Drawing[walk.State.Tokens.Values.CountBy(token => token.Node).MaxBy(count => count.Value).Key];
+        Text why = new(
+            "Bước này cứ mở thêm mãi. Đề nghị xem lại các nhánh song song.",
+            "It opens more and more often. Check the parallel branches."
+        );
+        return Stop(node, why);
+    }
+
+    public RehearsalFinding Stop(Node node, Text why)
+    {
+        Text sentence = new(
+            $"Hồ sơ thử không qua được bước “{node.Label.Vi}”. {why.Vi}",
+            $"The test case could not pass “{node.Label.En}”. {why.En}"
+        );
+        return new(FindingKind.Stop, node.Id, sentence, walk.Steps);
+    }
+
+    private RehearsalFinding DeadEnd(Node node, Text why, ImmutableArray<Reference> causes)
+    {
+        Text sentence = new(
+            $"Hồ sơ bị tắc ở bước “{node.Label.Vi}”. {why.Vi}",
+            $"A case gets stuck at “{node.Label.En}”. {why.En}"
+        );
+        return new(FindingKind.DeadEnd, node.Id, sentence, walk.Steps) { Causes = causes };
+    }
+
+    /// <summary>Where the case can go if every branch answers as it has before.</summary>
+    private HashSet<string> NodesAhead(ILookup<string, string> taken)
+    {
+        var ahead = new HashSet<string>();
+        var open = new Queue<string>(walk.State.Tokens.Values.Select(token => token.Node));
+        while (open.TryDequeue(out var id))
+        {
+            if (!ahead.Add(id))
+                continue;
+            var ports = taken.Contains(id) ? taken[id] : Drawing[id].Ports;
+            var next = ports.SelectMany(port => Drawing.Map.From(id, port)).Select(line => line.To);
+            if (Drawing[id] is HumanStep step)
+                next = next.Concat(Drawing.Map.OnwardOrBack(id)).Append(step.Reroute ?? id);
+            next.ToList().ForEach(open.Enqueue);
+        }
+        return ahead;
+    }
+
+    /// <summary>A condition that forbids the outcome, whatever is typed at its step.</summary>
+    private Condition? BarOf(HumanStep step, Outcome outcome)
+    {
+        if (outcome.Computed)
+            return null;
+        return step
+            .Checks.Where(check => !check.Warns && (check.Outcomes.IsEmpty || check.Outcomes.Contains(outcome.Id)))
+            .Select(check => check.Applied)
+            .Append(outcome.When)
+            .OfType<Condition>()
+            .Where(condition => !condition.References.Any(path => path.IsRule))
+            .Where(condition => Drawing.Expand(condition.References).All(path => IsSettled(path, [step.Id])))
+            .FirstOrDefault(condition => !walk.Province.See(walk.Case, run => condition.Holds(run.Values())));
+    }
+
+    private bool IsSettled(Reference path, HashSet<string> stepsAhead) =>
+        Drawing.FieldAt(path) is { } found && IsTyped(found) && !stepsAhead.Contains(found.Step.Id);
+
+    private bool IsEmpty((HumanStep Step, Field Field)? found) =>
+        found is var (step, field)
+        && walk.Province.See(walk.Case, run => run.Values().At($"{step.Id}.{field.Id}").IsEmpty);
+
+    private static bool IsTyped((HumanStep Step, Field Field)? found) =>
+        found?.Field is { Prefill: null, ReadOnly: false, IsFedByKind: false };
+
+    private static bool HasNoAnswer(Field field) =>
+        field is { Required: true, ShownWhen: null, ReadOnly: false, IsFedByKind: false }
+        && (
+            field is { Type: FieldType.Choice or FieldType.MultiChoice, Options.IsEmpty: true, OptionsFrom: null }
+            || field.Type == FieldType.Number && field.Min > field.Max
+        );
+}

@@ -1,0 +1,163 @@
+using Procedures.Definitions;
+using Procedures.Rules;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Simulation;
+
+/// <summary>
+/// Takes a case along the usual path, then returns to each step and takes its other turns. It follows each turn to an end, or to a
+/// position where it has been before. It does not try every combination of turns.
+/// </summary>
+internal sealed class Explorer(Definition drawing, CancellationToken cancel)
+{
+    /// <summary>The limit is a count and not a time, so that a draft gets the same answer on every machine.</summary>
+    private const int MostMoves = 2_000;
+
+    /// <summary>A refused turn is tried again on other paths, which may bring the facts that it needs.</summary>
+    private const int MostAttempts = 3;
+
+    /// <summary>A step may have to wait for a planned day, or for a period of notice.</summary>
+    private static readonly int[] DaysOfPatience = [10, 45, 400];
+
+    private readonly Turns turns = new(drawing);
+    private readonly Queue<(Walk From, Turn Turn)> forks = [];
+    private readonly Dictionary<string, int> attempts = [];
+    private readonly HashSet<string> taken = [];
+    private readonly HashSet<string> forms = [];
+    private readonly HashSet<string> positions = [];
+    private readonly List<(Walk At, RehearsalFinding Finding)> stops = [];
+
+    public int Moves { get; private set; }
+
+    public bool IsCutShort => Moves >= MostMoves;
+
+    public IReadOnlyList<(Walk At, RehearsalFinding Finding)> Stops => stops;
+
+    /// <summary>Returns every moment that the case reaches, as it reaches it.</summary>
+    public IEnumerable<Walk> From(Walk start)
+    {
+        for (var walk = start; walk is not null && !IsCutShort; walk = Continue(walk) ?? TakeFork())
+            yield return walk;
+    }
+
+    private Walk? TakeFork()
+    {
+        while (!IsCutShort && forks.TryDequeue(out var fork))
+        {
+            if (!taken.Contains(fork.Turn.Name) && Take(fork.From, fork.Turn) is { Failure: null } turned)
+                return turned;
+        }
+        return null;
+    }
+
+    /// <summary>Returns the next moment on the usual path; null where this path ends.</summary>
+    private Walk? Continue(Walk walk)
+    {
+        if (walk.State.IsClosed)
+            return null;
+        if (walk.State.Faults.FirstOrDefault() is { } parked)
+            return StopAt(walk, new DeadEnds(walk).OfParked(parked));
+        if (walk.State.Tokens.Values.CountBy(token => token.Node).Any(node => node.Value > MostTokensAt(node.Key)))
+            return StopAt(walk, new DeadEnds(walk).OfGrowth());
+        if (!positions.Add(walk.Position))
+            return StopAt(walk, new DeadEnds(walk).OfLoop());
+        if (walk.State.Suspension is { } suspension)
+            return Done(Do(walk, new() { Do = "resume", By = Turns.Person(suspension.By) }));
+
+        PlanInterrupts(walk);
+        // the path of a missed deadline comes first, because it ends with the step that was late
+        var work = walk.State.WorkItems.Values.OrderBy(item => walk.State.Tokens[item.Token].Host is null).ToArray();
+        if (work.Length == 0)
+            return PassWait(walk);
+        return work.Select(item => Complete(walk, item)).FirstOrDefault(next => next is not null)
+            ?? Insist(walk, work[0]);
+    }
+
+    /// <summary>Only a fork inside a loop brings more.</summary>
+    private int MostTokensAt(string node) => 2 * drawing.Map.Incoming(node) + 2;
+
+    private Walk? Complete(Walk walk, WorkItem item)
+    {
+        Plan(walk, turns.Outcomes(walk, item).Concat(turns.Lateness(walk, item)));
+        if (forms.Add($"{item.Step}/{item.Part}"))
+            Plan(walk, turns.Counts(walk, item).Concat(turns.Answers(walk, item)));
+        var usual = Turns.Usual(item);
+        // a check may demand a field that the form calls optional
+        return Done(Do(walk, usual)) ?? Done(Do(walk, usual with { RequiredOnly = false }));
+    }
+
+    /// <summary>The usual way is refused. Tries it later, and then any other outcome or answer.</summary>
+    private Walk? Insist(Walk walk, WorkItem item)
+    {
+        var usual = Turns.Usual(item);
+        var later = DaysOfPatience
+            .Select(days => Do(walk, walk.WaitUntil(walk.Province.Today.AddDays(days))))
+            .TakeWhile(waited => waited.Failure is null)
+            .Select(waited => Do(waited, usual));
+        var others = turns.Outcomes(walk, item).Concat(turns.Answers(walk, item)).Select(turn => Take(walk, turn));
+        var passed = later.Concat(others).FirstOrDefault(next => next.Failure is null);
+
+        var step = drawing.Step(item.Step);
+        var refused = Do(walk, usual);
+        var judge = new DeadEnds(refused);
+        StopAt(refused, passed is null ? judge.OfRefused(step, refused.Failure!) : judge.Stop(step, refused.Failure!));
+        return passed;
+    }
+
+    private Walk? PassWait(Walk walk)
+    {
+        var wait = walk.State.Deadlines.Values.Where(deadline => deadline.IsWait).MinBy(deadline => deadline.Due);
+        return wait is null ? null : Done(Do(walk, walk.WaitUntil(wait.Due)));
+    }
+
+    private void PlanInterrupts(Walk walk)
+    {
+        var untried = drawing.Interrupts.Where(interrupt =>
+            interrupt is { GoTo: not null, Command: not "move" } && IsWanted(interrupt.Id)
+        );
+        try
+        {
+            Plan(walk, untried.Select(interrupt => Turns.Raising(interrupt, walk)).OfType<Turn>());
+        }
+        catch (RuleFaultException)
+        {
+            // Nobody could raise it in this case. Its path is reported as not reached.
+        }
+    }
+
+    private void Plan(Walk walk, IEnumerable<Turn> possible)
+    {
+        foreach (var turn in possible.Where(turn => IsWanted(turn.Name)))
+        {
+            attempts[turn.Name] = attempts.GetValueOrDefault(turn.Name) + 1;
+            forks.Enqueue((walk, turn));
+        }
+    }
+
+    private bool IsWanted(string turn) => !taken.Contains(turn) && attempts.GetValueOrDefault(turn) < MostAttempts;
+
+    private Walk Take(Walk walk, Turn turn)
+    {
+        var next = Do(walk, turn.Step);
+        if (next.Failure is null)
+            taken.Add(turn.Name);
+        return turn.Steers ? next with { Answers = turn.Name } : next;
+    }
+
+    private Walk Do(Walk walk, ScenarioStep step)
+    {
+        cancel.ThrowIfCancellationRequested();
+        Moves++;
+        return walk.Then(step);
+    }
+
+    private Walk? StopAt(Walk walk, RehearsalFinding? finding)
+    {
+        if (finding is not null)
+            stops.Add((walk, finding));
+        return null;
+    }
+
+    private static Walk? Done(Walk walk) => walk.Failure is null ? walk : null;
+}

@@ -1,0 +1,67 @@
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Simulation;
+
+/// <summary>In the example of a count everybody comes and agrees. These are the other cases, in the short forms of a scenario.</summary>
+internal static class OtherCounts
+{
+    public static IEnumerable<JsonObject> At(HumanStep step, Offer offer)
+    {
+        if (offer.Sheet?.Ballot is { } ballot)
+            return OfBallot(ballot);
+        if (offer.Vote is { } vote)
+            return [new() { ["of"] = vote.Base.Size, ["for"] = 0 }, new() { ["of"] = 1, ["for"] = 1 }];
+        if (step.Campaign is not null)
+            return [new() { ["scope"] = 1, ["open"] = 1 }];
+        if (step.IsMeeting)
+            return [new() { [MeetingFields.Roll] = OnlyOfficers(offer.Examples) }];
+        var candidates = Value.At(offer.Examples, PollFields.Counts).Items;
+        if (candidates.IsEmpty)
+            return [];
+        var oneVote = new JsonArray([.. candidates.Select((_, at) => JsonValue.Create(at == 0 ? 1 : 0))]);
+        return
+        [
+            new()
+            {
+                ["valid"] = 1,
+                ["votes"] = oneVote,
+                ["next"] = ElectionFields.Stop,
+            },
+            new() { ["present"] = 1 },
+        ];
+    }
+
+    private static IEnumerable<JsonObject> OfBallot(OfferedBallot ballot)
+    {
+        var grades = ballot.Grades.Where(grade => grade.Barred is null).Select(grade => grade.Id).ToArray();
+        foreach (var grade in grades)
+            yield return new() { [grade] = ballot.Base };
+        yield return new()
+        {
+            ["for"] = 0,
+            ["against"] = ballot.Base,
+            ["votes"] = null,
+        };
+        if (grades is not [var first, ..])
+            yield break;
+        yield return new() { [first] = 1, ["of"] = ballot.Base };
+        yield return new() { [first] = 1, ["for"] = 1 };
+    }
+
+    private static JsonArray OnlyOfficers(JsonElement example)
+    {
+        string[] duties = [MeetingFields.Chair, MeetingFields.MinutesTaker, VoteSheetFields.SecondPerson];
+        var officers = duties.Select(duty => Value.At(example, duty).Whole).ToArray();
+        var rows = Value.At(example, MeetingFields.Roll).Items.OfType<ObjectValue>();
+        return [.. rows.Select(row => Value.At(row.Json, MeetingFields.Member).Whole).Select(RowOf)];
+
+        JsonObject RowOf(int? member) =>
+            new()
+            {
+                [MeetingFields.Member] = member,
+                [MeetingFields.State] = officers.Contains(member) ? "present" : "absent",
+            };
+    }
+}

@@ -1,0 +1,138 @@
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Simulation;
+
+/// <summary>
+/// Runs a drawing in one place through every outcome that it can reach, filling in only the required fields. The drawing must have
+/// passed the checks. See docs/developers/decisions/rehearsal.md.
+/// </summary>
+public sealed class Rehearsal
+{
+    private readonly Definition drawing;
+    private readonly List<RehearsalFinding> findings = [];
+    private readonly List<PaperMoment> papers = [];
+    private readonly HashSet<string> reached = [];
+
+    /// <param name="judge">may weaken a finding, given the moment of the case</param>
+    internal Rehearsal(Walk start, Func<Walk, RehearsalFinding, RehearsalFinding> judge, CancellationToken cancel)
+    {
+        drawing = start.Case.Definition;
+        var explorer = new Explorer(drawing, cancel);
+        foreach (var walk in explorer.From(start))
+        foreach (var @event in walk.NewEvents)
+            Note(walk, @event);
+        findings.AddRange(
+            explorer
+                .Stops.Where(stop => IsWorthTelling(stop.At, stop.Finding))
+                .Select(stop => judge(stop.At, stop.Finding))
+        );
+        Moves = explorer.Moves;
+        IsCutShort = explorer.IsCutShort;
+    }
+
+    /// <summary>The gravest finding of each step, with the shortest scenario.</summary>
+    public ImmutableArray<RehearsalFinding> Findings =>
+        [
+            .. findings
+                .OrderBy(finding => finding.Kind)
+                .ThenBy(finding => finding.Steps.Count)
+                .DistinctBy(finding => finding.Node),
+        ];
+
+    /// <summary>The moments at which papers were made. Only a host can print them.</summary>
+    public IReadOnlyList<PaperMoment> Papers => papers;
+
+    /// <summary>How many forms, waits and events were tried.</summary>
+    public int Moves { get; }
+
+    /// <summary>The drawing has more paths than one rehearsal tries.</summary>
+    public bool IsCutShort { get; }
+
+    /// <summary>The outcomes and branches that a case has taken, as "step:port".</summary>
+    public IReadOnlySet<string> Reached => reached;
+
+    /// <summary>Every outcome and branch of a drawing, as "step:port".</summary>
+    public static IEnumerable<string> OutcomesOf(Definition drawing) =>
+        from node in drawing.Nodes.Values
+        where node is HumanStep or FlowDecision or FlowSwitch
+        from port in node.Ports
+        where port != HumanStep.Overdue
+        select $"{node.Id}:{port}";
+
+    /// <summary>Whether two versions have the same forms, conditions and lines. Then the later one brings no new dead end.</summary>
+    public static bool HaveSamePaths(Definition version, Definition next)
+    {
+        return DrawnNodes.AreSame(version, next) && Routes(version).SetEquals(Routes(next));
+
+        static HashSet<string> Routes(Definition drawing) =>
+            [
+                .. drawing.Lines.Select(line => line.ToString()),
+                .. drawing.Terms.Select(term => $"{term.Key} = {term.Value.ToJson()}"),
+                .. drawing.Interrupts.Select(interrupt => $"{interrupt.Id} > {interrupt.GoTo}"),
+            ];
+    }
+
+    /// <summary>Rehearses a new case. Returns null if nobody can open one in this place about this subject.</summary>
+    /// <param name="definitions">all procedures, with the drawing in place of its version in force</param>
+    /// <exception cref="MissingPeopleException">The place lacks a person whom the rehearsal needs.</exception>
+    public static Rehearsal? Of(
+        Definition drawing,
+        ScenarioGiven given,
+        ScenarioGround ground,
+        IEnumerable<Definition> definitions,
+        CancellationToken cancel
+    ) =>
+        Open(drawing, given, ground, definitions, cancel) is { } opened
+            ? new(opened, (_, finding) => finding, cancel)
+            : null;
+
+    internal static Walk? Open(
+        Definition drawing,
+        ScenarioGiven given,
+        ScenarioGround ground,
+        IEnumerable<Definition> definitions,
+        CancellationToken cancel
+    )
+    {
+        var variant = new ScenarioCase("", given, []);
+        var scenario = new Scenario(0, "", drawing.Id, [variant]);
+        var empty = new Walk(ScenarioRun.Of(scenario, variant, ground, definitions, checksReplay: false, cancel), []);
+        return drawing
+            .Start.Who.Where(who => who.Role is not null)
+            .Select(who => $"{who.Role}@{who.Of}")
+            .Prepend(null)
+            .Select(opener => empty.Then(new() { Do = "open", By = opener }))
+            .FirstOrDefault(opened => opened.Failure is null);
+    }
+
+    /// <summary>If another path has taken the step's first outcome, a refused form only shows that the invented answers do not fit together.</summary>
+    private bool IsWorthTelling(Walk at, RehearsalFinding finding) =>
+        finding.Kind == FindingKind.DeadEnd
+        || at.Failure is null
+        || !reached.Contains($"{finding.Node}:{drawing[finding.Node].Ports[0]}");
+
+    private void Note(Walk walk, CaseEvent @event)
+    {
+        switch (@event)
+        {
+            case RouteTaken route:
+                reached.Add($"{route.Node}:{route.Port}");
+                break;
+            case WorkItemCompleted done:
+                reached.Add($"{done.Step}:{done.Outcome}");
+                if (drawing.Papers.Any(paper => paper.IsOf(done.Step, done.Outcome)))
+                    papers.Add(new(done.Step, walk.Run, walk.Steps));
+                break;
+            case NoticeSent { To.IsEmpty: true } notice
+                when drawing.Nodes.GetValueOrDefault(notice.Step) is { MailsTo.IsEmpty: false } node:
+                Text sentence = new(
+                    $"Thông báo “{node.Label.Vi}” không đến ai: người nhận để trống, không có ở nơi này hoặc chưa có tài khoản.",
+                    $"The notice “{node.Label.En}” reaches nobody: its recipient is empty, does not exist here, or has no account."
+                );
+                findings.Add(new(FindingKind.NoticeToNobody, node.Id, sentence, walk.Steps));
+                break;
+        }
+    }
+}

@@ -1,0 +1,22 @@
+using Procedures.Definitions;
+using Procedures.Simulation;
+using Procedures.Workflows.Tests.Scenarios;
+
+namespace Procedures.Workflows.Tests.Rehearsing;
+
+/// <summary>Rehearsals in the built-in scene.</summary>
+internal static class Rehearsed
+{
+    public static readonly DateOnly Today = new(2027, 1, 5);
+
+    public static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public static Rehearsal? Of(Definition drawing) =>
+        RehearsalPlaces
+            .SampleSubjects(drawing, Shipped.Tables, Today)
+            .Select(subject => Rehearsal.Of(drawing, new(Today, Subject: subject), Ground(subject), [drawing], Cancel))
+            .FirstOrDefault(rehearsal => rehearsal is not null);
+
+    public static ScenarioGround Ground(ScenarioSubject? subject = null) =>
+        ScenarioGround.Of(new(), subject ?? new(), Shipped.Tables);
+}
