@@ -62,6 +62,8 @@ export const keepingMainPath =
     const steps = activitiesOf(after);
     const last = activityOf(after, usualPathOf(after, kinds).at(-1) ?? '');
     if (last?.type !== 'Elsa.Finish' || openEndOf(workflow, kinds) === undefined) return after;
+    // a line from the start only attaches what was drawn before
+    if (usualPathOf(workflow, kinds).length === 1) return after;
     const firstEnd = steps.findIndex((step) => step.type === 'Elsa.Finish');
     const activities = steps.filter((step) => step !== last).toSpliced(firstEnd, 0, last);
     return { ...after, root: { ...after.root, activities } };

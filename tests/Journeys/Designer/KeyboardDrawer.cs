@@ -941,6 +941,12 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
     private async Task SectionAsync(string title, Func<Task> fill)
     {
         var section = await hand.ToAsync(title);
+        // an open section may hold a field of the same name
+        if (section.Kind != "summary")
+        {
+            await hand.PressAsync("Escape");
+            section = await hand.HereAsync();
+        }
         if (!section.Open)
             await hand.PressAsync("Enter");
         await fill();

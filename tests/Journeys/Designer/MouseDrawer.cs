@@ -34,7 +34,8 @@ internal static class MouseDrawer
             await drawer.Step(step.Id).ClickAsync();
             await inspector.FillAsync(step);
         }
-        foreach (var line in blueprint.Lines)
+        // the start comes last, so that the ends keep their order
+        foreach (var line in blueprint.Lines.OrderBy(line => line.From == blueprint.Steps[0].Id))
             await ConnectAsync(drawer, line, blueprint.Step(line.To).Name);
         await Assertions.Expect(drawer.Pluses).ToHaveCountAsync(blueprint.Lines.Count);
         await drawer.DeselectAsync();
