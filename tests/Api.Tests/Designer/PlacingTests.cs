@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Procedures.Api.Application.Designing;
-using Procedures.Api.Application.Flowcharts;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Definitions;
 using Procedures.Tests;
@@ -10,6 +9,10 @@ namespace Procedures.Api.Tests.Designer;
 /// <summary>A drawing that comes without places gets some, so that everybody sees the same.</summary>
 public sealed class PlacingTests(AHost host) : IClassFixture<AHost>
 {
+    /// <summary>The room that a step with a long name gets in other editors.</summary>
+    private const int RoomWidth = 420;
+    private const int RoomHeight = 200;
+
     [Theory]
     [InlineData("admission")]
     [InlineData("recognition")]
@@ -21,21 +24,12 @@ public sealed class PlacingTests(AHost host) : IClassFixture<AHost>
         var spots = Placing.Of(definition);
         spots.Keys.ShouldBe(definition.Nodes.Keys, ignoreOrder: true);
         spots[definition.First].ShouldBe(new Spot(0, 0));
-        var boxes = definition
-            .Nodes.Values.Select(node => (node.Id, Card: Card.Of(node, node.Label.Vi, "", port => port)))
-            .Select(one => (one.Id, one.Card, At: one.Card.At(spots[one.Id])))
-            .ToArray();
-        foreach (var one in boxes)
-            boxes
-                .Where(other =>
-                    other.Id != one.Id
-                    && one.At.X < other.At.X + other.Card.Width
-                    && other.At.X < one.At.X + one.Card.Width
-                    && one.At.Y < other.At.Y + other.Card.Height
-                    && other.At.Y < one.At.Y + one.Card.Height
-                )
-                .Select(other => other.Id)
-                .ShouldBeEmpty(one.Id);
+        foreach (var (id, spot) in spots)
+            spots
+                .Where(other => Math.Abs(other.Value.X - spot.X) < RoomWidth)
+                .Where(other => Math.Abs(other.Value.Y - spot.Y) < RoomHeight)
+                .Select(other => other.Key)
+                .ShouldBe([id]);
     }
 
     [Fact]

@@ -151,7 +151,7 @@ public sealed class LeaderPageTests(LivedInHost host) : IClassFixture<LivedInHos
     public async Task A_return_stands_in_the_statistics_with_its_reason_and_each_step_of_the_drawing_opens_its_cases()
     {
         var page = await Visitor.AtAsync(host, "bithu.tinh", "/statistics?procedure=admission");
-        page.Values(".chart a", "href")
+        page.Values(".on-desk .card a", "href")
             .ShouldBe(page.Values(".time-bars th a[href*='by=step']", "href"), ignoreOrder: true);
 
         await page.OpenAsync(page.Values("a[href$='only=returned']", "href")[0]);

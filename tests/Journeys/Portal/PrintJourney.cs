@@ -19,7 +19,7 @@ public sealed class PrintJourney(Browser browser, DemoApp app) : IClassFixture<D
         await page.EmulateMediaAsync(new() { Media = Media.Print });
         await Assertions.Expect(folded).ToBeVisibleAsync();
         var sheets = page.Locator(".chart > .on-paper");
-        var whole = await page.Locator(".chart > svg").First.EvaluateAsync<double>("svg => svg.viewBox.baseVal.height");
+        var whole = await page.Locator(".on-desk > svg").EvaluateAsync<double>("svg => svg.viewBox.baseVal.height");
         (await sheets.EvaluateAllAsync<double[]>("all => all.map(svg => svg.viewBox.baseVal.height)"))
             .Sum()
             .ShouldBe(whole, 1, "nothing of the drawing is left out");
@@ -30,7 +30,7 @@ public sealed class PrintJourney(Browser browser, DemoApp app) : IClassFixture<D
         ).ShouldBeTrue();
         var cut = await sheets.EvaluateAllAsync<int>(
             """
-            all => [...document.querySelectorAll("#drawing > .card")].filter(card => {
+            all => [...document.querySelectorAll("#on-desk > .card")].filter(card => {
               const top = card.transform.baseVal.consolidate().matrix.f, bottom = top + card.querySelector(".box").height.baseVal.value;
               return !all.some(svg => svg.viewBox.baseVal.y <= top && bottom <= svg.viewBox.baseVal.y + svg.viewBox.baseVal.height);
             }).length

@@ -131,11 +131,11 @@ public sealed class CaseQueries(
         return unnamed.Length == 0 ? context : context with { Members = await members.NamesAsync(unnamed) };
     }
 
-    public async Task<FlowchartView?> FlowchartAsync(Viewer viewer, CaseId id, Language language)
+    public async Task<Flowchart?> FlowchartAsync(Viewer viewer, CaseId id, Language language)
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
-        return Flowchart.Of(found.State, found.Entries, found.Drawing, views.Context(viewer, language));
+        return CaseFlowchart.Of(found.State, found.Entries, found.Drawing, views.Context(viewer, language));
     }
 
     public async Task<Page<CaseEntryView>?> EventsAsync(Viewer viewer, CaseId id, Language language)

@@ -87,7 +87,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
     /// <summary>The drawing without a case, for a page about the procedure.</summary>
     public FlowchartView? Flowchart(Viewer viewer, string id, Language language) =>
         definitions.Latest(id) is { } definition
-            ? Flowcharts.Flowchart.Of(definition.ForOutsiders(), views.Context(viewer, language))
+            ? Flowcharts.Flowchart.Of(definition.ForOutsiders(), views.Context(viewer, language)).ToView()
             : null;
 
     private async Task<IReadOnlyList<FieldView>> FormAsync(

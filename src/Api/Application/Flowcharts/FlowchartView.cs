@@ -3,7 +3,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Flowcharts;
 
 /// <summary>
-/// A procedure as it was drawn, with a page's note at each step. Coordinates are the drawing's own; the picture begins at Left, Top.
+/// The diagram of a procedure for the API, with a note at each step. Coordinates are pixels; the picture begins at Left, Top.
 /// </summary>
 public sealed record FlowchartView(
     double Left,
@@ -15,7 +15,7 @@ public sealed record FlowchartView(
 );
 
 /// <param name="Kind">start, end, finish, decision, switch, fork, join, intake, task, approval, vote, document, wait, notice, register-change</param>
-/// <param name="Face">height of the card above its ports</param>
+/// <param name="Face">the same as the height</param>
 public sealed record FlowchartNode(
     string Id,
     string Kind,
@@ -31,13 +31,13 @@ public sealed record FlowchartNode(
     FlowchartNote Told
 );
 
-/// <summary>A port under the card, its label, and whether a case took it.</summary>
+/// <summary>An outcome of the step, its label, and whether a case took it.</summary>
 public sealed record FlowchartPort(string Id, string Label, bool Taken);
 
 /// <summary>What a page shows at a step.</summary>
 /// <param name="State">done, waiting, ahead or faulted; in time statistics: none, seldom, sometimes or often</param>
-/// <param name="Note">a few words in the card's corner</param>
-/// <param name="Line">the card's last line</param>
+/// <param name="Note">a few words about the state</param>
+/// <param name="Line">the small print under the name</param>
 /// <param name="Words">for a screen reader: "Biểu quyết chi bộ: đang chờ"</param>
 public sealed record FlowchartNote(string State, string Note, string Line, string Words)
 {

@@ -30,14 +30,14 @@ internal static class StepWords
     public static string Caption(Node node, ViewContext context) =>
         node switch
         {
-            HumanStep step => string.Join(
-                " · ",
-                new[] { Who(step.Who, context), Time(step, context) }.Where(part => part.Length > 0)
-            ),
+            HumanStep step => Joined(Who(step.Who, context), Time(step, context)),
             { OnlySends: true } and ISendingStep => context.Say("gửi hệ thống khác", "to another system"),
             { OnlySends: true } notice => context.Say("gửi ", "to ") + Who(notice.MailsTo, context),
             _ => "",
         };
+
+    public static string Joined(params string?[] parts) =>
+        string.Join(" · ", parts.Where(part => !string.IsNullOrEmpty(part)));
 
     public static string Who(ImmutableArray<Who> who, ViewContext context) =>
         string.Join(

@@ -1,3 +1,5 @@
+using Procedures.Definitions;
+
 namespace Procedures.Api.Application.Designing.Descriptions;
 
 /// <summary>A procedure as a paper, in Vietnamese: offices approve it, and officials read it as help.</summary>
@@ -19,6 +21,9 @@ public sealed record ProcedureDescription
 
     /// <summary>What follows the table of steps. None is empty.</summary>
     public required IReadOnlyList<DescribedList> Lists { get; init; }
+
+    /// <summary>The procedure as far as the reader may know it.</summary>
+    public required Definition Visible { get; init; }
 
     public string Title => $"Quy trình {Name}";
 }

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Flowcharts;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Definitions;
@@ -34,7 +35,8 @@ public sealed class ProcedureDescriptions(
 
         var context = views.Context(viewer, Language.Vietnamese);
         var whole = file.ToDefinition();
-        var describer = new ProcedureDescriber(draft ? whole : whole.ForOutsiders(), context);
+        var visible = draft ? whole : whole.ForOutsiders();
+        var describer = new ProcedureDescriber(visible, context);
         var lists = describer.Lists().ToList();
         var previous = all.Where(otherVersion =>
                 otherVersion is { IsDraft: false, Undone: false } && otherVersion.Version < version.Version
@@ -66,9 +68,13 @@ public sealed class ProcedureDescriptions(
             Purpose = describer.Purpose(),
             Grounds = describer.Grounds(),
             Phases = describer.Phases(),
+            Visible = visible,
             Lists = [.. lists.Where(list => list.Items.Count > 0)],
         };
     }
+
+    public Flowchart FlowchartOf(ProcedureDescription description, Viewer viewer, Language language) =>
+        Flowchart.Of(description.Visible, views.Context(viewer, language));
 
     /// <summary>False for a retired procedure, and for one that was generated for a step of another procedure.</summary>
     public bool IsInForce(string procedure) => definitions.Published.Any(definition => definition.Id == procedure);

@@ -205,7 +205,7 @@ public sealed class StepStatistics(
     }
 
     /// <summary>The drawing with the times on its cards.</summary>
-    public FlowchartView Drawing(StepStatisticsView statistics, StatisticsQuery query, Viewer viewer, Language language)
+    public Flowchart Drawing(StepStatisticsView statistics, StatisticsQuery query, Viewer viewer, Language language)
     {
         var definition = definitions
             .Get(statistics.Procedure, statistics.Versions.Single(version => version.Shown).Id)
@@ -213,7 +213,7 @@ public sealed class StepStatistics(
         var context = views.Context(viewer, language);
         var steps = statistics.Steps.ToDictionary(step => step.Step);
         var longest = statistics.Steps.Max(step => step.MedianWorkingDays) ?? 0;
-        return Flowchart.Draw(definition, context, node =>
+        return new Flowchart(definition, context, node =>
         {
             if (!steps.TryGetValue(node.Id, out var step))
                 return new(

@@ -162,7 +162,7 @@ internal static class CaseEndpoints
         CaseQueries reads
     ) =>
         Id(id) is { } @case && await reads.FlowchartAsync(asking.Viewer, @case, asking.Language) is { } found
-            ? TypedResults.Ok(found)
+            ? TypedResults.Ok(found.ToView())
             : asking.Refuse(Refusal.NoSuchCase);
 
     private static async Task<Results<Ok<VerifyAnswer>, ProblemHttpResult>> Verify(

@@ -1,0 +1,41 @@
+using Procedures.Api.Application.Viewing;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Flowcharts.Diagrams;
+
+/// <summary>Words the card of a step, and makes it as high as its words need.</summary>
+internal static class StepCards
+{
+    private const int RightPadding = 3;
+    private const int VerticalPadding = 6;
+
+    /// <param name="place">where the card stands, with its least height</param>
+    public static DiagramCard Of(PathStep step, FlowchartNote note, Bounds place, ViewContext context)
+    {
+        var room = place.Width - DiagramCard.Padding - RightPadding;
+        var sign = step.Node is FlowDecision or FlowSwitch ? "◇ " : "";
+        var actor = step.IsControl ? null : Actor.Of(step.Node);
+        var who = actor is null ? "" : context.Say(actor.Name);
+        var details = note.Line.Length > 0 ? note.Line : TimeOrKind(step.Node, context);
+        var card = new DiagramCard(step.Id, step.Number, note, place)
+        {
+            Actor = actor?.Id,
+            IsEnd = step.IsEnd,
+            NameLines = Lettering.Name.Wrap(sign + context.Say(step.Node.Label), room),
+            CaptionLines = Lettering.Small.Wrap(StepWords.Joined(who, details), room),
+            NoteLines = Lettering.Name.Wrap(note.Note, room),
+        };
+        var height = Math.Max(place.Height, card.TextHeight + 2 * VerticalPadding);
+        return card with { Box = place with { Height = height } };
+    }
+
+    private static string TimeOrKind(Node node, ViewContext context) =>
+        node switch
+        {
+            HumanStep step => StepWords.Time(step, context),
+            FlowFork => context.Say("làm cùng lúc", "at the same time"),
+            { MailsTo.IsEmpty: false } => context.Say("thư", "email"),
+            { Holds: true } => context.Say("chờ", "waits"),
+            _ => "",
+        };
+}

@@ -1,0 +1,43 @@
+using Procedures.Api.Application.Flowcharts.Diagrams;
+using Procedures.Definitions;
+
+namespace Procedures.Api.Tests.Drawings;
+
+/// <summary>Finds what makes a diagram hard to read.</summary>
+internal static class DiagramFaults
+{
+    public static IEnumerable<string> Of(Diagram diagram)
+    {
+        Part[] parts =
+        [
+            .. diagram.Cards.Select(card => new Part(card.Id, card.Box, Arrow: null)),
+            .. diagram.Chips.Select(chip => new Part(chip.Text, chip.Box, chip.Arrow)),
+        ];
+        var slices = diagram.Slices().ToArray();
+        foreach (var part in parts)
+        {
+            if (parts.Count(other => Overlap(part.Box, other.Box)) > 1)
+                yield return $"{part.Name} is covered";
+            if (diagram.Arrows.Any(arrow => arrow.Line != part.Arrow && Crosses(arrow.Points, part.Box)))
+                yield return $"an arrow crosses {part.Name}";
+            if (part.Box.X < 0 || part.Box.Right > diagram.Width)
+                yield return $"{part.Name} is outside";
+            if (slices.Count(slice => Overlap(part.Box, slice)) != 1)
+                yield return $"{part.Name} is not on one page";
+        }
+        var lines = diagram.Cards.SelectMany(card => card.NameLines.Concat(card.CaptionLines));
+        foreach (var line in lines.Where(line => line.EndsWith('…')))
+            yield return $"{line} is cut";
+    }
+
+    public static bool Crosses(IReadOnlyList<Spot> points, Bounds box) =>
+        points.Zip(points.Skip(1), Between).Any(piece => Overlap(piece, box));
+
+    private static Bounds Between(Spot a, Spot b) =>
+        new((int)Math.Min(a.X, b.X), (int)Math.Min(a.Y, b.Y), (int)Math.Abs(a.X - b.X), (int)Math.Abs(a.Y - b.Y));
+
+    private static bool Overlap(Bounds a, Bounds b) =>
+        a.X < b.Right && b.X < a.Right && a.Y < b.Bottom && b.Y < a.Bottom;
+
+    private sealed record Part(string Name, Bounds Box, Line? Arrow);
+}
