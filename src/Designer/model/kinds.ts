@@ -164,7 +164,7 @@ function kindOf(descriptor: JsonObject): StepKind {
       .filter((input) => input['isBrowsable'] !== false)
       .map(inputOf),
     paths: objectsOf(ours['paths']).map(foundOf),
-    fresh: objectOf(ours['fresh']),
+    fresh: { ...(ours['isHuman'] === true ? { who: [] } : {}), ...objectOf(ours['fresh']) },
   };
 }
 

@@ -360,6 +360,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
             )}
             {simulation.workItems.length === 0 &&
               simulation.case?.state === 'running' &&
+              simulation.case.faults.length === 0 &&
               simulation.case.waiting.length > 0 && (
                 <p className="sheet">
                   {t(

@@ -200,6 +200,12 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         return Settle(others, [new(target, around, null)], host);
     }
 
+    /// <summary>A branch that leads back to its own fork opens scope within scope, and each state takes longer than the last.</summary>
+    private static bool IsNestedEndlessly(Token token) =>
+        Around(token.Scope).Count(scope => scope.Fork == token.Scope!.Fork) > MostNestings;
+
+    private const int MostNestings = 3;
+
     private static bool IsIn(Token token, Scope? scope) => scope is null || token.Scope?.IsWithin(scope) == true;
 
     private static IEnumerable<Scope> Around(Scope? scope)
@@ -216,7 +222,7 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
         var open = new Stack<(ImmutableArray<Token> Waiting, ImmutableArray<Token> Arriving)>([(waiting, arriving)]);
         while (open.TryPop(out var at))
         {
-            if (at.Waiting.Length + at.Arriving.Length > MostTokens || --left < 0)
+            if (at.Waiting.Length + at.Arriving.Length > MostTokens || at.Arriving.Any(IsNestedEndlessly) || --left < 0)
             {
                 IsExhausted = true;
                 continue;

@@ -178,16 +178,20 @@ public sealed class Facts(
 
     private Facts(Facts before, OrganisationDirectory organisations)
         : this(organisations, before.Competence, before.Rules, before.Calendars, before.Province) =>
-        (loaded, onRolls, Drawings, LatestDrawing, AreInvented) = (
+        (loaded, onRolls, Drawings, LatestDrawing, AreInvented, Source) = (
             before.loaded,
             before.onRolls,
             before.Drawings,
             before.LatestDrawing,
-            before.AreInvented
+            before.AreInvented,
+            before.Source
         );
 
     /// <summary>Whether the people are invented for a simulation. They have no secrets, so whoever tests a drawing sees every reason.</summary>
     internal bool AreInvented { get; init; }
+
+    /// <summary>Answers a missing fact at once, so that the decision need not start again. Only a simulation has all facts in memory.</summary>
+    internal Func<FactKey, object?>? Source { get; init; }
 
     /// <summary>Returns the same facts with the tree as a step has changed it.</summary>
     internal Facts With(OrganisationDirectory organisations) => new(this, organisations);
@@ -317,7 +321,13 @@ public sealed class Facts(
     internal ImmutableHashSet<PersonId> NoticeReaders(int since) =>
         (ImmutableHashSet<PersonId>)Get(new NoticeReadersFact(since))!;
 
-    private object? Get(FactKey key) => loaded.TryGetValue(key, out var value) ? value : throw new FactMissing(key);
+    private object? Get(FactKey key)
+    {
+        if (loaded.TryGetValue(key, out var value))
+            return value;
+        Add(key, Source is null ? throw new FactMissing(key) : Source(key));
+        return loaded[key];
+    }
 }
 
 /// <summary>Aborts the decision when a fact is not loaded yet. The engine returns it as <see cref="Needs"/>, so callers never see it.</summary>

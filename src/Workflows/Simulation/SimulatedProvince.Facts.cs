@@ -16,6 +16,8 @@ public sealed partial class SimulatedProvince
         var facts = new Facts(Organisations, Competence, Rules, Calendars.Of(calendar ?? Calendar), scene.Province)
         {
             AreInvented = true,
+            // the engine's own tests load facts as a host does
+            Source = ChecksReplay ? null : key => Answer(@case, key),
         };
         while (true)
         {

@@ -17,6 +17,9 @@ public sealed class SimulatedRegister
     >.Empty;
     private readonly KnownPeople? known;
 
+    /// <summary>A cache that copies share until their rows change.</summary>
+    private Dictionary<(OrganisationId Cell, DateOnly On, Instant Known), MemberRecord[]> rolls = [];
+
     internal SimulatedRegister(KnownPeople? known) => this.known = known;
 
     public IEnumerable<PersonId> Persons => rows.Keys;
@@ -31,12 +34,15 @@ public sealed class SimulatedRegister
             : throw new MissingPeopleException { Person = person };
     }
 
-    public void Add(MemberRow row) =>
+    public void Add(MemberRow row)
+    {
         rows = rows.SetItem(row.Person, [.. rows.GetValueOrDefault(row.Person) ?? [], row]);
+        rolls = [];
+    }
 
     internal SimulatedRegister Copy()
     {
-        var copy = new SimulatedRegister(known) { rows = rows };
+        var copy = new SimulatedRegister(known) { rows = rows, rolls = rolls };
         copy.records.AddRange(records);
         return copy;
     }
@@ -61,11 +67,16 @@ public sealed class SimulatedRegister
         return [.. RecordsOf(cell, on, known).Where(record => !record.TemporaryHere)];
     }
 
-    private IEnumerable<MemberRecord> RecordsOf(OrganisationId cell, DateOnly on, Instant known) =>
-        rows
+    private MemberRecord[] RecordsOf(OrganisationId cell, DateOnly on, Instant known)
+    {
+        if (rolls.TryGetValue((cell, on, known), out var roll))
+            return roll;
+        var members = rows
             .Keys.Select(person => Member(person, on, known))
             .OfType<MemberRecord>()
             .Where(record => record.IsMember && record.Cell == cell);
+        return rolls[(cell, on, known)] = [.. members];
+    }
 
     /// <summary>Far above the numbers of a real register.</summary>
     private const int FirstNew = 2_000_000_000;

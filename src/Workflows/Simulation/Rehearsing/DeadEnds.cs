@@ -131,7 +131,8 @@ internal sealed class DeadEnds(Walk walk)
             var ports = taken.Contains(id) ? taken[id] : Drawing[id].Ports;
             var next = ports.SelectMany(port => Drawing.Map.From(id, port)).Select(line => line.To);
             if (Drawing[id] is HumanStep step)
-                next = next.Concat(Drawing.Map.OnwardOrBack(id)).Append(step.Reroute ?? id);
+                next = next.Concat(Drawing.Map.OnwardOrBack(id).Where(walk.State.Visits.ContainsKey))
+                    .Append(step.Reroute ?? id);
             next.ToList().ForEach(open.Enqueue);
         }
         return ahead;

@@ -52,7 +52,7 @@ public static class ElectionFields
         new(MeetingDate, FieldType.Date, new("Ngày bầu", "Day of the election"))
         {
             ReadOnly = true,
-            Prefill = new PathTerm($"{step.Meeting}.meetingDate"),
+            Prefill = step.Meeting is "" ? null : new PathTerm($"{step.Meeting}.meetingDate"),
         };
 
     private static readonly ImmutableArray<Field> OfList =

@@ -10,6 +10,7 @@ namespace Procedures.Api.Application.Designing.Rehearsing;
 internal sealed partial class PaperGaps(Definition draft, PaperType templates, Citations citations)
 {
     private const int MostNamed = 4;
+    private const int MostPaths = 6;
 
     private readonly Dictionary<PrintedPaper, Proof> proofs = [];
 
@@ -20,7 +21,7 @@ internal sealed partial class PaperGaps(Definition draft, PaperType templates, C
     public IEnumerable<RehearsalFinding> In(Rehearsal rehearsal)
     {
         var reported = new HashSet<PrintedPaper>();
-        foreach (var moment in rehearsal.Papers)
+        foreach (var moment in rehearsal.Papers.GroupBy(paper => paper.Node).SelectMany(Shortest))
         {
             var made = SimulatedPapers
                 .Of(moment.Run.Province, citations, moment.Run.Case)
@@ -33,6 +34,10 @@ internal sealed partial class PaperGaps(Definition draft, PaperType templates, C
             }
         }
     }
+
+    /// <summary>Printing is slow. The shortest paths to a step have skipped the most, so they stand for the others.</summary>
+    private static IEnumerable<PaperMoment> Shortest(IEnumerable<PaperMoment> moments) =>
+        moments.OrderBy(moment => moment.Steps.Count).Take(MostPaths);
 
     private PaperField[] GapsIn(PrintedPaper paper, PaperWriter writer)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Procedures.Api.Application.Designing.Simulator;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Storage.History;
@@ -25,6 +26,11 @@ public sealed class Rehearsals(
         "The rehearsal shows that a case would get stuck, so the draft is saved but not published."
     );
 
+    /// <summary>The last draft of each procedure that had no dead end in a place. Publishing need not rehearse it there again.</summary>
+    private readonly ConcurrentDictionary<(string Procedure, OrganisationId? Place), Cleared> cleared = [];
+
+    private sealed record Cleared(Definition Draft, long Register, DateOnly Day);
+
     private sealed record Rehearsed(Rehearsal Rehearsal, ScenarioGiven Given);
 
     /// <summary>Null is the built-in scene, for an office that has no cell yet.</summary>
@@ -43,7 +49,10 @@ public sealed class Rehearsals(
         var places = Places;
         if (place < 0 || place >= places.Length)
             return null;
-        return Show(draft, await RunAsync(draft, places[place], move: null, cancel), MayBlock(draft));
+        var rehearsed = await RunAsync(draft, places[place], move: null, cancel);
+        if (rehearsed is not null && RefusalOf(rehearsed) is null)
+            cleared[(draft.Id, places[place])] = new(draft, referenceData.Current.Version, clock.Today);
+        return Show(draft, rehearsed, MayBlock(draft));
     }
 
     public async Task<RehearsalView> OfMoveAsync(Definition draft, MoveRehearsal? move, CancellationToken cancel) =>
@@ -54,7 +63,7 @@ public sealed class Rehearsals(
     /// <summary>Refuses a draft in which a new or a moved case is proven to get stuck.</summary>
     public async Task<Refusal?> RefusalAsync(Definition draft, IEnumerable<MoveRehearsal> moves)
     {
-        foreach (var place in MayBlock(draft) ? Places : [])
+        foreach (var place in MayBlock(draft) ? Places.Where(cell => !IsCleared(draft, cell)) : [])
             if (RefusalOf(await RunAsync(draft, place, move: null, default)) is { } refusal)
                 return refusal;
         foreach (var move in moves.Where(move => MayBlock(draft, move)))
@@ -62,6 +71,12 @@ public sealed class Rehearsals(
                 return refusal;
         return null;
     }
+
+    private bool IsCleared(Definition draft, OrganisationId? place) =>
+        cleared.TryGetValue((draft.Id, place), out var last)
+        && last.Register == referenceData.Current.Version
+        && last.Day == clock.Today
+        && Rehearsal.HaveSamePaths(last.Draft, draft);
 
     private bool MayBlock(Definition draft) =>
         referenceData.Current.Definitions.LatestDrawn(draft.Id) is not { } inForce

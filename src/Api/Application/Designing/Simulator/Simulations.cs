@@ -168,6 +168,10 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
                 directory.Bodies.All.SelectMany(body => directory.Body(place, body, day)).Select(seat => seat.Person)
             )
             .ToHashSet();
+        var chain = directory.AncestorsAt(cell, day).ToHashSet();
+        persons.UnionWith(
+            directory.AllPosts.Where(post => chain.Contains(post.Organisation)).Select(post => post.Person)
+        );
         var subject = given.Subject?.Person is { } member ? new PersonId(member) : (PersonId?)null;
         if (subject is { } concerned)
             persons.Add(concerned);
