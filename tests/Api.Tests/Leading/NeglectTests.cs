@@ -46,7 +46,7 @@ public sealed class NeglectTests : IAsyncLifetime
             .Text.ShouldMatch(
                 @"xã Mẫu 01: \d+/19 chi bộ chưa họp từ tháng 1/2026\n.*\n.*\nXem và đôn đốc: \S+/units/2/urge"
             );
-        briefs[^1].Text.ShouldContain("họp thiếu đã 3 tháng liền");
+        briefs[^1].Text.ShouldContain("đã 3 tháng liền có chi bộ không họp");
         briefs[^1].Text.ShouldContain("Bỏ lỡ “Sinh hoạt chuyên đề” quý I/2026");
         await ShouldShowTheSameOnThePageAsync(briefs[^1]);
         await ShouldNotPraiseAClosingAsync();

@@ -54,5 +54,14 @@ public abstract class UrgingResultTests(AHost host)
         page.Link("Đã đôn đốc").ShouldBe("/late?organisation=2", "a head answers for the whole unit");
         await page.OpenAsync("/late?organisation=2");
         page.Texts(".late-steps .urged").ShouldContain("Đã đôn đốc ngày 12/01");
+
+        var promised = host.Get<DemoHand>()
+            .Holder(Procedures.Organisations.Roles.CellSecretary, DemoProvince.DelegatedCell)
+            .Person;
+        await page.OpenAsync($"/late/urge?holder={promised}");
+        await page.PostAsync("urge", ("message", "Đã lỡ hẹn."), ("asks", "reason"), ("people", $"{promised}"));
+        await page.OpenAsync("/units/1/urgings");
+        page.Texts(".rows > li > a").ShouldContain("Lỡ hẹn 09/01, chờ trả lời");
+        page.Texts(".urged").ShouldHaveSingleItem().ShouldStartWith("Trả lời lần đôn đốc ngày ");
     }
 }

@@ -128,7 +128,10 @@ internal sealed class MeetingAspect(Overview top, DutyUse use) : Aspect(top)
         var met = Meetings.Met(unit, Meetings.LastMonth).Number.Words;
         var words = Context.Say($"{met.Vi} chi bộ đã họp {last.Vi}", $"{met.En} cells met in {last.En}");
         if (months > 1)
-            words += Context.Say($", họp thiếu đã {Months(months)} liền", $", too few for {Months(months)} in a row");
+            words += Context.Say(
+                $", đã {Months(months)} liền có chi bộ không họp",
+                $", too few for {Months(months)} in a row"
+            );
         return words;
     }
 

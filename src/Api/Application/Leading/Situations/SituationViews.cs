@@ -75,6 +75,9 @@ public sealed record UrgedPersonView(
 {
     public IReadOnlyList<UrgedFigure> Figures { get; init; } = [];
 
+    /// <summary>Set if the answer belongs to an earlier follow-up: the day of that one.</summary>
+    public DateOnly? EarlierDay { get; init; }
+
     /// <summary>What the leader wrote about the figures. A message about late work is in its cases.</summary>
     public string? Message { get; init; }
 }

@@ -76,6 +76,7 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
         )
         {
             Figures = figures,
+            EarlierDay = result.Latest.Urging.Answer is null ? result.Promise?.Day : null,
             Message = figures.Count > 0 ? result.Latest.Urging.Message : null,
         };
 
@@ -136,7 +137,7 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
             { Urging.Figures.Count: > 0 } when promise?.PromisedDay < context.Today => State.PromiseToCheck,
             // a second urging does not wipe out a missed promise; only a new promise does
             _ when promise?.PromisedDay < context.Today => State.Missed,
-            { Urging: { IsAnswered: false, Asks: not UrgingAsks.Nothing } } => State.Waiting,
+            _ when AwaitsAnswer(latest) => State.Waiting,
             _ when promise is not null => State.Promised,
             { Urging.IsAnswered: true } => State.Answered,
             _ => State.NoAnswerNeeded,
@@ -144,11 +145,18 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
         return new(latest, promise, state);
     }
 
+    private static bool AwaitsAnswer(UrgedWork work) =>
+        work.Urging is { IsAnswered: false, Asks: not UrgingAsks.Nothing };
+
     private FollowUpView Describe(Result result, string address)
     {
         var day = $"{result.Promise?.PromisedDay:dd/MM}";
         var words = result.State switch
         {
+            State.Missed when AwaitsAnswer(result.Latest) => context.Say(
+                $"Lỡ hẹn {day}, chờ trả lời",
+                $"Missed {day}, no new answer"
+            ),
             State.Missed => context.Say($"Lỡ hẹn {day}", $"Missed {day}"),
             State.PromiseToCheck => context.Say($"Đã qua hẹn {day}", $"Was due {day}"),
             State.Waiting => context.Say("Chờ trả lời", "No answer yet"),
