@@ -42,6 +42,9 @@ export function byCheck(problems: readonly Problem[]): ReadonlyMap<string, reado
 /** The diagram shows these by its lines and free outcomes. */
 const evidentChecks = new Set(['unconnected-outcome', 'unreachable-step', 'no-way-to-an-end']);
 
-/** The error that a step's card spells out. */
+const needsFilling = ({ severity, check }: Problem): boolean =>
+  severity === 'error' ? !evidentChecks.has(check ?? '') : check === 'unfinished-step';
+
+/** The problem that a step's card spells out. */
 export const errorToFillIn = (found: Found, step: string): Problem | undefined =>
-  found.of.get(step)?.find((problem) => problem.severity === 'error' && !evidentChecks.has(problem.check ?? ''));
+  found.of.get(step)?.find(needsFilling);
