@@ -5,7 +5,9 @@ import { words } from '../words/say';
 import type { Actor } from './actors';
 import { actorOf } from './actors';
 import type { Chip } from './chips';
+import { outcomeName } from './chips';
 import type { PathStep } from './paths';
+import { isFork } from './paths';
 import { LineHeight, NameFont, SmallFont, widthOf, wrapped } from './text';
 
 export interface Box {
@@ -46,7 +48,10 @@ export function cardOf(step: PathStep, caption: string, chips: readonly Chip[], 
   const { id, number, activity } = step;
   const room = width - CardPadding.left - CardPadding.right;
   const nameLines = wrapped((signs[activity.type] ?? '') + words(labelOf(activity)), NameFont, room, MostCardLines);
-  const captionLines = wrapped(caption, SmallFont, room, MostCardLines);
+  const captionLines = [
+    ...wrapped(caption, SmallFont, room, MostCardLines),
+    ...wrapped(answerOf(step), SmallFont, room, 1),
+  ];
   const textHeight = (nameLines.length + captionLines.length) * LineHeight;
   const height = Math.max(LeastCardHeight, textHeight + 2 * CardPadding.vertical);
   const stacked: PlacedChip[] = [];
@@ -66,6 +71,12 @@ export function cardOf(step: PathStep, caption: string, chips: readonly Chip[], 
     width,
     height,
   };
+}
+
+/** Names the outcome of the straight arrow where a reader cannot guess it: after a question, or if it is not the first. */
+function answerOf({ activity, straight, firstPort }: PathStep): string {
+  if (straight === undefined || isFork(activity)) return '';
+  return activity.type in signs || straight.port.id !== firstPort ? `→ ${outcomeName(straight)}` : '';
 }
 
 function shapeOf(step: Activity, isGoal: boolean): Card['shape'] {

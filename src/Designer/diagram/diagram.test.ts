@@ -125,6 +125,10 @@ describe('the admission', () => {
     expect(arriving.map((arrow) => arrow.exit.line)).toEqual(['decision-vote:reached>decision']);
   });
 
+  it('says which answer goes straight on', () => {
+    expect(folded.cards.find((card) => card.id === 'is-readmission')?.captionLines).toContain('→ Không');
+  });
+
   it('shows parallel work, and folds the exceptions', () => {
     const shown = folded.cards.map((card) => card.id);
     expect(shown).toContain('opinions');
