@@ -8,6 +8,7 @@ import { conditionWords, operatorWords } from '../words/sentences';
 import { optionsAt } from '../words/values';
 import { AddButton } from './buttons';
 import { Field } from './fields';
+import { DateOrder } from './DateOrder';
 import type { Edits, Frame } from './frame';
 import { useFrame } from './frame';
 import { Literal, Several } from './Literal';
@@ -292,6 +293,7 @@ function Row({
   return (
     <div className="condition-row">
       <Term label={t('Trường', 'Field')} edits={{ ...put('field'), change: setField }} rows={columns} />
+      <DateOrder term={field} />
       <select
         aria-label={t('So sánh', 'Comparison')}
         value={op}

@@ -28,7 +28,7 @@ function show(type: string, content: JsonObject) {
       </SessionContext>
     </SurroundingsContext>,
   );
-  return () => activityOf(workflowOf(session.state()), 'it');
+  return (id = 'it') => activityOf(workflowOf(session.state()), id);
 }
 const textsOf = (selector: string) => [...document.querySelectorAll(selector)].map((found) => found.textContent);
 
@@ -55,6 +55,8 @@ it('a new branch compares a length in days, and then offers only dates, each by 
   fireEvent.change(screen.getByLabelText('Giá trị'), { target: { value: '30' } });
   const field = { daysBetween: ['xin.from', 'xin.to'] };
   expect(unwrapped(step()?.['condition'])).toEqual({ field, op: 'more-than', value: 30 });
+  fireEvent.click(screen.getByText('Không nhận nữa'));
+  expect(step('xin')?.['fields']).toMatchObject([{}, { notBefore: ['from'] }]);
   fireEvent.click(screen.getByLabelText(/^Trường, phần 1: Ngày/));
   expect(textsOf('.picker-words').slice(0, 3)).toEqual(['Ngày (xin)', 'Ngày (xin) (2)', 'Ngày thực hiện']);
 });
