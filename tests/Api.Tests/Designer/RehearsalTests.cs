@@ -47,6 +47,28 @@ public sealed class RehearsalTests(AHost host) : IClassFixture<AHost>
     }
 
     [Fact]
+    public async Task A_branch_that_skips_steps_publishes_and_its_case_lists_the_steps_in_order()
+    {
+        var drawing = Editing.SmallDrawing("skipping");
+        foreach (var id in "report paper check".Split(' '))
+        {
+            var task =
+                $$"""{ "id": "{{id}}", "type": "Procedures.Task", "who": [ { "role": "cell-secretary", "of": "cell" } ] }""";
+            InsertAfterDecision(drawing, task, "done");
+        }
+        var branch =
+            """{ "id": "long", "type": "Elsa.FlowDecision", "condition": { "field": "request.reason", "op": "is-not-empty" } }""";
+        InsertAfterDecision(drawing, branch, "True");
+        var skip = """{ "source": { "activity": "long", "port": "False" }, "target": { "activity": "report" } }""";
+        drawing["root"]!["connections"]!.AsArray().Add(JsonNode.Parse(skip));
+        await (await host.AdministratorAsync()).SaveAsync(drawing, publish: true).SavedAsync();
+
+        var opened = await BringCaseToDecisionAsync("skipping");
+
+        opened.Items("progress").Select(row => row.Text("step")).TakeLast(3).ShouldBe(["check", "paper", "report"]);
+    }
+
+    [Fact]
     public async Task A_gap_in_a_paper_is_shown_and_only_warns()
     {
         var drawing = WithReturnDay(Editing.SmallDrawing("gap"), required: false);
@@ -108,7 +130,7 @@ public sealed class RehearsalTests(AHost host) : IClassFixture<AHost>
         drawing["root"]!["activities"]!.AsArray().Add(step);
     }
 
-    private async Task BringCaseToDecisionAsync(string procedure)
+    private async Task<JsonElement> BringCaseToDecisionAsync(string procedure)
     {
         var secretary = await host.AsAsync(host.Secretary);
         var subject = new
@@ -130,6 +152,7 @@ public sealed class RehearsalTests(AHost host) : IClassFixture<AHost>
             .JsonAsync();
         var item = await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(opened)}").JsonAsync();
         await secretary.CompleteAsync(item, new JsonObject { ["reason"] = "Việc nhà" }, "done").JsonAsync();
+        return opened;
     }
 
     private Task<JsonElement> RehearseAsync(string procedure, object part) =>

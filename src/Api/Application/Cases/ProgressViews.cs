@@ -173,7 +173,20 @@ internal static class ProgressViews
                     ahead.Add(step);
                 open.Enqueue(line.To);
             }
-        return ahead;
+        // a branch that skips steps must not bring its target before them
+        var stepsBefore = ahead.SelectMany(step => Reached(definition, step.Id)).CountBy(id => id).ToDictionary();
+        return [.. ahead.OrderBy(step => stepsBefore[step.Id])];
+    }
+
+    /// <summary>A step, and all that follow it on the normal path.</summary>
+    private static HashSet<string> Reached(Definition definition, string first)
+    {
+        HashSet<string> reached = [first];
+        var open = new Queue<string>(reached);
+        while (open.TryDequeue(out var node))
+            foreach (var next in Straight(definition, node).Select(line => line.To).Where(reached.Add))
+                open.Enqueue(next);
+        return reached;
     }
 
     private static IEnumerable<Line> Straight(Definition definition, string node) =>
