@@ -62,7 +62,7 @@ function path(step: Step, port: string): string {
 function words(step: Step, port: string): Text {
   const outcome = step.isHuman ? outcomeOf(step, port) : undefined;
   if (outcome !== undefined) return stringOf(outcome['vi']) === '' ? text(port) : textOf(outcome);
-  if (step.activity.type === 'Elsa.FlowDecision') return port === 'True' ? text('Có', 'Yes') : text('Không', 'No');
+  if (step.activity.type === 'Elsa.FlowDecision') return port === 'True' ? text('Đúng', 'Yes') : text('Không', 'No');
   if (step.activity.type === 'Elsa.FlowSwitch' && port === 'Default') return text('Còn lại', 'Otherwise');
   return step.activity.type === 'Elsa.FlowSwitch' || step.activity.type === 'Elsa.FlowFork'
     ? text(port)

@@ -40,7 +40,7 @@ export function byCheck(problems: readonly Problem[]): ReadonlyMap<string, reado
 }
 
 /** The diagram shows these by its lines and free outcomes. */
-const evidentChecks = new Set(['unconnected-outcome', 'unreachable-step', 'no-way-to-an-end']);
+const evidentChecks = new Set(['unconnected-outcome', 'unreachable-step', 'no-way-to-an-end', 'loop-without-exit']);
 
 const needsFilling = ({ severity, check }: Problem): boolean =>
   severity === 'error' ? !evidentChecks.has(check ?? '') : check === 'unfinished-step';

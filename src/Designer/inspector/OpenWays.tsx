@@ -40,6 +40,12 @@ export function OpenWays({ id }: { readonly id: string }) {
           <li key={`${way.step}:${way.port}`}>{way.name}</li>
         ))}
       </ul>
+      <p className="hint">
+        {t(
+          'Hồ sơ đi các lối này sẽ mang kết quả của bước này. Lối từ chối nên có bước kết thúc riêng.',
+          'Their cases would get the result of this step. Give refusals an end of their own.',
+        )}
+      </p>
       <button type="button" className="button small" onClick={lead}>
         <Icon name="flag" size={16} />
         {ways.length === 1

@@ -45,7 +45,7 @@ internal sealed class UnconnectedOutcome : DefinitionCheck
         node switch
         {
             HumanStep step when step.Outcome(port) is { } outcome => outcome.Label,
-            FlowDecision => port == "True" ? new("Có", "Yes") : new("Không", "No"),
+            FlowDecision => port == "True" ? new("Đúng", "Yes") : new("Không", "No"),
             FlowSwitch when port == FlowSwitch.Default => new("Còn lại", "Otherwise"),
             FlowSwitch or FlowFork => new(port),
             _ => new("Xong", "Done"),

@@ -58,7 +58,7 @@ internal static class TermJson
             default:
                 throw new DefinitionException(
                     path,
-                    "Cần một đường dẫn hoặc một phép tính.",
+                    "Đề nghị chọn một giá trị của hồ sơ hoặc một phép tính.",
                     "A path or a computation is needed."
                 );
         }

@@ -43,7 +43,8 @@ public sealed class DraftPapers(
 
         var canRun = checks.Errors(document).All(error => error.Check is "unknown-template" or "unknown-bracket");
         var words = canRun ? await simulated.SimulateAsync(draft, paper, clock.Today, cancel) : null;
-        words ??= TemplateTrials.Labelled(fields);
+        // the name of a congress would replace the issuer in the letterhead
+        words ??= TemplateTrials.Labelled([.. fields.Where(field => field.Path != "paper.congress")]);
         TemplateFieldView[] views = [.. fields.Select(field => TemplateTrials.View(field, words, language))];
         NameEmptyFields(views, text, words);
 

@@ -130,10 +130,18 @@ internal sealed class ProcedureDescriber(Definition definition, ViewContext cont
             { Lasts.IsEmpty: false } own => string.Join(
                 " hoặc ",
                 own.Lasts.Select(length => length.Length.Vi).Distinct()
-            ),
+            ) + StartOf(own),
             { Rule: null, Due: { } due } when LengthsIn(due) is { Length: > 0 } lengths => string.Join("; ", lengths),
             var deadline => LengthOf(deadline.Rule),
         };
+
+    /// <summary>Names the field from whose day a deadline counts, if there is one.</summary>
+    private string StartOf(StepDeadline deadline)
+    {
+        if ((deadline.From as PathTerm)?.Path.Split('.') is not [var step, var id] || !steps.ContainsKey(step))
+            return "";
+        return (definition[step] as HumanStep)?.Field(id) is { } field ? $" kể từ “{field.Label.Vi}”" : "";
+    }
 
     /// <summary>
     /// Returns the durations from which a formula computes its day. They are given in full, because only the full text says when they
