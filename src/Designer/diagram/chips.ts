@@ -20,7 +20,8 @@ export interface Chip {
 export const outcomeName = ({ port }: Exit): string => words(port.label) || port.id;
 
 /** The chips under a card, for those of its exits that have no arrow. */
-export function chipsOf({ step, isUnfolded }: Cell, arrows: ReadonlySet<Exit>, tree: PathTree): readonly Chip[] {
+export function chipsOf(cell: Cell, arrows: ReadonlySet<Exit>, tree: PathTree): readonly Chip[] {
+  const { step } = cell;
   const free = step.free.map((exit): Chip => {
     const name =
       exit.port.kind === 'on' && step.free.length === 1 ? t('Bước tiếp theo', 'Next step') : outcomeName(exit);
@@ -29,15 +30,25 @@ export function chipsOf({ step, isUnfolded }: Cell, arrows: ReadonlySet<Exit>, t
   const jumps = step.jumps
     .filter((exit) => !arrows.has(exit))
     .map((exit) => ({ kind: 'jump' as const, text: jumpText(step, exit, tree, nameWithNumber), exit }));
+  // the last step of a parallel branch always shows where the case goes on
+  const onward = jumps.filter(({ exit }) => step.straight === undefined && exit.port.id === step.firstPort);
+  return [...free, ...onward, ...foldable(cell, jumps.slice(onward.length), tree)];
+}
+
+function foldable(
+  { step, isUnfolded }: Cell,
+  jumps: readonly (Chip & { readonly exit: Exit })[],
+  tree: PathTree,
+): readonly Chip[] {
   const texts = [...step.branches.map(branchText), ...jumps.map((jump) => jump.text)];
   const details = texts.join('\n');
   const [jump] = jumps;
-  if (texts.length === 0 || step.owner !== undefined || isFork(step.activity)) return [...free, ...jumps];
+  if (texts.length === 0 || step.owner !== undefined || isFork(step.activity)) return jumps;
   if (texts.length === 1 && jump !== undefined)
-    return [...free, isUnfolded ? jump : { ...jump, text: jumpText(step, jump.exit, tree, numberOnly), details }];
-  if (isUnfolded) return [...free, { kind: 'fold', text: t('− Thu gọn', '− Fold') }, ...jumps];
+    return [isUnfolded ? jump : { ...jump, text: jumpText(step, jump.exit, tree, numberOnly), details }];
+  if (isUnfolded) return [{ kind: 'fold', text: t('− Thu gọn', '− Fold') }, ...jumps];
   const summary = texts.length === 1 ? details : t(`↳ ${texts.length} lối khác`, `↳ ${texts.length} other paths`);
-  return [...free, { kind: 'unfold', text: summary, details }];
+  return [{ kind: 'unfold', text: summary, details }];
 }
 
 const nameWithNumber = (step: PathStep): string => `${words(labelOf(step.activity))} (${step.number})`;

@@ -78,7 +78,7 @@ internal sealed class DiagramLayout
     private int PlaceCell(GridCell cell)
     {
         var place = new Bounds(LeftOf(cell.Column), tops[cell.Row], CardWidth, DiagramCard.LeastHeight);
-        var card = StepCards.Of(cell.Step, chart.Notes[cell.Step.Id], place, chart.Context);
+        var card = StepCards.Of(chart.Definition, cell.Step, chart.Notes[cell.Step.Id], place, chart.Context);
         cards.Add(card);
         var y = card.Box.Bottom;
         foreach (var chip in stepChips.Under(cell))

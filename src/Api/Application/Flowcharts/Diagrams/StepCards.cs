@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Viewing;
+using Procedures.Definitions;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Flowcharts.Diagrams;
@@ -10,7 +11,13 @@ internal static class StepCards
     private const int VerticalPadding = 6;
 
     /// <param name="place">where the card stands, with its least height</param>
-    public static DiagramCard Of(PathStep step, FlowchartNote note, Bounds place, ViewContext context)
+    public static DiagramCard Of(
+        Definition definition,
+        PathStep step,
+        FlowchartNote note,
+        Bounds place,
+        ViewContext context
+    )
     {
         var room = place.Width - DiagramCard.Padding - RightPadding;
         var sign = step.Node is FlowDecision or FlowSwitch ? "◇ " : "";
@@ -22,11 +29,23 @@ internal static class StepCards
             Actor = actor?.Id,
             IsEnd = step.IsEnd,
             NameLines = Lettering.Name.Wrap(sign + context.Say(step.Node.Label), room),
-            CaptionLines = Lettering.Small.Wrap(StepWords.Joined(who, details), room),
+            CaptionLines = Lettering.Small.Wrap(
+                StepWords.Joined(who, details, Answer(definition, step, context)),
+                room
+            ),
             NoteLines = Lettering.Name.Wrap(note.Note, room),
         };
         var height = Math.Max(place.Height, card.TextHeight + 2 * VerticalPadding);
         return card with { Box = place with { Height = height } };
+    }
+
+    /// <summary>Names the outcome of the straight arrow after a question, or if it is not the step's first.</summary>
+    private static string Answer(Definition definition, PathStep step, ViewContext context)
+    {
+        if (step.Straight is not { } straight || step.Node is FlowFork)
+            return "";
+        var needsName = step.Node is FlowDecision or FlowSwitch || straight.Port != step.FirstPort;
+        return needsName ? $"→ {StepWords.PortName(definition, step.Node, straight.Port, context)}" : "";
     }
 
     private static string TimeOrKind(Node node, ViewContext context) =>
