@@ -54,7 +54,7 @@ export function openEndOf(workflow: Workflow, kinds: Kinds): string | undefined 
   return isOpen ? step : undefined;
 }
 
-/** The main path leads to the first end in the file. So the end that completes an unfinished main path moves before the other ends. */
+/** The main path leads to the first end in the file. So a new end that completes an unfinished main path moves before the other ends. */
 export const keepingMainPath =
   (edit: Edit, kinds: Kinds): Edit =>
   (workflow) => {
@@ -62,8 +62,6 @@ export const keepingMainPath =
     const steps = activitiesOf(after);
     const last = activityOf(after, usualPathOf(after, kinds).at(-1) ?? '');
     if (last?.type !== 'Elsa.Finish' || openEndOf(workflow, kinds) === undefined) return after;
-    // a line from the start only attaches what was drawn before
-    if (usualPathOf(workflow, kinds).length === 1) return after;
     const firstEnd = steps.findIndex((step) => step.type === 'Elsa.Finish');
     const activities = steps.filter((step) => step !== last).toSpliced(firstEnd, 0, last);
     return { ...after, root: { ...after.root, activities } };
@@ -73,7 +71,7 @@ export const keepingMainPath =
 export const connectCalmly =
   ({ step, port }: Outlet, to: string, kinds: Kinds): Edit =>
   (workflow) => {
-    const connected = keepingMainPath(connect(step, port, to), kinds)(workflow);
+    const connected = connect(step, port, to)(workflow);
     const type = activityOf(workflow, step)?.type;
     const usual = usualPortOf(workflow, step, kinds)?.id;
     const isDecision = type === 'Elsa.FlowDecision' || type === 'Elsa.FlowSwitch';
