@@ -7,12 +7,6 @@ document.addEventListener("keydown", event => {
   search.focus();
 });
 
-// A drawing wider than the screen opens at the place where the case waits.
-for (const here of document.querySelectorAll(".chart #on-chart")) {
-  const chart = here.closest("div.chart"), place = here.getBoundingClientRect(), frame = chart.getBoundingClientRect();
-  chart.scrollTo(place.left - frame.left - (frame.width - place.width) / 2, place.top - frame.top - (frame.height - place.height) / 2);
-}
-
 for (const sheet of document.querySelectorAll("[data-sums]")) {
   const box = name => sheet.querySelector(`[name="f.${name}"]`);
   // what is no whole number yet is not counted with; the form says so when it is sent
