@@ -20,7 +20,7 @@ export function PhaseSection({
   if (activity.type === 'Elsa.Start') return null;
   const ports = portsOf(activity, kinds.get(activity.type)).filter((port) => port.kind !== 'overdue');
   return (
-    <Section title={t('Giai đoạn, lối chính', 'Phase, main way')} summary={phaseAt(activity)?.vi ?? ''}>
+    <Section title={t('Giai đoạn, lối chính', 'Phase, main path')} summary={phaseAt(activity)?.vi ?? ''}>
       <TextObject
         label={t('Mở đầu giai đoạn', 'Begins the phase')}
         help={t(
@@ -31,8 +31,8 @@ export function PhaseSection({
       />
       {ports.length > 1 && (
         <SelectField
-          label={t('Lối chính', 'Main way')}
-          help={t('Lối được vẽ thẳng và đánh số trước.', 'The way that is drawn straight and numbered first.')}
+          label={t('Lối chính', 'Main path')}
+          help={t('Lối được vẽ thẳng và đánh số trước.', 'The path that is drawn straight and numbered first.')}
           edits={edits(['metadata', 'mainWay'])}
           options={ports}
           empty={t('Tự chọn', 'Automatic')}
