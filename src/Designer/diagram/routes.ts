@@ -57,7 +57,8 @@ export function routeOf(link: Link, { rows, leftOf, topOf }: Frame): readonly Po
       return through(foot, down, channel === undefined ? down : leftOf(to.column - 1));
     }
     case 'rejoin':
-      return through(side, laneAfter(from.column, from.row), laneBefore(to.column, from.row));
+      // it rises in the innermost lane, clear of the arrows that go down
+      return through(side, laneAfter(from.column, from.row), end.x - Gutter + LaneWidth * Lanes);
   }
 }
 

@@ -55,7 +55,8 @@ internal sealed class ArrowRoutes(StepGrid grid, Func<int, int> leftOf, Func<Gri
     private Spot[] Rejoin(GridLink link)
     {
         var (_, _, source, target) = link;
-        var up = LaneBefore(target.Column, source.Row);
+        // it rises in the innermost lane, clear of the arrows that go down
+        var up = leftOf(target.Column) - Gutter + LaneWidth * Lanes;
         return Through(link, SideOf(source), LaneAfter(source.Column, source.Row), up);
     }
 
