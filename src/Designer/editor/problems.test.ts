@@ -29,3 +29,10 @@ it('counts words without English beside the findings, until English is asked for
   ]);
   expect([asked.warnings, asked.untranslated]).toEqual([3, 2]);
 });
+
+it('reports a loop without an exit only when every outcome is connected', () => {
+  const loop = problem('loop-without-exit', 'error');
+  const free = problem('unconnected-outcome', 'error');
+  expect(foundOf([loop, free]).all).toEqual([free]);
+  expect(foundOf([loop]).all).toEqual([loop]);
+});

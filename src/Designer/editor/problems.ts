@@ -15,7 +15,10 @@ const rankOf = (problem: Problem): number => (problem.severity === 'error' ? 0 :
 
 /** Sorts the problems, errors first. */
 export function foundOf(problems: readonly Problem[], english = false): Found {
+  // a step that may be done again looks like an endless loop until its other outcomes are connected
+  const isUnfinished = problems.some((problem) => problem.check === 'unconnected-outcome');
   const all = problems
+    .filter((problem) => !isUnfinished || problem.check !== 'loop-without-exit')
     .filter((problem) => english || !isUntranslated(problem))
     .toSorted((a, b) => rankOf(a) - rankOf(b));
   const of = new Map<string | null, Problem[]>();
@@ -40,7 +43,7 @@ export function byCheck(problems: readonly Problem[]): ReadonlyMap<string, reado
 }
 
 /** The diagram shows these by its lines and free outcomes. */
-const evidentChecks = new Set(['unconnected-outcome', 'unreachable-step', 'no-way-to-an-end', 'loop-without-exit']);
+const evidentChecks = new Set(['unconnected-outcome', 'unreachable-step', 'no-way-to-an-end']);
 
 const needsFilling = ({ severity, check }: Problem): boolean =>
   severity === 'error' ? !evidentChecks.has(check ?? '') : check === 'unfinished-step';
