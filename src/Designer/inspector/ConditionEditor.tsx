@@ -293,7 +293,7 @@ function Row({
   return (
     <div className="condition-row">
       <Term label={t('Trường', 'Field')} edits={{ ...put('field'), change: setField }} rows={columns} />
-      <DateOrder term={field} />
+      {isLength(field) && <DateOrder term={field} />}
       <select
         aria-label={t('So sánh', 'Comparison')}
         value={op}
