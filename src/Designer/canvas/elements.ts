@@ -44,11 +44,16 @@ export function elementMaker(
     const nameOf = (id: string): string => words(labelOf(stepOf(id).activity));
     const shown = new Set(cards.map((card) => card.id));
     const cardFor = (id: string): string | undefined => (shown.has(id) ? id : tree.steps.get(id)?.owner);
+    const problemsByCard = new Map<string | undefined, Found['all']>();
+    for (const [step, problems] of found.of) {
+      const card = cardFor(step ?? '');
+      problemsByCard.set(card, [...(problemsByCard.get(card) ?? []), ...problems]);
+    }
 
     const nodes = cards.map(({ x, y, ...card }) => {
       const { id, width, height } = card;
       const { activity } = stepOf(id);
-      const problems = found.all.filter((problem) => cardFor(problem.node ?? '') === id);
+      const problems = problemsByCard.get(id) ?? [];
       const selected = selection.steps.includes(id);
       const data = reuseFace(id, {
         card,

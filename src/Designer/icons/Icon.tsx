@@ -127,13 +127,13 @@ export const iconNamed = (name: string): IconName => {
   return own in drawings ? (own as IconName) : 'circleHelp';
 };
 
-/** The content of each SVG file. `Icon` supplies the outer tag. */
+/** The content of each SVG file. React parses it again whenever it gets a new object, so each is made once. */
 const inner = Object.fromEntries(
   Object.entries(drawings).map(([name, svg]) => [
     name,
-    svg.slice(svg.indexOf('>', svg.indexOf('<svg')) + 1, svg.lastIndexOf('</svg>')),
+    { __html: svg.slice(svg.indexOf('>', svg.indexOf('<svg')) + 1, svg.lastIndexOf('</svg>')) },
   ]),
-) as Record<IconName, string>;
+) as Record<IconName, { readonly __html: string }>;
 
 /** Screen readers skip the icon. Put text beside it, or give its button a name. */
 export const Icon = ({ name, size = 18 }: { readonly name: IconName; readonly size?: number }) => (
@@ -149,6 +149,6 @@ export const Icon = ({ name, size = 18 }: { readonly name: IconName; readonly si
     strokeLinejoin="round"
     aria-hidden
     focusable={false}
-    dangerouslySetInnerHTML={{ __html: inner[name] }}
+    dangerouslySetInnerHTML={inner[name]}
   />
 );
