@@ -63,12 +63,28 @@ public abstract partial record HumanStep
 
     /// <summary>
     /// Computes the step's result. Adds errors of the form as a whole to <paramref name="errors"/>, by field path, and returns null if
-    /// there is no result. It must change nothing: it is called once every field is valid, again when a second person confirms, and in dry
+    /// there is no result. It must change nothing: it is called once the fields that it reads are valid, again when a second person confirms, and in dry
     /// runs.
     /// </summary>
     /// <param name="data">the form, each value by its type; fields that are not asked for are left out</param>
     internal virtual Settled? Settle(StepContext context, JsonElement data, Errors errors) =>
         context.Chosen is { } chosen ? new Settled(chosen.Id) : null;
+
+    /// <summary>
+    /// Whether <see cref="Settle"/> can be called while this field is wrong. A result that a second person confirms is a count. It depends
+    /// neither on who had which duty nor on free text.
+    /// </summary>
+    internal bool SettlesWithout(string field) =>
+        IsConfirmed
+        && !IsMeeting
+        && (
+            field
+                is VoteSheetFields.Chair
+                    or VoteSheetFields.MinutesTaker
+                    or VoteSheetFields.SecondPerson
+                    or GradedFields.Tellers
+            || Field(field)?.Type is FieldType.Text or FieldType.LongText or FieldType.File
+        );
 
     /// <summary>
     /// Reports what the form lacks as a whole while single fields are still wrong, so that the user corrects the form only once.

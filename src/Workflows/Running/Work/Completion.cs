@@ -48,10 +48,13 @@ internal sealed class Completion(Run run) : RunPart(run)
         )
             return rerouted;
         var formIsRight = errors.IsEmpty;
-        var settled = formIsRight ? step.Settle(context, data, errors) : null;
+        var wrongFields = errors.Fields;
+        var settled = formIsRight
+            ? step.Settle(context, data, errors)
+            : SettleDespiteErrors(step, context, data, errors);
         if (!formIsRight)
             step.Miss(context, data, errors);
-        if (settled is not null)
+        if (formIsRight && settled is not null)
             (data, settled) = Run.Scores.Measured(asked, data, settled);
         RefuseUnless(settled is not null || !errors.IsEmpty, Refusal.UnknownOutcome);
         if (
@@ -60,8 +63,9 @@ internal sealed class Completion(Run run) : RunPart(run)
         )
         {
             Run.FormChecks.CheckPapers(asked, outcome, done, data, errors);
-            if (formIsRight)
-                Run.FormChecks.Check(asked, outcome, done, data, errors, ends: settled?.Next is null);
+            // a meeting or a step in parts may yet turn out not to take place, or not to end
+            if (formIsRight || settled is not null || step is { Parts.IsEmpty: true, IsMeeting: false })
+                Run.FormChecks.Check(asked, outcome, done, data, errors, ends: settled?.Next is null, wrongFields);
         }
         Run.Involvement.CheckInvolved(asked, data, errors);
         done = done with { Passages = TypedPassages.Read(done.Passages, errors) };
@@ -79,6 +83,21 @@ internal sealed class Completion(Run run) : RunPart(run)
                 AtSitting = done.Sitting is null ? null : ItemResult.Of(settled),
             }
         );
+    }
+
+    /// <summary>
+    /// Computes the result of a wrong form, if it does not depend on the wrong fields. So a wrong count is reported together with a
+    /// forgotten teller. The form is refused all the same.
+    /// </summary>
+    private static Settled? SettleDespiteErrors(HumanStep step, StepContext context, JsonElement data, Errors errors)
+    {
+        var wrongFields = errors.Fields;
+        if (!wrongFields.All(step.SettlesWithout))
+            return null;
+        var ofResult = new Errors([]);
+        var settled = StepContext.Try(() => step.Settle(context, data, ofResult), out _);
+        errors.Add(ofResult.Without(path => wrongFields.Contains(Errors.FieldOf(path))));
+        return settled;
     }
 
     /// <summary>Returns the step's outcome. If only a part was finished, that part takes the place of the outcome.</summary>

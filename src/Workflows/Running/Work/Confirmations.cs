@@ -20,18 +20,16 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
         if (Value.At(data, SecondPerson).Whole is not { } id)
             return null;
         var person = new PersonId(id);
-        // this refusal has its own code, so it is returned alone, once nothing else is wrong
-        RefuseUnless(
-            person != By.Person || !errors.IsEmpty,
-            Refusal.At(
-                SecondPerson,
-                "second-person",
-                new(
-                    "Người xác nhận phải là người khác với người nhập kết quả.",
-                    "The second person must be somebody else than the one who enters the result."
-                )
-            )
-        );
+        if (person == By.Person)
+        {
+            var notOneself = new Text(
+                "Người xác nhận phải là người khác với người nhập kết quả.",
+                "The second person must be somebody else than the one who enters the result."
+            );
+            // alone, this refusal has its own code
+            RefuseUnless(!errors.IsEmpty, Refusal.At(SecondPerson, "second-person", notOneself));
+            errors.Add(SecondPerson, notOneself);
+        }
         if (person == Concerned && !step.ListsEverybody)
             errors.Add(
                 SecondPerson,

@@ -10,10 +10,18 @@ internal sealed class Errors(IEnumerable<KeyValuePair<string, ImmutableArray<Tex
 
     public bool IsEmpty => byPath.IsEmpty;
 
+    /// <summary>The ids of the fields that have an error, also in one of their rows.</summary>
+    public ImmutableHashSet<string> Fields => [.. byPath.Keys.Select(FieldOf)];
+
+    /// <summary>"tellers[0].member" belongs to the field "tellers".</summary>
+    public static string FieldOf(string path) => path.Split('.', '[')[0];
+
     public bool Has(string path) => byPath.ContainsKey(path);
 
     public void Add(string path, Text sentence) =>
         byPath = byPath.SetItem(path, [.. byPath.GetValueOrDefault(path, []), sentence]);
+
+    public void Add(Errors others) => byPath = byPath.SetItems(others.byPath);
 
     public Errors Without(Func<string, bool> isIgnored) => new(byPath.Where(error => !isIgnored(error.Key)));
 

@@ -133,7 +133,8 @@ internal sealed class FormChecks(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>Checks the form as a whole once its fields are valid: the drawn checks, and the reason for being late.</summary>
+    /// <summary>Checks the form as a whole: the drawn checks, and the reason for being late.</summary>
+    /// <param name="wrongFields">a check that reads one of these fields waits until it is corrected</param>
     /// <param name="ends">whether this form completes the step, so that no other part follows</param>
     internal void Check(
         HumanStep step,
@@ -141,9 +142,14 @@ internal sealed class FormChecks(Run run) : RunPart(run)
         CompleteWorkItem done,
         JsonElement data,
         Errors errors,
-        bool ends
+        bool ends,
+        ImmutableHashSet<string>? wrongFields = null
     )
     {
+        wrongFields ??= [];
+        // the rules and the deadlines depend on the day
+        if (step.EventDate is { } day && wrongFields.Contains(day))
+            return;
         var values = Values(step, data, outcome.Id);
         foreach (
             var check in step.Checks.Where(check =>
@@ -151,7 +157,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             )
         )
         {
-            if (check.Applied.Holds(values))
+            if (wrongFields.Overlaps(FieldsReadBy(check, step)) || check.Applied.Holds(values))
                 continue;
             var row = check.That.FailingRow(values);
             errors.Add(
@@ -170,6 +176,17 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             errors.Add(step.EventDate!, outside);
         if (ends)
             CheckLateness(step, data, done, errors);
+    }
+
+    private static IEnumerable<string> FieldsReadBy(Check check, HumanStep step)
+    {
+        var ofStep = $"{step.Id}.";
+        return check
+            .That.References.Where(reference => !reference.IsRule)
+            .SelectMany(reference => reference.Rows.Add(reference.Name))
+            .Append(check.Path)
+            .Select(path => path.StartsWith(ofStep, StringComparison.Ordinal) ? path[ofStep.Length..] : path)
+            .Select(Errors.FieldOf);
     }
 
     /// <summary>Returns a refusal if the case does not offer the outcome now.</summary>
