@@ -25,7 +25,11 @@ internal sealed partial class TemplateEngine
     private readonly TemplateTexts texts;
     private readonly bool isShipped;
     private readonly IHandlebars handlebars = Handlebars.Create(
-        new HandlebarsConfiguration { FormatterProviders = { new DottedLine() } }
+        new HandlebarsConfiguration
+        {
+            TextEncoder = new LineKeepingEncoder(),
+            FormatterProviders = { new DottedLine() },
+        }
     );
     private readonly ConcurrentDictionary<string, Lazy<Compiled>> ready = [];
     private readonly HashSet<string> parts = [];
