@@ -73,11 +73,16 @@ public sealed class GradedSheetTests : IAsyncLifetime
         var page = WebUtility.HtmlDecode(await secretary.GetAsync(Address("sitting")));
         page.ShouldContain("title=\"còn nhiệm vụ chậm hạn\"");
         var (head, came) = await HeadAsync("cell-vote");
-        var after = await SendAsync(
-            secretary,
-            "sitting",
-            [.. head, .. await VotesAsync(0, came - 1, 1, 0), .. await VotesAsync(1, null, 1, came - 2)]
-        );
+        (string, string)[] votes = [.. await VotesAsync(0, came - 1, 1, 0), .. await VotesAsync(1, null, 1, came - 2)];
+        var withoutTellers = head.Where(input => !input.Item1.StartsWith("f.tellers", StringComparison.Ordinal));
+
+        var refused = await SendAsync(secretary, "sitting", [.. withoutTellers, .. votes]);
+
+        var sheet = new AngleSharp.Html.Parser.HtmlParser().ParseDocument(refused);
+        sheet.QuerySelectorAll(".errors a").Length.ShouldBe(2, "the tellers, and the sum of one row");
+        sheet.QuerySelectorAll("#rows .wrong .name").Select(name => name.TextContent).ShouldBe(["Lê Thị Dung"]);
+        sheet.QuerySelectorAll("#rows details[open]").ShouldBeEmpty();
+        var after = await SendAsync(secretary, "sitting", [.. head, .. votes]);
         after.ShouldContain($"cộng các mức được {came - 1}, phải bằng {came} phiếu hợp lệ; đồng chí đếm lại.");
         await ConfirmAsync("sitting", 0);
         (await CaseAsync(0))

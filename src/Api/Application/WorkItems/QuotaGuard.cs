@@ -13,6 +13,9 @@ namespace Procedures.Api.Application.WorkItems;
 /// </summary>
 public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns, Views views)
 {
+    /// <summary>The code of the refusal of a row that is over the quota.</summary>
+    public const string OverQuota = "over-quota";
+
     /// <summary>Counts and writes under a lock, so that nobody else takes a place in the same list in between.</summary>
     /// <param name="write">receives the refusal of each command, or null if the command may be written</param>
     public async Task<T> WriteAsync<T>(
@@ -97,7 +100,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
                 await dryRuns.RefusalsOfAsync([.. over.Select(entry => commands[entry.At])])
             )
         )
-            refusals[at] = other ?? Refusal.At(GradedFields.Down, "over-quota", why);
+            refusals[at] = other ?? Refusal.At(GradedFields.Down, OverQuota, why);
         return refusals;
     }
 

@@ -78,7 +78,10 @@ internal static class TypedCases
                 wrong[keys.IndexOf(row.Key)] = refusal;
             else
                 saved++;
-        return (saved, wrong.Count == 0 ? FormErrors.None : SheetErrors.Of(sheet, wrong, language));
+        return (
+            saved,
+            wrong.Count == 0 ? FormErrors.None : new SheetErrors(sheet, wrong, FormErrors.None, language).AtFields
+        );
 
         bool IsMarked(BulkLineView line) =>
             sheet.Own.Any(field =>

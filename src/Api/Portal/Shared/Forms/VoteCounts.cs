@@ -70,6 +70,15 @@ internal static class VoteCounts
         bool IsEmpty(string id) => Word(id).Length == 0 && fields.Any(field => field.Id == id);
     }
 
+    /// <summary>Whether the error of a count only repeats that of a count from which it follows.</summary>
+    public static bool OnlyFollows(string path, Func<string, bool> isWrong) =>
+        path switch
+        {
+            Issued or Collected or Valid => isWrong(Present),
+            NoOpinion => isWrong(Present) || isWrong(For) || isWrong(Against),
+            _ => false,
+        };
+
     /// <summary>The count of votes in favour that the step prefills; null if it prefills none.</summary>
     public static FieldView? PresetIn(IEnumerable<FieldView> fields) =>
         fields.FirstOrDefault(field =>

@@ -71,7 +71,12 @@ public abstract class BulkCompletionPageBase : PortalPage
     private protected BulkCompletionView? Sheet { get; private set; }
     private protected Draft? Kept { get; private set; }
     private protected FormErrors Errors { get; private set; } = FormErrors.None;
-    private protected Dictionary<int, Refusal> Wrong { get; } = [];
+
+    /// <summary>Null: no row was refused.</summary>
+    private protected SheetErrors? Refused { get; private set; }
+
+    /// <summary>The errors for the top of the page.</summary>
+    private protected FormErrors ErrorsInShort => Refused?.Summary ?? Errors;
 
     /// <summary>The warnings to show before recording, by line. None of them blocks the line.</summary>
     private protected Dictionary<WorkItemKey, IReadOnlyList<string>> Warnings { get; private set; } = [];
@@ -85,11 +90,12 @@ public abstract class BulkCompletionPageBase : PortalPage
 
     /// <summary>The part with which the sitting continues when all rows are written.</summary>
     private protected SheetPartView? Next { get; private set; }
-    private protected string Back => Addresses.Local(From);
+    private protected string Back => From is null ? LastInbox.AddressOf(Http) : Addresses.Local(From);
     private protected int Open => Sheet!.Rows.Count(row => row.IsOpen);
 
     /// <summary>Whether any row has a result or an error to show.</summary>
-    private protected bool HasResults => Sheet!.Rows.Any(row => State(row).Length > 0) || Wrong.Count > 0;
+    private protected bool HasResults =>
+        Sheet!.Rows.Any(row => State(row).Length > 0) || Refused is { MarksLines: true };
     private protected int Written => Sent ?? Sheet!.Rows.Count(row => row.DoneBy == Viewer.Person);
     private protected IReadOnlyList<FieldView> Own => Sheet!.Trouble is null ? Sheet.Own : [];
     private protected bool AsksPapers =>
@@ -132,9 +138,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             return;
         }
         Warnings = await WarningsAsync(Typed);
-        await CheckAsync(LeftOver());
-        if (Wrong.Count > 0)
-            Errors = SheetErrors.Of(Sheet, Wrong, Language);
+        Show(await RefusalsOfAsync(LeftOver(), Typed), FormErrors.None);
         if (Typed is { } kept)
             Sheet = await MeasuredAsync(Sheet, kept);
         Quota = await CountAsync(Sheet);
@@ -244,31 +248,71 @@ public abstract class BulkCompletionPageBase : PortalPage
                     .Distinct(),
             ];
 
-    /// <summary>Checks what was typed for these rows against the current state, and collects the errors.</summary>
-    private async Task CheckAsync(int[] rows)
+    /// <summary>Checks what was typed for these rows against the current state.</summary>
+    /// <param name="typed">null: the rows' own drafts</param>
+    private async Task<Dictionary<int, Refusal>> RefusalsOfAsync(int[] rows, SheetForm? typed)
     {
-        if (Sheet!.Sheet is { } sheet && Typed is { } typed)
+        var refusals = new Dictionary<int, Refusal>();
+        if (Sheet!.Sheet is { } sheet && typed is not null)
         {
             var asked = rows.Select(at =>
                     (At: at, Request: typed.Request(Sheet.LineOf(Sheet.Rows[at]), Sheet.Rows[at]))
                 )
                 .Where(pair => pair.Request.PutOff is not null || !Sheet.LineOf(Sheet.Rows[pair.At]).IsAlone)
                 .ToArray();
-            foreach (
-                var (entry, refusal) in asked.Zip(
-                    await SheetActs.CheckAsync(Viewer, sheet, [.. asked.Select(request => request.Request)])
-                )
-            )
+            var answers = await SheetActs.CheckAsync(Viewer, sheet, [.. asked.Select(row => row.Request)]);
+            foreach (var (row, refusal) in asked.Zip(answers))
                 if (refusal is not null)
-                    Wrong[entry.At] = refusal;
-            return;
+                    refusals[row.At] = refusal;
+            return refusals;
         }
         foreach (var at in rows)
-            if (
-                await Acts.DraftedAsync(Viewer, Sheet.Rows[at].Key) is { } drafted
-                && await Acts.CheckAsync(Viewer, Sheet.Rows[at].Key, drafted) is { } refusal
-            )
-                Wrong[at] = refusal;
+        {
+            var row = Sheet.Rows[at];
+            var request = typed?.Completion(Sheet.LineOf(row), row) ?? await Acts.DraftedAsync(Viewer, row.Key);
+            if (request is not null && await Acts.CheckAsync(Viewer, row.Key, request) is { } refusal)
+                refusals[at] = refusal;
+        }
+        return refusals;
+    }
+
+    private void Show(Dictionary<int, Refusal> ofRows, FormErrors ofSheet)
+    {
+        Refused = ofRows.Count > 0 ? new SheetErrors(Sheet!, ofRows, ofSheet, Language) : null;
+        Errors = Refused?.AtFields ?? ofSheet;
+    }
+
+    /// <summary>The errors that stop all rows: a list over its quota, and an outcome that was not chosen.</summary>
+    private async Task<FormErrors> ErrorsOfSheetAsync(SheetForm typed)
+    {
+        var errors = FormErrors.None;
+        if (Sheet!.Sheet is not null && await CountAsync(typed.Filled()) is { Refuses: true, IsOver: true } over)
+        {
+            Quota = over;
+            foreach (var refusal in over.Groups.Select(group => group.Refusal).OfType<string>())
+                errors = errors.With("quota", refusal);
+        }
+        return LacksOutcome(typed)
+            ? errors.With("outcome", T("Đồng chí chọn kết quả.", "Choose the outcome."))
+            : errors;
+    }
+
+    private bool LacksOutcome(SheetForm typed) =>
+        Sheet!.Outcomes.Count > 0
+        && typed.Outcome is null
+        && Sheet.Lines.Any(line =>
+            line is { IsOpen: true, Item.FindsOutcome: false }
+            && typed.IsTaken(line)
+            && typed.Of("outcome", line) is null
+        );
+
+    /// <summary>Nothing is written. The rows are checked all the same, so that the user corrects the sheet only once.</summary>
+    private async Task RefuseSheetAsync(SheetForm typed, IEnumerable<int> rows, FormErrors ofSheet)
+    {
+        var withOutcome = LacksOutcome(typed) ? typed.WithOutcome(Sheet!.Outcomes[0].Id) : typed;
+        var refusals = await RefusalsOfAsync([.. rows.Take(MostRowsWithErrors)], withOutcome);
+        Show(refusals.Where(row => row.Value.Code != QuotaGuard.OverQuota).ToDictionary(), ofSheet);
+        Sheet = typed.Filled();
     }
 
     private protected string Address(IEnumerable<WorkItemKey> items, string? left = null) =>
@@ -295,42 +339,21 @@ public abstract class BulkCompletionPageBase : PortalPage
         var typed = Typed = await WithUsualAnswersAsync(new SheetForm(Sheet, Posted), act);
         if (Sheet.Sheet is { } sheet && await ActAsync(sheet, typed, act))
             return;
-        if (Sheet.Sheet is not null && await CountAsync(typed.Filled()) is { Refuses: true, IsOver: true } over)
-        {
-            Errors = new(
-                "",
-                new Dictionary<string, IReadOnlyList<string>>
-                {
-                    ["quota"] = [.. over.Groups.Select(group => group.Refusal).OfType<string>()],
-                }
-            );
-            (Sheet, Quota) = (typed.Filled(), over);
-            return;
-        }
-        if (
-            Sheet.Outcomes.Count > 0
-            && typed.Outcome is null
-            && Sheet.Lines.Any(line =>
-                line is { IsOpen: true, Item.FindsOutcome: false }
-                && typed.IsTaken(line)
-                && typed.Of("outcome", line) is null
-            )
-        )
-        {
-            Errors = FormErrors.At("outcome", T("Đồng chí chọn kết quả.", "Choose the outcome."));
-            Sheet = typed.Filled();
-            return;
-        }
-        // a warning must come before recording: the page is shown once more, and its warnings then count as seen
-        if ((await WarningsAsync(typed)).Keys.Any(line => PostedWord(SheetForm.Name("warned", line)) is null))
-        {
-            Go(Addresses.With(Here, ("from", From)));
-            return;
-        }
         var rows = Sheet
             .Rows.Index()
             .Where(row => row.Item.IsOpen && typed.IsSent(Sheet.LineOf(row.Item), row.Item))
             .ToArray();
+        if (await ErrorsOfSheetAsync(typed) is { Any: true } ofSheet)
+        {
+            await RefuseSheetAsync(typed, rows.Select(row => row.Index), ofSheet);
+            return;
+        }
+        // a warning must come before recording: the page is shown once more, with its errors, and its warnings then count as seen
+        if ((await WarningsAsync(typed)).Keys.Any(line => PostedWord(SheetForm.Name("warned", line)) is null))
+        {
+            Go(Addresses.With(Here, ("left", All), ("from", From)));
+            return;
+        }
         var left = (Sheet.Sheet is { } drawn ? await WriteAsync(drawn, typed, rows) : await WriteEachAsync(typed, rows))
             .Order()
             .ToArray();

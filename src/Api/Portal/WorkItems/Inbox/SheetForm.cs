@@ -216,6 +216,9 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
         return new(sheet, new FormCollection(typed));
     }
 
+    public SheetForm WithOutcome(string outcome) =>
+        new(sheet, new FormCollection(new Dictionary<string, StringValues>(form) { ["outcome"] = outcome }));
+
     /// <summary>
     /// Returns the form with rows moved to the next lower grade. It sets the "down" field of a vote, or selects the lower grade if grades
     /// are chosen directly.
