@@ -125,6 +125,76 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
         returned.TextOf(".background[open]").ShouldNotBeNull().ShouldContain("Báo cáo chưa có chữ ký");
     }
 
+    [Fact]
+    public async Task A_forgotten_chair_and_a_wrong_count_are_reported_together()
+    {
+        var page = await OpenAsync(await BeginAsync("admission"), "cell-vote");
+        await page.ActAsync("example");
+        page.Type("f.chair");
+        page.Type("f.against", "3");
+
+        await page.ActAsync("send");
+
+        WrongFields(page).ShouldBe(["#f-chair", "#f-valid"], page.Errors);
+    }
+
+    [Fact]
+    public async Task A_forgotten_number_present_is_one_error_although_the_ballots_follow_from_it()
+    {
+        var page = await OpenAsync(await BeginAsync("admission"), "cell-vote");
+        await page.ActAsync("example");
+        page.Type("f.present");
+
+        await page.ActAsync("send");
+
+        WrongFields(page).ShouldBe(["#f-present"], page.Errors);
+    }
+
+    [Fact]
+    public async Task A_photo_stays_in_view_after_an_error_and_when_its_paper_is_folded()
+    {
+        var page = await OpenAsync(await BeginAsync("admission"), "application");
+        var step = page.Address;
+        await page.PressAsync(page.Find(".lacking .camera")!);
+        await page.UploadAsync(page.Find("form button.main")!, "%PDF-1.4\n%%EOF"u8.ToArray());
+        await page.OpenAsync(step);
+
+        await page.ActAsync("send");
+
+        page.Errors.ShouldNotBeNull();
+        PhotosInView().ShouldBe(1);
+        await page.ActAsync("example");
+        page.All(".lacking").ShouldBeEmpty();
+        PhotosInView().ShouldBe(1);
+
+        int PhotosInView() => page.All("a[href^='/files/']").Count(link => link.Closest("details:not([open])") is null);
+    }
+
+    [Fact]
+    public async Task After_a_step_the_inbox_keeps_its_filter_and_offers_the_next_item()
+    {
+        const string filtered = "/work?step=admission%2Fcell-committee-check";
+        var first = await OpenAsync(await BeginAsync("admission"), "cell-committee-check");
+        var second = (await walker.StartAsync(procedure.Drawing, procedure.Demo, "Người Mẫu Hai")).ShouldNotBeNull();
+        var page = await OpenAsync(second, "cell-committee-check");
+        var step = page.Address;
+        await page.OpenAsync(filtered);
+        await page.OpenAsync(step);
+        page.Find(".trail a")!.GetAttribute("href").ShouldBe(filtered);
+        await page.PressAsync(page.Find("[data-day]")!);
+        page.Type("f.place", "Nhà văn hóa");
+
+        await page.ActAsync("send");
+
+        page.All(".next-in-inbox a").Select(link => link.GetAttribute("href")).ShouldBe([first.Address, filtered]);
+        await page.OpenAsync("/work");
+        await page.OpenAsync(first.Address);
+        page.Find(".trail a")!.GetAttribute("href").ShouldBe("/work");
+    }
+
+    private static string?[] WrongFields(Screen page) =>
+        [.. page.All(".errors a").Select(link => link.GetAttribute("href")).Distinct()];
+
     private async Task<CaseId> BeginAsync(string id)
     {
         procedure = new ShippedProcedure(id, office.Reference);

@@ -78,8 +78,8 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
                     Buffer = scan,
                 }
             );
-        await official.PressAsync("Lưu nháp");
-        var kept = page.GetByRole(AriaRole.Link, new() { Name = "1 tệp" });
+        await official.PressInMenuAsync("Lưu nháp");
+        var kept = page.GetByRole(AriaRole.Link, new() { Name = "Tệp đã gửi 1" });
         await LookAsync(page);
         var download = await page.APIRequest.GetAsync((await kept.GetAttributeAsync("href"))!);
         (await download.BodyAsync()).ShouldBe(scan);

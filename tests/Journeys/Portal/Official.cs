@@ -124,6 +124,13 @@ internal sealed class Official(IPage page, string url)
         await page.LoadedAsync();
     }
 
+    /// <summary>Presses a button in the menu below a step's form.</summary>
+    public async Task PressInMenuAsync(string button)
+    {
+        await page.Locator(".other-acts > summary").ClickAsync();
+        await PressAsync(button);
+    }
+
     /// <summary>On a shared sheet, the outcome for all rows.</summary>
     public Task ChooseFirstOutcomeAsync() => page.Locator("input[name=outcome][type=radio]").First.CheckAsync();
 

@@ -45,7 +45,7 @@ public sealed class StepJourney(Browser browser, DemoApp app) : IClassFixture<De
         var id = await official.StartAdmissionAsync("Người xin vào Đảng 102");
         await official.OpenAsync(await official.ItemAsync(id));
         await page.GetByLabel("Nơi cư trú", new() { Exact = true }).FillAsync("Thôn 2");
-        await official.PressAsync("Lưu nháp");
+        await official.PressInMenuAsync("Lưu nháp");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã lưu nháp");
         await page.GotoAsync("/work");
         await official.OpenAsync(await official.ItemAsync(id));

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Sittings;
 using Procedures.Api.Application.Viewing;
@@ -105,6 +106,19 @@ public sealed class WorkItemQueries(
                     .Select(AgendaLines.Of),
             ],
         };
+    }
+
+    /// <summary>Returns the dossier lines of a work item with all their photos. Only the case's history has those.</summary>
+    public async Task<IReadOnlyList<DossierLineView>> DossierWithScansAsync(Viewer viewer, WorkItemView item)
+    {
+        var found = await cases.FindAsync(viewer.ForReads(), WorkItemKey.Parse(item.Id, null).Case);
+        if (found is null)
+            return item.Dossier;
+        var scans = ScannedPapers.In(found.Entries);
+        return
+        [
+            .. item.Dossier.Select(line => line with { Scans = [.. line.Scans ?? [], .. scans.OnDossier(line.Code)] }),
+        ];
     }
 
     /// <summary>Whether the form would refuse the case's own organisation in this field.</summary>

@@ -31,6 +31,21 @@ public sealed record FormErrors(string Summary, IReadOnlyDictionary<string, IRea
             },
         };
 
+    /// <summary>Adds the other errors of the paths that have none yet.</summary>
+    public FormErrors And(FormErrors? other) =>
+        this with
+        {
+            ByPath = new OrderedDictionary<string, IReadOnlyList<string>>(
+                ByPath.UnionBy((other ?? None).ByPath, error => error.Key)
+            ),
+        };
+
+    public FormErrors Without(Func<string, bool> isLeftOut) =>
+        this with
+        {
+            ByPath = new OrderedDictionary<string, IReadOnlyList<string>>(ByPath.Where(error => !isLeftOut(error.Key))),
+        };
+
     /// <summary>Sorts the errors in the order of the page: the dossier, the fields row by row, then the outcome and the comment.</summary>
     public FormErrors InOrderOf(IReadOnlyList<FieldView> fields) =>
         this with

@@ -22,6 +22,15 @@ public abstract class StepPageBase : PortalPage
     /// <summary>A value of <see cref="Checked"/>: only the rows of one list are checked.</summary>
     private const string OnlyRows = "rows";
 
+    private static readonly string[] WhatLinesShare =
+    [
+        VoteSheetFields.MeetingDate,
+        VoteSheetFields.Chair,
+        VoteSheetFields.MinutesTaker,
+        MeetingFields.Roll,
+        MeetingFields.Lines,
+    ];
+
     [Parameter]
     public string Id { get; set; } = "";
 
@@ -154,17 +163,13 @@ public abstract class StepPageBase : PortalPage
         var filled = await RowUploads.ReadAsync(data, View.Form.Fields, Posted, Language);
         typed = typed with { Data = filled.Data };
         if (filled.Errors.Any)
-            wrongFiles = filled.Errors with
-            {
-                ByPath = filled
-                    .Errors.ByPath.UnionBy((wrongFiles ?? FormErrors.None).ByPath, error => error.Key)
-                    .ToDictionary(),
-            };
+            wrongFiles = filled.Errors.And(wrongFiles);
         var act = PostedStep.ActOf(Posted) ?? "recheck";
         if (wrongFiles is not null && (await Acts.SaveDraftAsync(Viewer, Key, typed.Draft)).Saved is not null)
         {
             // the files that were good are in the draft now
-            Refuse(wrongFiles, form: FormCollection.Empty);
+            var ofForm = act == "send" ? await WrongAsync(typed.Completion, typed.Dossier) : null;
+            Refuse(wrongFiles.And(ofForm), form: FormCollection.Empty);
             return;
         }
         // whichever button came with a file, its rows are shown before anything is sent
@@ -290,13 +295,16 @@ public abstract class StepPageBase : PortalPage
                 "outcome",
                 T("Đề nghị chọn kết quả của bước này.", "Choose the outcome of this step.")
             );
-        var errors = await Acts.CheckAsync(Viewer, Key, request) is { } refusal
+        var ofForm = await Acts.CheckAsync(Viewer, Key, request) is { } refusal
             ? FormErrors.Of(refusal, Language)
             : FormErrors.None;
+        var errors = ofForm.Without(path => VoteCounts.OnlyFollows(path, ofForm.Concern));
         foreach (var (code, line) in dossier)
             if (line.PaperDate is { } text && PostedForm.ParseDate(text) is null)
                 errors = errors.With($"dossier.{code}", $"{code}: {T(TypedDay.Wrong(text))}");
-        if (!errors.Any && View is { Lines.Count: > 0 } meeting && request is { Outcome: null, Data: { } said })
+        // the lines of an agenda take their day and their people from the meeting, so they would repeat those errors
+        var isMeetingKnown = !errors.Any || errors.ByPath.Count > 0 && !WhatLinesShare.Any(errors.Concern);
+        if (isMeetingKnown && View is { Lines.Count: > 0 } meeting && request is { Outcome: null, Data: { } said })
             foreach (var (path, sentence) in await Agenda.WrongAsync(Viewer, meeting, said, Language))
                 errors = errors.With(path, T(sentence));
         if (!errors.Any && View?.Sitting is { Items: not null } or { Waiting: not null })
