@@ -7,6 +7,8 @@ internal sealed class FormProbes(Screen page, Work work, Log log)
 {
     public const string Optional = "(không bắt buộc)";
 
+    private const int MostMistakes = 4;
+
     /// <summary>Saving the untouched form takes no field away.</summary>
     public async Task TryUnfilledAsync()
     {
@@ -43,6 +45,28 @@ internal sealed class FormProbes(Screen page, Work work, Log log)
         await page.OpenAsync(work.Address);
         foreach (var lost in before.Except(page.Filled()))
             log.Fault("the draft loses what was typed", lost.Key);
+    }
+
+    /// <summary>Forgets the first answer that the filled form demands, and then gives it again.</summary>
+    /// <returns>the page before, and the page with the error; null if the form demands none of its first answers</returns>
+    public async Task<(string Filled, string Refused)?> TryOneMistakeAsync()
+    {
+        var filled = page.Html;
+        var answers = page.Filled().ToLookup(entry => entry.Key, entry => entry.Value);
+        var inView = page.All("[name^='f.']:not([type=hidden], [type=radio], [readonly], [disabled])")
+            .Where(input => input.Closest("[hidden], details:not([open])") is null)
+            .Select(input => input.GetAttribute("name")!)
+            .Where(answers.Contains)
+            .Distinct();
+        foreach (var name in inView.Take(MostMistakes).ToArray())
+        {
+            page.Type(name);
+            var refused = await ErrorsAsync() is null ? null : page.Html;
+            page.Type(name, [.. answers[name]]);
+            if (refused is not null)
+                return (filled, refused);
+        }
+        return null;
     }
 
     public async Task TryWithoutOptionalAsync()

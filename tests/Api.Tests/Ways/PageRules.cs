@@ -11,6 +11,13 @@ namespace Procedures.Api.Tests.Ways;
 /// <summary>What must hold on the pages of every procedure.</summary>
 internal static partial class PageRules
 {
+    /// <summary>Wherever a page shows this text, it must show two lines.</summary>
+    public const string TwoLines = "Ý thứ nhất\nÝ thứ hai";
+
+    /// <summary>The elements in which the style sheet keeps line breaks.</summary>
+    private const string KeepsLines =
+        "textarea, .lines, .summary dd, .facts dd, .opinions p, :is(.paper, .talk) .words, .changes :is(del, ins)";
+
     public static void OfEveryPage(Screen page, Log log)
     {
         log.Pages++;
@@ -20,6 +27,8 @@ internal static partial class PageRules
         {
             if (RawCode().IsMatch(text.Data))
                 log.Fault("a raw id or code", Screen.Words(text));
+            if (JoinsTwoLines(text))
+                log.Fault("a typed line break is lost", $"{text.ParentElement?.OuterHtml} at {page.Address}");
         }
         foreach (var name in page.All(".picked strong, option[selected]"))
         {
@@ -33,6 +42,11 @@ internal static partial class PageRules
                 log.Fault("an error points at no visible field", $"{link.GetAttribute("href")} {link.TextContent}");
         }
     }
+
+    private static bool JoinsTwoLines(IText text) =>
+        text.Data.Contains(TwoLines, StringComparison.Ordinal)
+            ? text.ParentElement?.Closest(KeepsLines) is null
+            : text.Data.Contains(TwoLines.Replace('\n', ' '), StringComparison.Ordinal);
 
     public static void BeforeDeciding(Screen page, Work work, Log log)
     {

@@ -18,11 +18,28 @@ internal sealed class StepPages(string procedure)
 
     public void Keep(Work work, Screen? page)
     {
-        var name = string.Join('.', work.Form.Split(['/', ' '], StringSplitOptions.RemoveEmptyEntries));
+        var name = NameOf(work);
         if (page is null || work.Case.Procedure != procedure || !pages.TryAdd(name, (work, FieldsShown(page))))
             return;
-        Directory.CreateDirectory(Folder);
-        File.WriteAllText(Path.Combine(Folder, $"{name}.html"), $"<!DOCTYPE html>{page.Html}");
+        Save(Folder, name, page.Html);
+    }
+
+    /// <summary>Saves a filled page, and the same page after it was sent with one mistake.</summary>
+    public void KeepMistake(Work work, string filled, string refused)
+    {
+        if (work.Case.Procedure != procedure)
+            return;
+        Save(Path.Combine(Folder, "filled"), NameOf(work), filled);
+        Save(Path.Combine(Folder, "refused"), NameOf(work), refused);
+    }
+
+    private static string NameOf(Work work) =>
+        string.Join('.', work.Form.Split(['/', ' '], StringSplitOptions.RemoveEmptyEntries));
+
+    private static void Save(string folder, string name, string html)
+    {
+        Directory.CreateDirectory(folder);
+        File.WriteAllText(Path.Combine(folder, $"{name}.html"), $"<!DOCTYPE html>{html}");
     }
 
     /// <summary>A group of radio buttons is one field. Folded fields and rows of people do not count.</summary>

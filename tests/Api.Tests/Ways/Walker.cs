@@ -30,6 +30,12 @@ internal sealed class Walker(WalkedOffice office, Log log)
     /// <summary>Is shown every form before the walker fills it in.</summary>
     public Action<Work, Screen?> OnArrival { get; set; } = (_, _) => { };
 
+    /// <summary>Is shown every form as HTML twice: filled in, and after it was sent with one mistake.</summary>
+    public Action<Work, string, string>? OnMistake { get; init; }
+
+    /// <summary>Types two lines into the comment and into every long text of the example, and reads the papers too.</summary>
+    public bool TypesLines { get; init; }
+
     /// <summary>False: a <see cref="Newcomer"/> fills in the forms, and takes only the straight way.</summary>
     public bool HasExamples { get; init; } = true;
 
@@ -202,6 +208,8 @@ internal sealed class Walker(WalkedOffice office, Log log)
         if (log.Probed.Add(work.Form))
             await ProbeAsync(page, work);
         await FillAsync(page, work, turn);
+        if (TypesLines)
+            page.TypeAll("textarea:not(:empty), textarea[name=comment]", PageRules.TwoLines);
         return await SendAsync(page);
     }
 
@@ -228,6 +236,8 @@ internal sealed class Walker(WalkedOffice office, Log log)
         await probes.TryUnfilledAsync();
         await FillAsync(page, work, Turn.Straight);
         await probes.TryRowsAndDraftAsync();
+        if (OnMistake is { } show && await probes.TryOneMistakeAsync() is var (filled, refused))
+            show(work, filled, refused);
         await probes.TryWithoutOptionalAsync();
         await office.ReturnToAsync(untouched);
         await page.OpenAsync(work.Address);
@@ -314,7 +324,12 @@ internal sealed class Walker(WalkedOffice office, Log log)
         foreach (var tab in (string[])["content", "dossier", "votes", "papers", "history"])
         {
             log.Step = $"{found.State.Procedure}/tab {tab}";
-            await OpenAsync(reader, $"/cases/{id}?tab={tab}");
+            var page = await OpenAsync(reader, $"/cases/{id}?tab={tab}");
+            if (!TypesLines || tab != "papers")
+                continue;
+            var papers = page.All($"a[href^='/cases/{id}/papers/']").Select(link => link.GetAttribute("href")!);
+            foreach (var paper in papers.Where(address => address.Count(sign => sign == '/') == 4).Distinct())
+                await OpenAsync(reader, paper);
         }
     }
 

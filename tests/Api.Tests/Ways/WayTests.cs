@@ -38,7 +38,7 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
         var procedure = new ShippedProcedure(id, office.Reference);
         var log = new Log { Way = "the demo" };
         var pages = new StepPages(id);
-        var walker = new Walker(office, log) { OnArrival = pages.Keep };
+        var walker = new Walker(office, log) { OnArrival = pages.Keep, OnMistake = pages.KeepMistake };
 
         var demo = procedure.Demo;
         await office.BeginAsync(demo, procedure.Drawing);
@@ -51,6 +51,24 @@ public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
 
         CheckWeight(id, pages, log);
         log.Report("main-ways", $"{id}\t{log.Sent}\t{log.Pages}");
+    }
+
+    public static IEnumerable<TheoryDataRow<string>> WaysWithLongTexts =>
+        [new("cell-meeting"), .. CustomersProcedures.Select(row => row.WithTrait("part", "ways"))];
+
+    [Theory, MemberData(nameof(WaysWithLongTexts))]
+    public async Task Typed_line_breaks_are_kept_on_every_page_and_paper_of_a_case(string id)
+    {
+        var procedure = new ShippedProcedure(id, office.Reference);
+        var log = new Log { Way = "two lines" };
+        var walker = new Walker(office, log) { TypesLines = true };
+        await office.BeginAsync(procedure.Demo, procedure.Drawing);
+
+        var @case = (await walker.StartAsync(procedure.Drawing, procedure.Demo)).ShouldNotBeNull();
+        await walker.CarryAsync(@case);
+        await walker.ReadCaseAsync(@case);
+
+        log.Faults.ShouldBeEmpty();
     }
 
     [Theory, MemberData(nameof(Shipped)), Trait("part", "outcomes")]

@@ -12,11 +12,15 @@ internal sealed class RatingWalk(Official official, string pictures)
 
     private readonly List<WeighedStep> sheets = [];
 
+    /// <summary>Filled by the walk: each sheet after one mistake.</summary>
+    public List<ErrorWeight> Errors { get; } = [];
+
     private IPage Page => official.Page;
 
     public async Task<List<WeighedStep>> WalkAsync()
     {
         await OpenAsync(Accounts.CellSecretary, "cell-papers");
+        await SendWrongAsync("self-review-empty");
         await DoSheetAsync("self-review", EnterPointsAsync);
         await DoSheetAsync("proposal");
         await DoSheetAsync("votes", EnterVotesAsync);
@@ -56,7 +60,9 @@ internal sealed class RatingWalk(Official official, string pictures)
         ];
         foreach (var (field, value) in meeting)
             await thumb.FillAsync(Page.Locator($"[name='f.{field}']"), value);
+        await SendWrongAsync("votes-empty");
         await thumb.TryTapAsync("[data-usual-votes]");
+        await ForgetTellersAsync();
         await OpenRowAsync(thumb, Excellent);
         await thumb.FillAsync(Box(Excellent, "votes.good"), "5");
         await OpenRowAsync(thumb, Weak);
@@ -65,6 +71,27 @@ internal sealed class RatingWalk(Official official, string pictures)
         await Assertions.Expect(Box(Excellent, "votes.excellent")).ToHaveValueAsync("12");
         await Assertions.Expect(Box(Weak, "votes.completed")).ToHaveValueAsync("14");
         await Assertions.Expect(Page.Locator(".totals")).ToContainTextAsync("Đã ghi 22/22");
+    }
+
+    private async Task ForgetTellersAsync()
+    {
+        ILocator Teller(int row) => Page.Locator($"[name='f.tellers[{row}].member']");
+        string[] tellers = [await Teller(0).InputValueAsync(), await Teller(1).InputValueAsync()];
+        foreach (var (row, _) in tellers.Index())
+            await Teller(row).SelectOptionAsync("");
+        await SendWrongAsync("votes-without-tellers");
+        foreach (var (row, teller) in tellers.Index())
+            await Teller(row).SelectOptionAsync(teller);
+    }
+
+    /// <summary>Sends a sheet of which no row can be written. These taps do not count.</summary>
+    private async Task SendWrongAsync(string name)
+    {
+        var before = await ErrorWeight.HeightOfAsync(Page);
+        await Page.LeaveAsync(() => Page.Locator("button[value=send]").ClickAsync());
+        await Assertions.Expect(Page.Locator(".errors")).ToContainTextAsync("22 hồ sơ chưa ghi được");
+        await Page.ScreenshotAsync(new() { Path = Path.Combine(pictures, $"rating-{name}.png"), FullPage = true });
+        Errors.Add(new(name, before, await ErrorWeight.HeightOfAsync(Page)));
     }
 
     private async Task OpenAsync(string user, string sheet)

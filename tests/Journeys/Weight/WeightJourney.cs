@@ -25,6 +25,7 @@ public sealed class WeightJourney(Browser browser)
     ];
 
     private static readonly string Results = Path.Combine(Repository.Root, "artifacts", "weight");
+    private static readonly string Saved = Path.Combine(Repository.Root, "artifacts", "step-pages");
 
     [Fact]
     public async Task One_admission_shows_the_secretary_few_fields_and_words()
@@ -61,11 +62,14 @@ public sealed class WeightJourney(Browser browser)
         await RatingYearJourney.LaunchAsync(onlooker);
         var official = await Official.AtAsync(browser, app.Url, Widths.Phone);
 
-        var sheets = await new RatingWalk(official, Results).WalkAsync();
+        var walk = new RatingWalk(official, Results);
+
+        var sheets = await walk.WalkAsync();
 
         Report("rating", sheets);
         sheets.Sum(sheet => sheet.Taps.Length).ShouldBeLessThanOrEqualTo(30);
         sheets.Max(sheet => sheet.Weight.Row).ShouldBeInRange(1, 72);
+        ShouldStayLight("rating-errors", walk.Errors);
     }
 
     /// <summary>The walker of <c>WayTests</c> has saved the pages, earlier in this part.</summary>
@@ -73,13 +77,9 @@ public sealed class WeightJourney(Browser browser)
     public async Task No_step_page_of_any_procedure_is_tall()
     {
         await using var app = await DemoApp.StartAsync();
-        var page = await browser.NewPageAsync(app.Url, Widths.Phone);
-        var saved = Path.Combine(Repository.Root, "artifacts", "step-pages");
-        await page.RouteAsync("**/saved/*", route =>
-            route.FulfillAsync(new() { Path = Path.Combine(saved, route.Request.Url.Split('/')[^1]) })
-        );
+        var page = await PageForSavedAsync(app);
         var pages = new List<WeighedStep>();
-        foreach (var file in Directory.GetFiles(saved).Select(Path.GetFileName).Order())
+        foreach (var file in Directory.GetFiles(Saved).Select(Path.GetFileName).Order())
         {
             await page.GotoAsync($"/saved/{file}");
             pages.Add(new(Path.GetFileNameWithoutExtension(file)!, await PageWeight.OfAsync(page), []));
@@ -90,6 +90,45 @@ public sealed class WeightJourney(Browser browser)
         int[] heights = [.. ofNine.Select(step => step.Weight.Height).Order()];
         heights[heights.Length / 2].ShouldBeLessThanOrEqualTo(1_500);
         pages.Where(step => step.Weight.Height > 2_200).Select(step => step.Name).ShouldBeEmpty();
+    }
+
+    /// <summary>The walker has saved each page twice: filled in, and after it was sent without one answer.</summary>
+    [Fact]
+    public async Task No_step_page_of_any_procedure_grows_much_after_one_error()
+    {
+        await using var app = await DemoApp.StartAsync();
+        var page = await PageForSavedAsync(app);
+        var errors = new List<ErrorWeight>();
+        foreach (var file in Directory.GetFiles(Path.Combine(Saved, "refused")).Select(Path.GetFileName).Order())
+        {
+            await page.GotoAsync($"/saved/filled/{file}");
+            var before = await ErrorWeight.HeightOfAsync(page);
+            await page.GotoAsync($"/saved/refused/{file}");
+            errors.Add(new(Path.GetFileNameWithoutExtension(file)!, before, await ErrorWeight.HeightOfAsync(page)));
+        }
+
+        ShouldStayLight("step-errors", errors);
+    }
+
+    /// <summary>A tab that finds the saved pages under <c>/saved</c>, and their styles and scripts in the host.</summary>
+    private async Task<IPage> PageForSavedAsync(AppHost app)
+    {
+        var page = await browser.NewPageAsync(app.Url, Widths.Phone);
+        await page.RouteAsync("**/saved/**", route =>
+            route.FulfillAsync(new() { Path = Path.Combine(Saved, route.Request.Url.Split("/saved/")[^1]) })
+        );
+        return page;
+    }
+
+    private static void ShouldStayLight(string name, List<ErrorWeight> errors)
+    {
+        var lines = errors.Select(error =>
+            FormattableString.Invariant($"{error.Name}\t{error.Before}\t{error.After}\t{error.Growth:0.00}")
+        );
+        Directory.CreateDirectory(Results);
+        File.WriteAllLines(Path.Combine(Results, $"{name}.tsv"), lines.Prepend("page\tbefore\tafter\tgrowth"));
+        errors.ShouldNotBeEmpty();
+        errors.Where(error => error.Growth > ErrorWeight.MostGrowth).ShouldBeEmpty();
     }
 
     /// <summary>The secretary does his steps on the screen. The steps of others are done over the API.</summary>
