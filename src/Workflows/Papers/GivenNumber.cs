@@ -9,6 +9,11 @@ public sealed record GivenNumber(string Number, DateOnly Date)
 {
     private const int Longest = 40;
 
+    /// <summary>
+    /// The signed file is that of the step's lapsed paper, so that paper's number was mistyped if it differs from this one.
+    /// </summary>
+    public bool IsOfLapsedPaper { get; init; }
+
     /// <summary>Why the book cannot record the number; null if it can.</summary>
     internal Text? WrongIn(PaperBook book, Facts facts)
     {

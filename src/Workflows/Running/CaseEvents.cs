@@ -363,6 +363,9 @@ public sealed record PaperIssued(IssuedPaper Paper, string Series, int Year) : C
     /// <summary>It corrects an earlier paper of the same code. Later steps go on citing that one.</summary>
     public PaperAmendment? Amends { get; init; }
 
+    /// <summary>A lapsed paper of the case that another system had numbered, and that is entered again. This one takes its line in the book.</summary>
+    public IssuedPaper? Replaces { get; init; }
+
     public override CaseState ApplyTo(CaseState @case) =>
         Amends is not null
             ? @case

@@ -170,6 +170,7 @@ public sealed record IssuedDocument(
             else if (
                 context.Given?.WrongIn(book, context.Facts) is { } wrong
                 && !IsSamePaper(context, book, number, date ?? context.On)
+                && !IsOwnNumber(context, book, number)
             )
                 errors.Add(path, wrong);
             else if (
@@ -189,6 +190,7 @@ public sealed record IssuedDocument(
             else if (
                 Stands(context, book, number, NumberStanding.Taken)
                 && !IsSamePaper(context, book, number, date ?? context.On)
+                && !IsOwnNumber(context, book, number)
             )
             {
                 var next = PaperNumbers.Written(context.Facts.NextPaperNumber(book), book.Series);
@@ -211,6 +213,7 @@ public sealed record IssuedDocument(
     private PaperIssued Issue(StepContext context, string number, DateOnly on)
     {
         var book = BookOf(context, on);
+        var isEnteredAgain = context.Given is { IsOfLapsedPaper: true } || IsOwnNumber(context, book, number);
         return new PaperIssued(new IssuedPaper(Code, number, on, book.Issuer, context.Step.Id), book.Series, on.Year)
         {
             Term = book.IsOfTerm ? book.Begins : 0,
@@ -218,8 +221,23 @@ public sealed record IssuedDocument(
             Held =
                 (NumberField is not null || context.Given is not null)
                 && Stands(context, book, number, NumberStanding.Held),
+            Replaces = isEnteredAgain ? LapsedPaper(context, book) : null,
         };
     }
+
+    /// <summary>The paper that this step issued last, if it has lapsed. A list never lapses in the book, because other cases share it.</summary>
+    private IssuedPaper? LapsedPaper(StepContext context, PaperBook book)
+    {
+        var last = context.Case.Papers.LastOrDefault(paper => paper.Code == Code && paper.Step == context.Step.Id);
+        return !List && last is { Lapsed: true } && last.Issuer == book.Issuer ? last : null;
+    }
+
+    /// <summary>Whether another system has given this number, and the book has it for the step's own lapsed paper.</summary>
+    private bool IsOwnNumber(StepContext context, PaperBook book, string number) =>
+        context.Given is not null
+        && LapsedPaper(context, book) is { } lapsed
+        && PaperNumbers.AreSame(lapsed.Number, number, book.Series)
+        && BookOf(context, lapsed.Date) == book;
 
     /// <summary>
     /// Checks whether the number has this standing in the register. A number that was issued after this step read the next number is

@@ -74,6 +74,60 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
     }
 
     [Fact]
+    public async Task A_number_or_a_day_that_the_file_has_as_text_must_be_typed_as_it_is_there()
+    {
+        var paper = await host.NoticeAsync();
+        var numbered = (await HandOutAsync(paper))
+            .Replace("<span class=\"gap\"></span>-TB", "14-TB", StringComparison.Ordinal)
+            .Replace("ngày …… tháng …… năm ……", "ngày 05 tháng 01 năm 2026", StringComparison.Ordinal);
+        var file = await SignedAsync(numbered);
+        var ofOtherDay = await SignedAsync(numbered.Replace("ngày 05", "ngày 04", StringComparison.Ordinal));
+
+        var refused = await TakeBackAsync(paper, ofOtherDay, "15").ProblemAsync(422, "invalid");
+
+        refused.GetProperty("errors").Texts("number").ShouldHaveSingleItem().ShouldContain("ghi số 14");
+        refused.GetProperty("errors").Texts("date").ShouldHaveSingleItem().ShouldContain("04/01/2026");
+        NumberIn(await TakeBackAsync(paper, file, "14").JsonAsync()).ShouldBe("14-TB/ĐU");
+    }
+
+    [Theory]
+    [InlineData(true, "111", "112")]
+    [InlineData(false, "113", "114")]
+    public async Task After_a_reopening_a_paper_keeps_its_own_number_or_frees_a_mistyped_one(
+        bool asksNumber,
+        string mistyped,
+        string right
+    )
+    {
+        var paper = await host.NoticeAsync(asksNumber: asksNumber);
+        var file = await SignedAsync(await HandOutAsync(paper));
+        var before = await BookAsync();
+        await TakeBackAsync(paper, file, mistyped).JsonAsync();
+
+        foreach (var number in new[] { mistyped, right })
+        {
+            await host.DoAsync(
+                TheRecords.Province,
+                $"/api/cases/{paper.Case}/reopen-from/notice",
+                new { reason = "Gõ nhầm" }
+            );
+            paper = paper with { Item = ACase.FirstItem(await host.CaseAsync(paper.Case)) };
+            await host.TypeAsync(paper, "Họp lúc 8 giờ");
+            await HandOutAsync(paper);
+
+            NumberIn(await TakeBackAsync(paper, file, number).JsonAsync()).ShouldBe($"{number}-TB/ĐU");
+
+            (await BookAsync()).Except(before).ShouldBe([$"{number}-TB/ĐU"]);
+            await host.ShouldVerifyAsync();
+        }
+
+        var other = await host.NoticeAsync(asksNumber: asksNumber);
+        var ofOther = await SignedAsync(await HandOutAsync(other));
+        await TakeBackAsync(other, ofOther, right).ProblemAsync(422, "invalid");
+        NumberIn(await TakeBackAsync(other, ofOther, mistyped).JsonAsync()).ShouldBe($"{mistyped}-TB/ĐU");
+    }
+
+    [Fact]
     public async Task No_other_way_gives_a_number()
     {
         var paper = await host.NoticeAsync();

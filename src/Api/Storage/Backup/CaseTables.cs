@@ -1,6 +1,7 @@
 using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Definitions;
+using Procedures.Running;
 
 namespace Procedures.Api.Storage.Backup;
 
@@ -55,6 +56,8 @@ internal sealed class CaseTables
             Put(row);
         foreach (var row in rows.Mails)
             Mails.TryAdd(row.Key, new(row.Kind, row.Class, row.Person, row.Name, entry));
+        if (rows.ReplacedPaper is { } replaced)
+            Remove(replaced);
         foreach (var row in rows.Papers)
             Put(row);
         foreach (var row in rows.Meetings)
@@ -64,6 +67,13 @@ internal sealed class CaseTables
         foreach (var code in rows.LapsedPapers)
         foreach (var row in papers.Values.Where(row => row.Code == code).ToArray())
             Put(row with { Lapsed = true });
+    }
+
+    private void Remove(IssuedPaper paper)
+    {
+        foreach (var (key, row) in papers.ToArray())
+            if (row.Code == paper.Code && row.Number == paper.Number && row.PaperDate == paper.Date)
+                papers.Remove(key);
     }
 
     public void Compare(CaseTables replayed, CaseId id, VerifyTally count)

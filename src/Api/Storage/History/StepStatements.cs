@@ -222,6 +222,14 @@ internal static class StepStatements
         "insert into papers (issuer, series, book, number, serial, case_id, code, step, paper_date, lapsed) values ($1:int, $2:text, $3:int, $4:text, $5:int, $6:case, $7:text, $8:text, $9:day, $10:flag)"
     );
 
+    /// <summary>Gives the line of a lapsed paper to the paper that replaces it. The office's notes stay, and its summary is read again.</summary>
+    public static readonly Statement ReplacePaper = new(
+        """
+        update papers set series = $5:text, book = $6:int, number = $7:text, serial = $8:int, paper_date = $9:day, lapsed = false, state = null, paper = null
+        where case_id = $1:case and code = $2:text and number = $3:text and paper_date = $4:day
+        """
+    );
+
     /// <summary>Releases a held number when its paper is issued.</summary>
     public static readonly Statement EndHold = new(
         "delete from papers where issuer = $1:int and series = $2:text and book = $3:int and serial = $4:int and state = 'held'"

@@ -27,6 +27,9 @@ internal sealed record ProjectedRows(
     /// <summary>The former assignees of work in a case with a circle. They keep no link to that work.</summary>
     public ImmutableArray<(int Item, PersonId Person)> Left { get; init; } = [];
 
+    /// <summary>The lapsed paper whose line in the book goes to the only one of <see cref="Papers"/>.</summary>
+    public IssuedPaper? ReplacedPaper { get; init; }
+
     /// <summary>A circle was drawn around a case that had none.</summary>
     public bool DrawsCircle { get; init; }
 
@@ -118,6 +121,7 @@ public static class Projection
         {
             Knowers = (before?.Circle ?? after.Circle) is null ? [] : [.. Knowers(before, after, entry)],
             Left = [.. gone],
+            ReplacedPaper = entry.Events.Only<PaperIssued>() is [var only] ? only.Replaces : null,
             DrawsCircle = before is { Circle: null } && after.Circle is not null,
             TakenBack = back,
             Moved = [.. Moved(before, after, back is not null)],

@@ -221,20 +221,7 @@ internal sealed class StepRows(DataCipher cipher)
         {
             if (held.Contains(paper.Number))
                 calls.Add(StepStatements.EndHold.With(paper.Issuer, paper.Series, paper.Book, paper.Serial));
-            calls.Add(
-                StepStatements.TakePaper.With(
-                    paper.Issuer,
-                    paper.Series,
-                    paper.Book,
-                    paper.Number,
-                    paper.Serial,
-                    paper.CaseId,
-                    paper.Code,
-                    paper.Step,
-                    paper.PaperDate,
-                    paper.Lapsed
-                )
-            );
+            calls.Add(rows.ReplacedPaper is { } lapsed ? Replacing(lapsed, paper) : Taking(paper));
         }
         if (!entry.Events.Only<PaperIssued>().IsEmpty)
             calls.Add(FrozenPaperStore.Enqueuing(after.Id, entry.Number));
@@ -263,6 +250,33 @@ internal sealed class StepRows(DataCipher cipher)
 
         Statement Put(Statement put) => entry.Number == 1 ? put.OfNew() : put;
     }
+
+    private static Call Taking(PaperRow paper) =>
+        StepStatements.TakePaper.With(
+            paper.Issuer,
+            paper.Series,
+            paper.Book,
+            paper.Number,
+            paper.Serial,
+            paper.CaseId,
+            paper.Code,
+            paper.Step,
+            paper.PaperDate,
+            paper.Lapsed
+        );
+
+    private static Call Replacing(IssuedPaper lapsed, PaperRow paper) =>
+        StepStatements.ReplacePaper.With(
+            paper.CaseId,
+            lapsed.Code,
+            lapsed.Number,
+            lapsed.Date,
+            paper.Series,
+            paper.Book,
+            paper.Number,
+            paper.Serial,
+            paper.PaperDate
+        );
 
     /// <param name="another">the case opens although somebody of the same name and birthday has an open case</param>
     public void AddSubject(CaseState? before, CaseState after, byte[]? subjectKey, bool another)

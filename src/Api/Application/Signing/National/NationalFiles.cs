@@ -56,6 +56,19 @@ public sealed class NationalFiles(
         return reports.FirstOrDefault(report => report.Id == waiting.Id) is { } found ? new(content, found) : null;
     }
 
+    /// <summary>Whether the file is the original of the paper that the step issued last, before it became due again.</summary>
+    internal async Task<bool> IsOfLapsedPaperAsync(NationalDraft draft, CheckedFile file)
+    {
+        var next = draft.First.Paper;
+        var last = draft.First.Case.State.Papers.LastOrDefault(paper =>
+            paper.Code == next.Code && paper.Step == next.Step
+        );
+        if (last is not { Lapsed: true })
+            return false;
+        var key = KeyOf(digests, last.Issuer, last.Code, last.Number, last.Date);
+        return await files.ContentAsync(key, file.Report.Id) is not null;
+    }
+
     internal Call KeepingForSigner(NationalDraft draft, CheckedFile file) =>
         Adding(SignedFileStore.WaitingKey(draft.First.Work), draft, file.Report, file.Content);
 

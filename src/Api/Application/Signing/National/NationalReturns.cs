@@ -54,17 +54,19 @@ public sealed class NationalReturns(
             return NoDate;
 
         var given = new GivenNumber(Spelling.Figures(typed.Number), date);
-        var (draft, wrong) = await national.TryAsync(
-            viewer,
-            document,
-            handedOut.Items.Select(open => open.Work),
-            given
-        );
+        var work = handedOut.Items.ConvertAll(open => open.Work);
+        var (draft, wrong) = await national.TryAsync(viewer, document, work, given);
         if (draft is null)
             return AtTypedFields(wrong!, document);
 
         var (file, refusal) = upload is null ? await KeptFileAsync(request) : await files.CheckAsync(viewer, upload);
-        return file is null ? refusal : await CompareAsync(viewer, request, draft, file, typed.Reason?.Trim());
+        if (file is null)
+            return refusal;
+        if (await files.IsOfLapsedPaperAsync(draft, file))
+            (draft, wrong) = await national.TryAsync(viewer, document, work, given with { IsOfLapsedPaper = true });
+        return draft is null
+            ? AtTypedFields(wrong!, document)
+            : await CompareAsync(viewer, request, draft, file, typed.Reason?.Trim());
     }
 
     private async Task<(CheckedFile?, Refusal?)> KeptFileAsync(SigningRequest request) =>
@@ -82,6 +84,9 @@ public sealed class NationalReturns(
     {
         var words = PdfWords.Of(file.Content);
         var paper = draft.First.Paper;
+        if (new SignedHead(draft.Html, words).RefusalOf(paper.Number, paper.Date) is { } mistyped)
+            return mistyped;
+
         var found = new DifferingFile(file.Report.Id, paper.Number, paper.Date)
         {
             IsCompared = words.Count > 0,
