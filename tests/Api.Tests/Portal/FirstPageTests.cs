@@ -23,6 +23,41 @@ public sealed class FirstPageTests(AHost host) : IClassFixture<AHost>
         visitor.Texts(".bar > ul > li > a").ShouldBe(bar.Split(", "));
     }
 
+    [Theory]
+    [InlineData("bithu.thon1")]
+    [InlineData("tochuc.trungtam")]
+    [InlineData("bithu.trungtam")]
+    [InlineData("vanthu.trungtam")]
+    public async Task A_question_is_on_the_first_page_of_the_colleague_and_of_nobody_else(string user)
+    {
+        var id = (await host.OpenAdmissionAsync()).Text("id");
+        var asker = user == host.Secretary ? "tochuc.trungtam" : host.Secretary;
+        var link = $"main a[href='/cases/{id}/talk']";
+
+        await host.DoAsync(asker, $"/api/cases/{id}/talk", new { to = user, text = "Có cần thêm ý kiến không?" });
+
+        (await Visitor.AtAsync(host, user, "/")).Texts(link).ShouldHaveSingleItem().ShouldContain("chờ trả lời");
+        (await Visitor.AtAsync(host, Province, "/")).Texts(link).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task A_proposed_correction_is_on_the_first_page_of_the_officer_until_it_is_answered()
+    {
+        const int Cell = 23;
+        var (meeting, members) = (await host.MeetingAsync(Cell), await host.PlainMembersAsync(Cell));
+        await host.SendAsync(meeting, Held(members[^1])).JsonAsync();
+        var address = $"/cases/{meeting}/correct/meeting";
+        var link = $"main a[href='{address}/answer']";
+        var correction = new { data = new { roll = Roll(), rest = "present" }, reason = "Bấm nhầm tên" };
+
+        await host.DoAsync(SecretaryOf(Cell), $"/api{address}", correction);
+
+        (await Visitor.AtAsync(host, Commune, "/")).Texts(link).ShouldHaveSingleItem();
+        (await Visitor.AtAsync(host, SecretaryOf(Cell), "/")).Texts(link).ShouldBeEmpty();
+        await host.DoAsync(Commune, $"/api{address}/answer", new { agrees = true });
+        (await Visitor.AtAsync(host, Commune, "/")).Texts(link).ShouldBeEmpty();
+    }
+
     [Fact]
     public async Task The_menu_at_the_side_has_eight_lines_at_most_for_every_post_and_the_pages_of_a_phone()
     {

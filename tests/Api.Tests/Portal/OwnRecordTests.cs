@@ -50,7 +50,9 @@ public sealed class OwnRecordTests(AHost host) : IClassFixture<AHost>
         await member.PostAsync("do", ("birthDate", born), ("reason", "Theo giấy khai sinh"));
         member.Text.ShouldContain("Đang chờ cán bộ tổ chức");
 
-        var officer = await Visitor.AtAsync(host, "tochuc.trungtam", "/work");
+        var officer = await Visitor.AtAsync(host, "tochuc.trungtam", "/");
+        officer.Values(".questions a", "href").ShouldBe([OwnPage]);
+        await officer.OpenAsync("/work");
         var proposal = officer.Values($"button[name={answer}]").ShouldHaveSingleItem();
         await officer.PostAsync("proposals", (answer, proposal), ($"reason-{proposal}", "Lý lịch ghi khác"));
 
