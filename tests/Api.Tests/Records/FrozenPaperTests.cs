@@ -113,6 +113,8 @@ public sealed class FrozenPaperTests : IAsyncLifetime
         await host.TryAsync(SecretaryOf(21), address, new { correction.wrong, correction.reason })
             .ProblemAsync(422, "invalid");
         await host.DoAsync(SecretaryOf(21), address, correction);
+        var again = await host.TryAsync(SecretaryOf(21), address, correction).ProblemAsync(422, "invalid");
+        again.GetProperty("errors").Texts("wrong").ShouldHaveSingleItem().ShouldContain("đã đính chính");
 
         var papers = (await host.CaseAsync(meeting)).Items("papers");
         var (original, correcting) = (papers[^2].Text("number"), papers[^1].Text("number"));

@@ -98,6 +98,14 @@ internal sealed class Corrections(Run run) : RunPart(run)
             errors.Add("right", new("Đề nghị ghi nội dung đúng.", "Give the right words."));
         if (TrimOrNull(correct.Reason) is null)
             errors.Add("reason", Refusal.ReasonMissing.Sentence);
+        if (SameCorrection(paper!, correct) is { Number: var earlier })
+            errors.Add(
+                "wrong",
+                new(
+                    $"Chỗ này đã đính chính bằng văn bản số {earlier}.",
+                    $"Paper no. {earlier} has already made this correction."
+                )
+            );
 
         var series = Run.EventsSince(1).OfType<PaperIssued>().Last(issued => issued.Paper == paper).Series;
         var book = Facts.BookOn(paper!.Issuer, series, Today);
@@ -116,6 +124,18 @@ internal sealed class Corrections(Run run) : RunPart(run)
             }
         );
         return Accept(Nothing);
+    }
+
+    /// <summary>The correcting paper that has already put these words right. Null: there is none.</summary>
+    private IssuedPaper? SameCorrection(IssuedPaper paper, CorrectPaper correct)
+    {
+        var issuedSince = Run.EventsSince(1).OfType<PaperIssued>().Reverse().TakeWhile(issued => issued.Paper != paper);
+        var corrections =
+            from issued in issuedSince
+            where issued.Paper.Code == paper.Code && issued.Amends?.Number == paper.Number
+            where issued.Amends!.Wrong == TrimOrNull(correct.Wrong) && issued.Amends.Right == TrimOrNull(correct.Right)
+            select issued.Paper;
+        return corrections.FirstOrDefault();
     }
 
     private static HashSet<PersonId> PeopleOf(ImmutableArray<RegisterEffect> effects) =>
