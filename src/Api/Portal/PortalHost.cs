@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Unicode;
+using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Rules;
@@ -33,6 +34,7 @@ public static class PortalHost
         services.AddScoped<Uploads>();
         services.AddScoped<RowUploads>();
         services.AddSingleton<PostedBack>();
+        services.AddSingleton<IAntiforgeryAdditionalDataProvider, FormOpenings>();
         // a committee's list has thousands of rows, and each has several values
         services.Configure<FormOptions>(form => form.ValueCountLimit = MostValues);
         return services;
@@ -62,6 +64,7 @@ public static class PortalHost
     public static void MapPortal(this WebApplication app)
     {
         app.UseOldForms();
+        app.UseMiddleware<RepeatedForms>();
         app.MapStaticAssets().AllowAnonymous();
         app.MapRazorComponents<Root>();
         var forms = app.MapGroup("").ExcludeFromDescription();

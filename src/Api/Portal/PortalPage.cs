@@ -103,6 +103,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     /// <summary>Answers a post with the same page and everything typed, at another stage of it. A form too long for a redirect is shown at once.</summary>
     private protected void ShowAgain(string stage, IFormCollection? form = null, string at = "")
     {
+        RepeatedForms.AllowAgain(Http);
         if (KeptForms.Keep(Http, form ?? Posted, Viewer.Account, PostErrors))
             Navigation.NavigateTo(Http.WithQuery(Again, stage) + at);
     }

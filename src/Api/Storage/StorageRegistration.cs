@@ -120,7 +120,7 @@ public static class StorageRegistration
         services.AddSingleton<MemberStore>();
         services.AddSingleton<UploadAllowances>();
         services.AddSingleton<FileStore>();
-        services.AddSingleton<IdempotencyStore>();
+        services.AddSingleton<IdempotencyStore>().AddSingleton<SentFormStore>();
         services.AddSingleton(provider => new CaseRunner(
             Store(provider),
             provider.GetRequiredService<ReferenceDataCache>(),

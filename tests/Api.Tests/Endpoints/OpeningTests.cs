@@ -60,13 +60,7 @@ public sealed class OpeningTests(AHost host) : IClassFixture<AHost>
             Name = "Nguyễn Văn Đôi";
         var first = await host.OpenAdmissionAsync(Name);
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
-        var typed = new[]
-        {
-            ("organisation", $"{host.Cell}"),
-            ("name", Name),
-            ("birthDate", "17/5/1998"),
-            ("once", "1"),
-        };
+        var typed = new[] { ("organisation", $"{host.Cell}"), ("name", Name), ("birthDate", "17/5/1998") };
         var asked = await browser.PostAsync(Address, await browser.GetAsync(Address), "start", typed);
         asked.StatusCode.ShouldBe(HttpStatusCode.Found);
         var page = WebUtility.HtmlDecode(await browser.GetAsync(asked.Headers.Location!.OriginalString.Split('#')[0]));

@@ -1,12 +1,110 @@
 using System.Net;
+using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Records;
 
 namespace Procedures.Api.Tests.Portal;
 
-/// <summary>Pages that were opened before somebody signed in, or signed in anew, and are used after it.</summary>
+/// <summary>Pages that were opened before somebody signed in, signed in anew or sent their form, and are used after it.</summary>
 public sealed class OldPageTests(AHost host) : IClassFixture<AHost>
 {
+    private const string Clerk = "vanthu.trungtam";
+    private const string Hold = "/papers/hold?organisation=3&series=QĐ/ĐU";
+
+    [Fact]
+    public async Task A_form_acts_once_from_two_clicks_and_a_second_tab_and_all_land_at_the_same_page()
+    {
+        var browser = await PortalSession.SignInAsync(host, Clerk);
+        var (tab, secondTab) = (await browser.GetAsync(Hold), await browser.GetAsync(Hold));
+        var before = await HeldAsync();
+
+        var clicks = await Task.WhenAll(HoldAsync(browser, tab, "Để dành"), HoldAsync(browser, tab, "Để dành"));
+        var later = await HoldAsync(browser, secondTab, "Để dành");
+
+        (await HeldAsync()).ShouldBe(before + 1);
+        later.ShouldContain("done=true");
+        clicks.ShouldBe([later, later]);
+    }
+
+    [Fact]
+    public async Task A_form_acts_again_after_a_refusal_with_other_values_and_from_a_page_that_is_opened_anew()
+    {
+        var browser = await PortalSession.SignInAsync(host, Clerk);
+        var tab = await browser.GetAsync(Hold);
+        var before = await HeldAsync();
+
+        var refused = await browser.PostAsync(Hold, tab, "hold", ("reason", ""));
+        var refusedAgain = await browser.PostAsync(Hold, tab, "hold", ("reason", ""));
+        await HoldAsync(browser, tab, "Cho quyết định một");
+        await HoldAsync(browser, tab, "Cho quyết định hai");
+        await HoldAsync(browser, await browser.GetAsync(Hold), "Cho quyết định hai");
+
+        refused.Headers.Location!.Query.ShouldContain("again");
+        refusedAgain.Headers.Contains("Set-Cookie").ShouldBeTrue("the errors travel in a cookie");
+        (await HeldAsync()).ShouldBe(before + 3);
+    }
+
+    [Fact]
+    public async Task Reloading_a_page_with_a_secret_makes_no_second_one_and_says_so()
+    {
+        const string Address = "/administration/systems/new";
+        var browser = await PortalSession.SignInAsync(host, "quantri");
+        var page = await browser.GetAsync(Address);
+        (string, string)[] typed =
+        [
+            ("organisation", "3"),
+            ("name", "Hệ thống mẫu"),
+            ("rights", "answer"),
+            ("lastDay", "30/06/2026"),
+        ];
+
+        var first = await browser.PostAsync(Address, page, "account", typed);
+        var second = await browser.PostAsync(Address, page, "account", typed);
+
+        (first.StatusCode, second.StatusCode).ShouldBe((HttpStatusCode.OK, HttpStatusCode.Conflict));
+        (await second.Content.ReadAsStringAsync()).ShouldContain("Nội dung này đã gửi rồi");
+    }
+
+    [Fact]
+    public void Every_form_is_guarded_against_repeats_unless_it_signs_in_or_only_reads()
+    {
+        string[] signingIn =
+        [
+            "/sign-in",
+            "/sign-in/forgotten",
+            "/sign-in/link",
+            "/sign-out",
+            "/demo/enter",
+            "/demo/continue",
+        ];
+        string[] withoutForm = ["/signed-out", "/demo", "/error", "/no-right", "/not-found", "/status/{Code:int}"];
+        string[] reading =
+        [
+            "/language",
+            "/search",
+            "/work-items/{id}/rows",
+            "/figures/forms/file",
+            "/lists/{list}/excel/file",
+            "/rules/template/word",
+            "/rules/template/pdf",
+        ];
+        string[] ofPrograms = ["/api/", "/elsa/"];
+
+        var unguarded =
+            from route in ServedRoute.Of(host.Factory.Services)
+            where route.Methods.Contains("POST") && !RepeatedForms.Guards(route.Endpoint)
+            where !ofPrograms.Any(prefix => route.Pattern.StartsWith(prefix, StringComparison.Ordinal))
+            select route.Pattern;
+
+        unguarded.ShouldBe([.. signingIn, .. withoutForm, .. reading], ignoreOrder: true);
+    }
+
+    private static async Task<string> HoldAsync(PortalSession browser, string page, string reason) =>
+        (await browser.PostAsync(Hold, page, "hold", ("reason", reason))).Headers.Location!.OriginalString;
+
+    private Task<long> HeldAsync() => host.CountAsync("select count(*) from papers where state = 'held'");
+
     [Fact]
     public async Task A_sign_in_page_left_open_leads_on_after_another_tab_has_signed_in()
     {

@@ -8,6 +8,7 @@ internal sealed class ServedRoute(RouteEndpoint endpoint)
 {
     private readonly TemplateMatcher matcher = new(new RouteTemplate(endpoint.RoutePattern), []);
 
+    public RouteEndpoint Endpoint => endpoint;
     public string Pattern { get; } = "/" + endpoint.RoutePattern.RawText!.Trim('/');
     public bool IsPage => endpoint.Metadata.GetMetadata<ComponentTypeMetadata>() is not null;
     public IReadOnlyList<string> Methods => endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? [];

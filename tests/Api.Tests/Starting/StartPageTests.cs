@@ -98,8 +98,11 @@ public sealed class StartPageTests(AHost host) : IClassFixture<AHost>
 
         await firstTab.PostAsync("start", province);
         await secondTab.PostAsync("start", province);
+        var openedLater = await AtAsync("chuyenvien.tinh", Address);
+        await openedLater.PostAsync("start", province);
 
-        secondTab.Link("Đang có hồ sơ").ShouldStartWith("/cases/");
+        secondTab.Address.ShouldBe(firstTab.Address, "it has only repeated the first");
+        openedLater.Link("Đang có hồ sơ").ShouldStartWith("/cases/");
     }
 
     [Theory]

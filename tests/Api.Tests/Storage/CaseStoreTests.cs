@@ -782,6 +782,27 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
+    public async Task Of_equal_forms_only_the_first_begins_unless_its_page_was_opened_later()
+    {
+        var forms = store.Get<SentFormStore>();
+        var first = new FormSending(Guid.NewGuid().ToByteArray(), "first tab", OpenedAt: new(0));
+        var secondTab = first with { Page = "second tab" };
+        var openedLater = first with { Page = "later", OpenedAt = new(long.MaxValue) };
+
+        var begun = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => forms.TryBeginAsync(first)));
+
+        begun.Count(hasBegun => hasBegun).ShouldBe(1);
+        (await forms.FindAsync(secondTab)).ShouldBe(new FirstSending(HasEnded: false, Address: null));
+        await forms.EndAsync(first, "/papers");
+        (await forms.TryBeginAsync(secondTab)).ShouldBeFalse();
+        (await forms.FindAsync(secondTab)).ShouldBe(new FirstSending(HasEnded: true, "/papers"));
+        (await forms.TryBeginAsync(openedLater)).ShouldBeTrue();
+        (await forms.TryBeginAsync(openedLater)).ShouldBeFalse();
+        await forms.ForgetAsync(openedLater);
+        (await forms.FindAsync(first)).ShouldBeNull();
+    }
+
+    [Fact]
     public async Task An_answer_is_kept_for_a_week()
     {
         var opening = store.Opening();

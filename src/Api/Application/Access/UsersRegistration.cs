@@ -16,7 +16,7 @@ internal static class UsersRegistration
     {
         services.AddSingleton<Logins>().AddSingleton<DemoChoices>();
         AccessOptions.Register(services, configuration);
-        services.AddSingleton<Sessions>().AddSingleton<SessionQueries>();
+        services.AddSingleton<Sessions>().AddSingleton<SessionQueries>().AddSingleton<SentForms>();
         services.AddSingleton<SecondFactors>().AddSingleton<SignInLog>();
         services
             .AddSingleton<UserQueries>()

@@ -1,0 +1,114 @@
+using System.Security.Claims;
+using System.Security.Cryptography;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Components.Endpoints;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+
+namespace Procedures.Api.Portal.Shared.Forms;
+
+/// <summary>
+/// Makes every form of a page act once. A form is a repeat if the same account has sent the same values to the same address since its page
+/// was opened. A repeat is led to where the first sending led. See docs/developers/decisions/forms-act-once.md.
+/// </summary>
+internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
+{
+    public const string TokenField = "__RequestVerificationToken";
+
+    private const string HasActed = "form-has-acted";
+
+    /// <summary>The form has acted, and its answer is a page instead of a redirect. No cache and no repeat gets that page.</summary>
+    public static void ShowOnce(HttpContext http)
+    {
+        http.Response.Headers.CacheControl = "no-store";
+        http.Items[HasActed] = true;
+    }
+
+    /// <summary>The form has not acted, although its answer is a redirect.</summary>
+    public static void AllowAgain(HttpContext http) => http.Items[HasActed] = false;
+
+    /// <summary>The pages of signing in and out are left out, because their answers set cookies.</summary>
+    public static bool Guards(Endpoint endpoint) =>
+        endpoint.Metadata.GetMetadata<ComponentTypeMetadata>() is not null
+        && endpoint.Metadata.GetMetadata<IAllowAnonymous>() is null;
+
+    public static bool HasPassword(IFormCollection form) =>
+        form
+            .Keys.Append($"{form["_handler"]}")
+            .Any(name => name.Contains("password", StringComparison.OrdinalIgnoreCase));
+
+    public async Task InvokeAsync(HttpContext http)
+    {
+        if (await SendingOfAsync(http) is not { } sending)
+        {
+            await next(http);
+            return;
+        }
+        if (await forms.BeginAsync(sending, http.RequestAborted) is { } first)
+        {
+            if (first.Address is { } address)
+                http.Response.Redirect(address);
+            else
+                http.Response.StatusCode = StatusCodes.Status409Conflict;
+            return;
+        }
+        try
+        {
+            await next(http);
+        }
+        finally
+        {
+            await SettleAsync(http, sending);
+        }
+    }
+
+    private async Task SettleAsync(HttpContext http, FormSending sending)
+    {
+        var address = http.Response.Headers.Location.FirstOrDefault();
+        var hasActed = http.Items[HasActed] as bool? ?? address is not null;
+        try
+        {
+            await (hasActed ? forms.EndAsync(sending, address) : forms.ForgetAsync(sending));
+        }
+        catch (Exception fault) when (DatabaseFaults.IsAway(fault))
+        {
+            // The user must get the true answer of the form. The sending stays open, so a repeat still does not act.
+        }
+    }
+
+    /// <summary>Null: the request is not a form that is guarded.</summary>
+    private async Task<FormSending?> SendingOfAsync(HttpContext http)
+    {
+        var request = http.Request;
+        var isGuarded = HttpMethods.IsPost(request.Method) && http.GetEndpoint() is { } page && Guards(page);
+        if (!isGuarded || !request.HasFormContentType || FormOpenings.Of(http) is not { } openedAt)
+            return null;
+
+        var form = await request.ReadFormAsync(http.RequestAborted);
+        var token = form[TokenField].ToString();
+        List<string> content =
+        [
+            $"{http.User.FindFirstValue(AccountClaims.Account)}",
+            request.Path + request.QueryString,
+        ];
+        foreach (
+            var (name, values) in form.Where(field => field.Key != TokenField)
+                .OrderBy(field => field.Key, StringComparer.Ordinal)
+        )
+            content.AddRange(values.Select(value => $"{name}={value}"));
+        foreach (var file in form.Files)
+            content.Add($"{file.Name}={await HashOfAsync(file)}");
+        // The token is stored nowhere, so a stolen table cannot be used to test guesses of a password.
+        if (HasPassword(form))
+            content.Add(token);
+        return forms.SendingOf(content, token, openedAt);
+    }
+
+    private static async Task<string> HashOfAsync(IFormFile file)
+    {
+        await using var content = file.OpenReadStream();
+        return Convert.ToHexString(await SHA256.HashDataAsync(content));
+    }
+}
