@@ -86,10 +86,11 @@ internal sealed class Carrier(Desk desk)
         var page = await desk.Office.OpenPageAsync(form.Holder, $"/work-items/{turn.KeyOf(item)}/check", _ => { });
         if (
             !page.Address.EndsWith("/check", StringComparison.Ordinal)
-            || page.Find("form[method=post] button") is not { } button
+            || page.Find("form[method=post] button.main") is not { } button
         )
             return false;
         var version = turn.Case.Version;
+        page.FillBlanks();
         await page.PressAsync(button);
         await desk.FollowAsync(turn.Case.Id);
         var isDone = turn.Case.Version > version;

@@ -192,6 +192,69 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
         minutes.ShouldNotContain("CHI BỘ THÔN 1", Case.Sensitive);
     }
 
+    [Fact]
+    public async Task A_decision_gets_no_number_until_its_blank_is_filled_and_the_case_keeps_the_value()
+    {
+        var (id, page, _) = await CheckPageOfDecisionAsync("Người xin vào Đảng 703");
+        page.TextOf(".blanks .field label").ShouldBe("Quê quán");
+
+        await page.PressAsync(page.Find("button.main")!);
+        page.Errors.ShouldNotBeNull().ShouldContain("còn 1 chỗ trống");
+        (await host.CaseAsync(id)).Items("papers").ShouldNotContain(paper => paper.Text("step") == "decision");
+
+        page.FillBlanks("xã Mẫu Hạ");
+        await page.PressAsync(page.Find("button.main")!);
+
+        (await host.WordAsync(id, "decision-1")).ShouldContain("quê quán xã Mẫu Hạ, vào Đảng");
+        (await host.GetAsync(host.Secretary, $"/api/cases/{id}/content")).GetRawText().ShouldContain("nativePlace");
+    }
+
+    [Fact]
+    public async Task A_clerk_may_leave_a_blank_for_handwriting_but_not_issue_it_unseen_with_other_papers()
+    {
+        var (id, page, clerk) = await CheckPageOfDecisionAsync("Người xin vào Đảng 704");
+        var together = await host.ScreenAsync(clerk, $"/papers/issue?case={id}");
+        together.Find("[name=items]").ShouldBeNull();
+        Screen.Words(together.Main).ShouldContain("Còn chỗ trống, mở để điền: Quê quán");
+
+        page.Type("leaveBlank", "true");
+        await page.PressAsync(page.Find("button.main")!);
+
+        (await host.WordAsync(id, "decision-1")).ShouldContain("quê quán ……");
+    }
+
+    [Fact]
+    public async Task The_api_makes_a_paper_with_blanks_and_reports_those_that_nobody_filled_or_left()
+    {
+        var (_, item) = await MeetingAsync(23);
+        var data = ACase.Examples(await host.GetAsync(SecretaryOf(23), item));
+        foreach (var (name, value) in Held())
+            data[name] = JsonSerializer.SerializeToNode(value);
+        await SaveAsync(23, item, new { data });
+        var preview = await host.GetAsync(SecretaryOf(23), $"{item}/preview");
+        var blanks = preview.Items("papers")[0].Items("blanks").Select(blank => blank.Text("id")).ToArray();
+        blanks.Length.ShouldBeGreaterThan(2);
+        var passages = new JsonObject { [blanks[0]] = "Lời điền thêm", [blanks[1]] = "……" };
+
+        var answer = await (
+            await host.TryAsync(SecretaryOf(23), $"{item}/complete", new { data, passages })
+        ).JsonAsync();
+
+        answer.Items("gaps").Select(gap => gap.Text("id")).ShouldBe(blanks[2..]);
+    }
+
+    private async Task<(string Case, Screen Page, string Clerk)> CheckPageOfDecisionAsync(string applicant)
+    {
+        var id = (await host.OpenAdmissionAsync(applicant)).Text("id");
+        var decision = (await new Robot.Robot(host).DriveAsync(id, until: "decision")).Items("openWorkItems").Single();
+        var clerk = decision.Items("assignees")[0].Text("userName");
+        var page = await host.ScreenAsync(clerk, $"/work-items/{decision.Text("id")}");
+        await page.ActAsync("example");
+        page.Type("f.nativePlace", "");
+        await page.ActAsync("send");
+        return (id, page, clerk);
+    }
+
     private async Task<(string Case, string Item)> MeetingAsync(int cell)
     {
         var meeting = await host.MeetingAsync(cell);

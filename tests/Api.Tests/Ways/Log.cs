@@ -25,6 +25,9 @@ internal sealed class Log
     /// <summary>Why a turn was refused, by "step:outcome".</summary>
     public Dictionary<string, string> Refusals { get; } = [];
 
+    /// <summary>The blanks that the check pages asked for: the step and the label.</summary>
+    public HashSet<string> Blanks { get; } = [];
+
     public IEnumerable<string> Faults => faults.Values;
 
     /// <summary>Notes a fault, once for each step and rule.</summary>
@@ -35,6 +38,7 @@ internal sealed class Log
     {
         var results = Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "tests"));
         File.AppendAllLines(Path.Combine(results.FullName, $"{table}.tsv"), [line]);
+        File.AppendAllLines(Path.Combine(results.FullName, $"{table}-blanks.tsv"), Blanks);
         if (faults.Count > 0)
             Assert.Fail(string.Join('\n', Faults.Select(fault => $"* {fault}")));
     }

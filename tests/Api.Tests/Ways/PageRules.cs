@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
+using AngleSharp.Html.Dom;
 using Procedures.Api.Storage.History;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -60,6 +61,34 @@ internal static partial class PageRules
             && page.Find(".grounds :is(.key, .opinions, .facts, table), .known, [readonly]") is null
         )
             log.Fault("somebody decides without facts", page.TextOf("h1"));
+    }
+
+    /// <summary>Returns the texts, numbers and days that the button of the chosen outcome would send.</summary>
+    public static (string Name, string Words)[] TypedInto(Screen page) =>
+        [
+            .. from input in page.All("form :is(input[type=text], textarea):not([readonly], [disabled])")
+            let name = input.GetAttribute("name") ?? ""
+            where name.StartsWith("f.", StringComparison.Ordinal) || name == "comment"
+            where input.Closest("[hidden], .ending") is null
+            let words = input is IHtmlTextAreaElement text ? text.Value : ((IHtmlInputElement)input).Value
+            where !string.IsNullOrWhiteSpace(words)
+            select (name, words),
+        ];
+
+    public static void OnCheckPage(Screen page, IEnumerable<(string Name, string Words)> typed, Log log)
+    {
+        var shown = Plain(page.Main.TextContent);
+        foreach (
+            var (name, words) in typed.Where(input =>
+                !shown.Contains(Plain(input.Words), StringComparison.OrdinalIgnoreCase)
+            )
+        )
+            log.Fault("the check page leaves out a value", $"{name}: {words}");
+        foreach (var blank in page.All(".blanks .field label"))
+            log.Blanks.Add($"{log.Step}\t{Screen.Words(blank)}");
+
+        // a page writes numbers with separators
+        static string Plain(string text) => string.Concat(text.Where(char.IsLetterOrDigit));
     }
 
     /// <summary>The page names the result, and either the end of the case or who has it now.</summary>

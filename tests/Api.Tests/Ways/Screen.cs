@@ -120,6 +120,13 @@ internal sealed class Screen(HttpClient browser, Action<Screen> onLoad)
             Type(name, values);
     }
 
+    /// <summary>Types the same words into every blank of the page's papers that is still empty.</summary>
+    public void FillBlanks(string words = "Lời điền thêm")
+    {
+        foreach (var blank in All(".blanks :is([type=text], textarea)").Where(input => Sent(input) is ""))
+            Type(blank.GetAttribute("name")!, words);
+    }
+
     public string ValueOf(string name) => (Find($"input[name='{name}']") as IHtmlInputElement)?.Value ?? "";
 
     /// <summary>What the inputs of this name would send.</summary>

@@ -74,6 +74,7 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
         page.TextOf("button[value=send]").ShouldStartWith("Cả 20 tán thành.");
         await page.ActAsync("send");
         page.TextOf(".summary")!.ShouldMatch("Tán thành nghị quyết ?20", page.Errors);
+        page.FillBlanks();
         await page.PressAsync(page.Find("form button.main")!);
 
         page.Address.ShouldStartWith("/work-items/");

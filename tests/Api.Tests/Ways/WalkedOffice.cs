@@ -3,7 +3,9 @@ using System.Net.Http.Json;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
@@ -157,6 +159,17 @@ public class WalkedOffice : AHost
     }
 
     internal async Task<FoundCase> ReadAsync(CaseId id) => (await Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!;
+
+    /// <summary>Prints the papers that a case has made since one of its versions, as they will be stored.</summary>
+    internal async Task<List<(CasePaper Paper, string Html)>> PapersSinceAsync(FoundCase found, int version)
+    {
+        var reader = Get<Views>().ProvinceReader();
+        var papers = CasePapers.Of(found.Entries, found.Drawing, Get<Views>().Context(reader, Language.Vietnamese));
+        var printed = new List<(CasePaper, string)>();
+        foreach (var paper in papers.Where(paper => paper.Entry > version))
+            printed.Add((paper, (await Get<PaperPrinter>().PrintAsync(paper, found, reader)).Html));
+        return printed;
+    }
 
     /// <summary>The sub-cases of a case in which somebody has work.</summary>
     internal async Task<CaseId[]> BusySubCasesAsync(CaseId parent)

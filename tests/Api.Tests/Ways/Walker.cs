@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.RealOffices;
 using Procedures.Definitions;
@@ -187,8 +188,16 @@ internal sealed class Walker(WalkedOffice office, Log log)
             return false;
         }
         log.Sent++;
-        PageRules.AfterSending(page, work, await office.ReadAsync(work.Case.Id), log);
+        var after = await office.ReadAsync(work.Case.Id);
+        PageRules.AfterSending(page, work, after, log);
+        await ReadPapersAsync(after, work.Case.Version);
         return true;
+    }
+
+    private async Task ReadPapersAsync(FoundCase found, int since)
+    {
+        foreach (var (paper, html) in await office.PapersSinceAsync(found, since))
+            PaperRules.Check(paper, html, found, log);
     }
 
     /// <summary>Does what the page says must come first: another case, or a later day. Null: it names neither.</summary>
@@ -276,9 +285,14 @@ internal sealed class Walker(WalkedOffice office, Log log)
         if (chosen is null)
             return "the page has no button to send";
         var button = Screen.Words(chosen);
+        var typed = PageRules.TypedInto(page);
         await page.PressAsync(chosen);
         if (page.Address.Contains("/check?", StringComparison.Ordinal))
+        {
+            PageRules.OnCheckPage(page, typed, log);
+            page.FillBlanks();
             await page.PressAsync(page.Find("form button.main")!);
+        }
         else if (page.Errors is null && button == "Tiếp tục")
             log.Fault("“Tiếp tục” sends", null);
         return page.Errors;
@@ -309,6 +323,7 @@ internal sealed class Walker(WalkedOffice office, Log log)
             await page.PressAsync(page.Find("form button.main")!);
             if (page.Find("button[value=confirm]") is { } confirm)
                 await page.PressAsync(confirm);
+            await ReadPapersAsync(await office.ReadAsync(@case.Id), @case.Version);
             return page.Errors is null;
         }
         return false;

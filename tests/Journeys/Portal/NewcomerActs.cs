@@ -31,7 +31,10 @@ internal static class NewcomerActs
         await page.LeaveAsync(() => hand.PressAsync(page.Locator("main button[value=send]:visible").First));
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
         if (page.Url.Contains("/check", StringComparison.Ordinal))
+        {
+            await page.LeaveBlanksAsync();
             await page.LeaveAsync(() => hand.PressAsync(page.Locator("main form button.main")));
+        }
         await Assertions.Expect(page.GetByRole(AriaRole.Status).First).ToContainTextAsync("Đã ghi nhận");
     }
 

@@ -206,6 +206,7 @@ internal sealed class Official(IPage page, string url)
         await page.LeaveAsync(() => button.ClickAsync());
         if (!page.Url.Contains("/check", StringComparison.Ordinal))
             return;
+        await page.LeaveBlanksAsync();
         await page.LeaveAsync(() => page.Locator("main form button.main").ClickAsync());
     }
 

@@ -67,7 +67,11 @@ internal sealed partial class Thumb(IPage page)
                 continue;
             await TryTapAsync("button[value=send]");
             if (page.Url.Contains("/check?", StringComparison.Ordinal))
+            {
+                foreach (var blank in await page.Locator(".blanks :is([type=text], textarea)").AllAsync())
+                    await FillAsync(blank, "Lời điền thêm");
                 await page.LeaveAsync(() => TapAsync(page.Locator("main form button.main"), "check page"));
+            }
             if (new Uri(page.Url).AbsolutePath != address || page.Url.Contains("done=", StringComparison.Ordinal))
                 return;
         }

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Papers;
 internal sealed class LineKeepingEncoder : ITextEncoder
 {
     /// <summary>The space keeps two words apart for whoever reads a paper's text without its tags.</summary>
-    private const string Break = " <br>";
+    public const string Break = " <br>";
 
     private readonly ITextEncoder escaping = new HandlebarsConfiguration().TextEncoder!;
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Definitions;
 using Procedures.Own;
 using Procedures.Papers;
@@ -8,7 +9,7 @@ namespace Procedures.Api.Application.Papers;
 
 /// <summary>
 /// Prints papers with the templates of their date: the office's own, or else the shipped ones. All merged values are escaped. A missing
-/// value leaves a dotted line to fill in by hand.
+/// value leaves a dotted line.
 /// </summary>
 public sealed class PaperPress
 {
@@ -65,8 +66,11 @@ public sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
     /// <summary>
     /// Prints the paper as HTML. A case keeps the drawing that it began with, so its template may be gone. The plain template is used then.
     /// </summary>
-    public string Print(string? template, object words) =>
-        engine.Print(NameOf(template), words).Html ?? otherwise?.Print(template, words) ?? "";
+    public string Print(string? template, object words) => BlankMarks.RemoveFrom(PrintMarked(template, words));
+
+    /// <summary>Prints the paper with its <see cref="BlankMarks"/>.</summary>
+    internal string PrintMarked(string? template, object words) =>
+        engine.PrintMarked(NameOf(template), words).Html ?? otherwise?.PrintMarked(template, words) ?? "";
 
     /// <summary>Returns these templates plus one more that is built into the program.</summary>
     public PaperType With(string name, string text) => new(texts.With(name, text), otherwise?.With(name, text));

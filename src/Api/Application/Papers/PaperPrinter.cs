@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.Application.Papers.Issuing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.History;
@@ -33,6 +34,10 @@ public sealed record PaperContent(string Html, ImmutableArray<PaperGround> Groun
     /// <summary>The text, split at its free passages. Empty for a paper that is read from the store.</summary>
     [JsonIgnore]
     public ImmutableArray<PaperStretch> Stretches { get; init; } = [];
+
+    /// <summary>Empty for a paper that is read from the store.</summary>
+    [JsonIgnore]
+    public ImmutableArray<PaperBlank> Blanks { get; init; } = [];
 }
 
 /// <summary>
@@ -75,14 +80,24 @@ public sealed class PaperPrinter(
         FoundCase found,
         Viewer reader,
         PaperContent? stored = null
-    )
+    ) => Print(paper, found, await PrepareAsync(paper, found, reader, stored));
+
+    /// <summary>Prints a paper that lists exactly these cases, such as the rows of a sheet that is not sent yet.</summary>
+    internal async Task<PaperContent> PrintListAsync(
+        CasePaper paper,
+        FoundCase found,
+        Viewer reader,
+        ImmutableArray<ListedCase> rows
+    ) => Print(paper, found, await PrepareAsync(paper, found, reader, stored: null, draftRows: rows));
+
+    private static PaperContent Print(CasePaper paper, FoundCase found, Prepared prepared)
     {
-        var (writer, words, type, context, edition) = await PrepareAsync(paper, found, reader, stored);
+        var (writer, words, type, context, edition, ownWords) = prepared;
         if (paper.Correction is not null)
             return new(CorrectionSheet.Print(paper, words, type, found.Drawing, context), [], []) { Edition = edition };
-        var stretches = WithPassages(type.Print(paper.Drawn.Template, words), paper, found);
+        var filled = new FilledPaper(type.PrintMarked(paper.Drawn.Template, words), paper, ownWords);
         return new(
-            Joined(stretches),
+            filled.Html,
             [
                 .. writer
                     .Grounds()
@@ -98,7 +113,8 @@ public sealed class PaperPrinter(
             Signature = writer.Signature,
             Head = writer.Head,
             Edition = edition,
-            Stretches = stretches,
+            Stretches = filled.Stretches,
+            Blanks = filled.Blanks,
         };
     }
 
@@ -119,8 +135,8 @@ public sealed class PaperPrinter(
     )
     {
         var draft = await PrepareAsync(paper, found, reader, stored: null, draftRows: rows);
-        var html = draft.Type.Print(paper.Drawn.Template, NumberAndDate.LeaveOut(draft.Words));
-        return Joined(WithPassages(html, paper, found));
+        var printed = draft.Type.PrintMarked(paper.Drawn.Template, NumberAndDate.LeaveOut(draft.Words));
+        return new FilledPaper(printed, paper, draft.OwnWords).Html;
     }
 
     /// <summary>How many cases a paper lists for a reader; 0: it is no list.</summary>
@@ -138,7 +154,8 @@ public sealed class PaperPrinter(
         Dictionary<string, object?> Words,
         PaperType Type,
         ViewContext Context,
-        int Edition
+        int Edition,
+        IReadOnlyDictionary<string, string> OwnWords
     );
 
     /// <param name="isTrial">somebody tries a template on the paper, so today's edition is used</param>
@@ -191,7 +208,7 @@ public sealed class PaperPrinter(
             writer.Head = head;
         var words = writer.Write();
         earlier?.Restore(words, writer, definition, rows);
-        return new(writer, words, type, context, edition.Number);
+        return new(writer, words, type, context, edition.Number, OwnWords.For(paper, found.Entries, state));
 
         Dictionary<string, object?> RowOf(ListedCase row, int index) =>
             new PaperWriter(
@@ -239,17 +256,6 @@ public sealed class PaperPrinter(
         var names = await members.NamesAsync([holder.Person], made);
         return new(post, PersonNames.Written(names.GetValueOrDefault(holder.Person) ?? holder.Name));
     }
-
-    private static ImmutableArray<PaperStretch> WithPassages(string html, CasePaper paper, FoundCase found)
-    {
-        var sent = EntryOf(paper, found)
-            .Events.OfType<WorkItemCompleted>()
-            .FirstOrDefault(done => done.Step == paper.Step);
-        return FreePassages.Fill(html, paper, sent?.Passages);
-    }
-
-    private static string Joined(ImmutableArray<PaperStretch> stretches) =>
-        string.Concat(stretches.Select(stretch => stretch.Html));
 
     private static CaseEntry EntryOf(CasePaper paper, FoundCase found) =>
         found.Entries.First(entry => entry.Number == paper.Entry);

@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Papers;
 
 /// <summary>
 /// Builds the merge fields of a paper (<see cref="PaperWords"/>), in Vietnamese and as of the entry that made it. Unknown values are left
-/// out, so that the paper shows a line to fill in by hand.
+/// out, so that the paper has a blank there.
 /// </summary>
 /// <param name="state">the case as it was at that time: visits, subject, organisation</param>
 /// <param name="people">names of members who hold no post</param>

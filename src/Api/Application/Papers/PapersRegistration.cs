@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Storage.Rules;
 
@@ -22,6 +23,8 @@ public static class PapersRegistration
             .AddSingleton<PaperQueries>()
             .AddSingleton<UnfinishedForms>()
             .AddSingleton<StepPreviews>()
+            .AddSingleton<RowPreviews>()
+            .AddSingleton<BlankQueries>()
             .AddSingleton<PaperPdfs>()
             .AddSingleton<SimulatedPapers>()
             .AddSingleton<TemplateTrials>()

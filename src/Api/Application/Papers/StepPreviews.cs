@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.Application.Papers.Issuing;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Viewing;
@@ -16,6 +17,9 @@ namespace Procedures.Api.Application.Papers;
 public sealed record PreviewedPaper(PrintedPaperView Printed, ImmutableArray<PaperStretch> Stretches)
 {
     public IEnumerable<FreePassage> Passages => Stretches.Select(stretch => stretch.Passage).OfType<FreePassage>();
+
+    /// <summary>Empty while the form is unfinished, because it is not known yet what will be missing.</summary>
+    public IReadOnlyList<PaperBlank> Blanks { get; init; } = [];
 }
 
 /// <summary>What a step would print if it were sent as it is typed.</summary>
@@ -26,11 +30,24 @@ public sealed record StepPreview(IReadOnlyList<PreviewedPaper> Papers, Refusal? 
 
     public IEnumerable<FreePassage> Passages => Papers.SelectMany(paper => paper.Passages);
 
+    /// <summary>Papers that miss the same value share one blank.</summary>
+    public IReadOnlyList<PaperBlank> Blanks =>
+        [.. Papers.SelectMany(paper => paper.Blanks).DistinctBy(blank => blank.Id)];
+
+    public int OpenBlanks => Blanks.Count(blank => blank.IsOpen);
+
+    /// <summary>The sender must look at something in the papers before the step is done.</summary>
+    public bool NeedsCheck =>
+        Blanks.Count > 0 || MissingSigns.Count > 0 || Passages.Any(passage => passage.Omitted.Count > 0);
+
     public AssumedView[] Assumed => [.. Papers.SelectMany(paper => paper.Printed.Assumed).Distinct()];
 
     public IReadOnlyList<MissingSign> MissingSigns =>
         [.. Papers.SelectMany(paper => paper.Printed.MissingSigns).DistinctBy(missing => missing.Sign)];
 }
+
+/// <summary>A case as it would be after a step, with the papers that the step would make.</summary>
+internal sealed record TriedStep(FoundCase Case, IReadOnlyList<CasePaper> Papers, bool IsSketch);
 
 /// <summary>Prints the papers of a step before it is sent. Nothing is stored, so another paper may still take the number.</summary>
 public sealed class StepPreviews(
@@ -50,11 +67,20 @@ public sealed class StepPreviews(
             return new([], Refusal.AlreadyDone);
         var context = views.Context(viewer, language);
         var (accepted, refusal) = await acts.TryAsync(viewer, key, request);
+        var sent = accepted is null ? null : await SentAsync(open, accepted, context);
+        var previewed = sent is null ? [] : await PrintAsync(sent, context);
+        if (sent is not null && !await GoesOutAsync(open, accepted!))
+            return new(previewed, refusal);
+
         // a sketch has no number, and neither has a paper that the national system will number
-        var events = accepted is null || await GoesOutAsync(open, accepted) ? null : await EventsAsync(accepted);
-        var isSketch = events is null;
-        events ??= [await unfinished.AsCompletedAsync(open, request, context)];
-        return new(await PrintAsync(open.Case, open.Item, events.Value, isSketch, context), refusal);
+        var sketches = await PrintAsync(await SketchAsync(open, request, context), context);
+        return new([.. sketches.Select(WithBlanks)], refusal);
+
+        PreviewedPaper WithBlanks(PreviewedPaper sketch) =>
+            sketch with
+            {
+                Blanks = previewed.Find(paper => paper.Printed.Paper.Code == sketch.Printed.Paper.Code)?.Blanks ?? [],
+            };
     }
 
     /// <summary>Prints what a step would issue, once a dry run has accepted it.</summary>
@@ -62,10 +88,60 @@ public sealed class StepPreviews(
     {
         var item = ready.Case.State.WorkItems[ready.Work.Item];
         var context = views.Context(viewer, language);
-        return new(await PrintAsync(ready.Case, item, ready.Accepted.Events, isSketch: false, context), Refusal: null);
+        var sent = After(ready.Case, item, ready.Accepted.Events, isSketch: false, context);
+        return new(await PrintAsync(sent, context), Refusal: null);
     }
 
-    private async Task<List<PreviewedPaper>> PrintAsync(
+    /// <summary>Tries one row of a sheet. The sheet counts its quota over all rows, so that is not checked here.</summary>
+    /// <returns>null if the work is no longer open</returns>
+    internal async Task<TriedStep?> TryRowAsync(WorkItemKey key, CompleteRequest request, ViewContext context)
+    {
+        if (await cases.WorkItemAsync(context.Viewer.ForReads(), key.Case, key.Item) is not { } open)
+            return null;
+        var by = WorkItemCommands.Actor(context.Viewer, open.State, open.Item, context);
+        var decision = await dryRuns.TryAsync(open.State, WorkItemCommands.Completing(open, request, by));
+        var sent = decision is Accepted accepted ? await SentAsync(open, accepted, context) : null;
+        return sent ?? await SketchAsync(open, request, context);
+    }
+
+    /// <param name="rows">the cases that a list would have; null: those that are on it already</param>
+    internal async Task<PreviewedPaper> PrintAsync(
+        TriedStep step,
+        CasePaper paper,
+        ViewContext context,
+        ImmutableArray<ListedCase>? rows = null
+    )
+    {
+        var content = rows is { } listed
+            ? await printer.PrintListAsync(paper, step.Case, context.Viewer, listed)
+            : await printer.PrintAsync(paper, step.Case, context.Viewer);
+        var printed = papers.View(paper, content, step.Case, context) with
+        {
+            MissingSigns = PrintedLetters.MissingIn(content.Html),
+        };
+        return new(printed, content.Stretches) { Blanks = step.IsSketch ? [] : content.Blanks };
+    }
+
+    private async Task<List<PreviewedPaper>> PrintAsync(TriedStep step, ViewContext context)
+    {
+        var previewed = new List<PreviewedPaper>();
+        foreach (var paper in step.Papers)
+            previewed.Add(await PrintAsync(step, paper, context));
+        return previewed;
+    }
+
+    private async Task<TriedStep?> SentAsync(FoundWorkItem open, Accepted accepted, ViewContext context) =>
+        await EventsAsync(accepted) is { } events
+            ? After(open.Case, open.Item, events, isSketch: false, context)
+            : null;
+
+    private async Task<TriedStep> SketchAsync(FoundWorkItem open, CompleteRequest request, ViewContext context)
+    {
+        var completion = await unfinished.AsCompletedAsync(open, request, context);
+        return After(open.Case, open.Item, [completion], isSketch: true, context);
+    }
+
+    private static TriedStep After(
         FoundCase found,
         WorkItem item,
         ImmutableArray<CaseEvent> events,
@@ -73,8 +149,7 @@ public sealed class StepPreviews(
         ViewContext context
     )
     {
-        var viewer = context.Viewer;
-        var by = WorkItemCommands.Actor(viewer, found.State, item, context);
+        var by = WorkItemCommands.Actor(context.Viewer, found.State, item, context);
         var number = found.State.Version + 1;
         var entry = new CaseEntry(
             number,
@@ -88,18 +163,7 @@ public sealed class StepPreviews(
         );
         var sent = found with { Entries = [.. found.Entries, entry] };
         var made = CasePapers.Of(sent.Entries, sent.Drawing, context, sketched: isSketch ? number : null);
-
-        var previewed = new List<PreviewedPaper>();
-        foreach (var paper in made.Where(paper => paper.Entry == number))
-        {
-            var content = await printer.PrintAsync(paper, sent, viewer);
-            var printed = papers.View(paper, content, sent, context) with
-            {
-                MissingSigns = PrintedLetters.MissingIn(content.Html),
-            };
-            previewed.Add(new(printed, content.Stretches));
-        }
-        return previewed;
+        return new(sent, made.FindAll(paper => paper.Entry == number), isSketch);
     }
 
     /// <summary>Refuses words for a passage that the step's papers do not have, because they would never be printed.</summary>
@@ -111,13 +175,19 @@ public sealed class StepPreviews(
             || await OfAsync(viewer, key, request, Language.Vietnamese) is not { Refusal: null } preview
         )
             return null;
-        var known = preview.Passages.Select(passage => passage.Id).Concat(StandingPassages.Of(open).Keys);
+        var known = preview
+            .Passages.Select(passage => passage.Id)
+            .Concat(preview.Blanks.SelectMany(blank => (string[])[blank.Id, blank.ChoiceId]))
+            .Concat(StandingPassages.Of(open).Keys);
         if (written.Keys.Except(known).FirstOrDefault() is not { } unknown)
             return null;
         return Refusal.At(
             "passages",
             "unknown-passage",
-            new($"Văn bản của bước này không có đoạn “{unknown}”.", $"The step's papers have no passage “{unknown}”.")
+            new(
+                $"Văn bản của bước này không có đoạn hay chỗ trống “{unknown}”.",
+                $"The step's papers have no passage or blank “{unknown}”."
+            )
         );
     }
 

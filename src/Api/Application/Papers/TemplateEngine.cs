@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using HandlebarsDotNet;
 using HandlebarsDotNet.IO;
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Own;
 using Procedures.Papers;
 
@@ -51,6 +52,13 @@ internal sealed partial class TemplateEngine
 
     public (string? Html, TemplateFault? Fault) Print(string name, object words)
     {
+        var (marked, fault) = PrintMarked(name, words);
+        return (marked is null ? null : BlankMarks.RemoveFrom(marked), fault);
+    }
+
+    /// <summary>Prints the paper with its <see cref="BlankMarks"/>.</summary>
+    public (string? Html, TemplateFault? Fault) PrintMarked(string name, object words)
+    {
         var compiled = ready.GetOrAdd(name, _ => new(() => Compile(name))).Value;
         if (compiled.Template is null)
             return (null, compiled.Fault);
@@ -59,7 +67,7 @@ internal sealed partial class TemplateEngine
         try
         {
             compiled.Template(paper, words);
-            return (LastGroundsEnd().Replace(paper.ToString()!, "${ground}.</p>"), null);
+            return (LastGroundsEnd().Replace(paper.ToString()!, "${ground}.${mark}</p>"), null);
         }
         catch (Exception fault) when (!isShipped)
         {
@@ -94,7 +102,7 @@ internal sealed partial class TemplateEngine
             handlebars.RegisterTemplate(part.Name, CompileWithParts(part.Name));
             parts.Add(part.Name);
         }
-        var text = texts[name]!;
+        var text = BlankMarks.AddTo(name, texts[name]!);
         using var source = new StringReader(isShipped ? text : Repeat().Replace(text, $"{{{{#each ({CountedRows} $1)"));
         return handlebars.Compile(source);
     }
@@ -113,7 +121,7 @@ internal sealed partial class TemplateEngine
     /// the case decides which of them print.
     /// </summary>
     [GeneratedRegex(
-        """(?<ground><p class="basis">((?!<p\b).)*?)(?<!&#?\w+)[;,]</p>(?!\s*<p class="(basis|ground)")""",
+        """(?<ground><p class="basis">((?!<p\b).)*?)(?<!&#?\w+)[;,](?<mark><!--\]-->)?</p>(?!\s*<p class="(basis|ground)")""",
         RegexOptions.Singleline | RegexOptions.ExplicitCapture
     )]
     private static partial Regex LastGroundsEnd();

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Running;
@@ -18,7 +19,14 @@ public sealed class ItemCalls(OpenVotes votes, QuotaGuard quota, CaseDryRun dryR
     /// <param name="sitting">with the entries of its items</param>
     /// <param name="form">the sitting's own form, as the engine has read it</param>
     /// <param name="typist">who has entered the results</param>
-    internal async Task<ItemCall[]> PlanAsync(Sitting sitting, JsonElement form, Actor typist, ViewContext context)
+    /// <param name="passages">what the typist has written for the papers of the sitting</param>
+    internal async Task<ItemCall[]> PlanAsync(
+        Sitting sitting,
+        JsonElement form,
+        Actor typist,
+        IReadOnlyDictionary<string, string>? passages,
+        ViewContext context
+    )
     {
         var day = Value.At(form, MeetingFields.MeetingDate).Day!.Value;
         var seat = sitting.SeatOn(day, context.Organisations);
@@ -40,7 +48,10 @@ public sealed class ItemCalls(OpenVotes votes, QuotaGuard quota, CaseDryRun dryR
             }
             if (ItemRows.WayOf(item.Entry) == ItemWays.NotCalled)
                 return new(item with { Result = ItemResult.NotCalled });
-            var request = new CompleteRequest(null, ItemRows.OnDay(item.Entry, day), null, null, null, null);
+            var request = new CompleteRequest(null, ItemRows.OnDay(item.Entry, day), null, null, null, null)
+            {
+                Passages = OwnWords.OfMeeting(passages),
+            };
             return new(
                 item,
                 vote.Case,

@@ -182,7 +182,10 @@ public sealed class SittingCommands(
         if (work != sitting.Holding || !(isWritten || after.HasResults))
             return new();
         if (work.Pending is { } pending)
-            return new(await calls.PlanAsync(sitting, after.Form, TypistOf(pending), context), isWritten);
+            return new(
+                await calls.PlanAsync(sitting, after.Form, TypistOf(pending), pending.Passages, context),
+                isWritten
+            );
 
         if (rows.Keys.Except(sitting.Items.Select(ItemRows.Key)).Any())
             return new(Refusal: NotWaiting);
@@ -203,7 +206,10 @@ public sealed class SittingCommands(
                 ),
             ],
         };
-        return new(await calls.PlanAsync(sitting with { Case = entered }, after.Form, command.By, context), isWritten);
+        return new(
+            await calls.PlanAsync(sitting with { Case = entered }, after.Form, command.By, command.Passages, context),
+            isWritten
+        );
     }
 
     /// <summary>Returns the agenda items for these keys. Null if any of them is not an ordinary vote that waits for this body.</summary>

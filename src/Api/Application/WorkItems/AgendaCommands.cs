@@ -1,4 +1,6 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.WorkItems;
@@ -19,7 +21,12 @@ public sealed record Completion(ActResult Result, IReadOnlyList<UnrecordedLine> 
 /// Completes work. For a meeting, the work ticked on its agenda is completed in the same commit, each as an ordinary completion in its own
 /// case.
 /// </summary>
-public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
+public sealed class AgendaCommands(
+    WorkItemQueries work,
+    WorkItemCommands acts,
+    StepPreviews previews,
+    RowPreviews rowPreviews
+)
 {
     public async Task<Completion> CompleteAsync(
         Viewer viewer,
@@ -43,6 +50,26 @@ public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
             if (refusal is not null)
                 unrecorded.Add(new(KeyOf(line), line.Item, refusal));
         return new(result, [.. unrecorded, .. result.Unrecorded]);
+    }
+
+    /// <summary>Prints the papers of the work, and those of the lines that would be completed with it.</summary>
+    public async Task<StepPreview> PreviewAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        CompleteRequest request,
+        Language language
+    )
+    {
+        var preview = await previews.OfAsync(viewer, key, request, language);
+        if (preview.Refusal is not null)
+            return preview;
+        var (lines, _) = await LinesAsync(viewer, key, request, language);
+        var ofLines = await rowPreviews.OfAgendaAsync(
+            viewer,
+            lines.Select(line => (KeyOf(line.Line), line.Request)),
+            language
+        );
+        return preview with { Papers = [.. preview.Papers, .. ofLines] };
     }
 
     /// <summary>Completes the work with the draft's content, because a confirmation page posts only the draft's version.</summary>
@@ -155,7 +182,10 @@ public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
         foreach (var (_, line, note) in Ticked(meeting, data).DistinctBy(ticked => ticked.Line.Id))
         {
             if (await work.WorkItemAsync(viewer, KeyOf(line), language) is { Mine: true } open)
-                lines.Add((line, AgendaLines.Completion(open, data, note)));
+            {
+                var words = RowWords.OfAgendaLine(KeyOf(line), request.Passages);
+                lines.Add((line, AgendaLines.Completion(open, data, note) with { Passages = words }));
+            }
             else
                 unrecorded.Add(new(KeyOf(line), line.Item, Refusal.NotYours));
         }

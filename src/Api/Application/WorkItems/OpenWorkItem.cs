@@ -92,6 +92,7 @@ internal sealed class OpenWorkItem(
             Together = SharedRow(),
             ToConfirm = EnteredByFirstPerson(sources),
             Prints = definition.Papers.Any(paper => paper.Of.Contains(step.Id)),
+            Issues = step.Issues is not null,
             OwnPapers = [.. OwnPapers()],
             EventDate = step.EventDate,
             MayWarn = step.Checks.Any(check => check.Warns),

@@ -1,5 +1,6 @@
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.WorkItems;
+using Procedures.Papers;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.WorkItems;
@@ -16,18 +17,29 @@ internal static class StandingPassages
     public static CompleteWorkItem AddTo(CompleteWorkItem completion, FoundWorkItem open) =>
         completion with
         {
-            Passages = completion.Passages ?? Of(open),
+            Passages = completion.OnSheet ? Over(Of(open), completion.Passages) : completion.Passages ?? Of(open),
         };
 
-    /// <summary>A shared sheet reads no history, so its row gets only the words of the viewer's draft.</summary>
+    /// <summary>A shared sheet reads no history, so its row gets only the words of the sheet and of the viewer's draft.</summary>
     public static CompleteWorkItem AddTo(CompleteWorkItem completion, SheetWork row) =>
         completion with
         {
-            Passages = completion.Passages ?? Drafted(row.Item, row.Draft),
+            Passages = Over(Drafted(row.Item, row.Draft), completion.Passages),
         };
 
     public static ImmutableSortedDictionary<string, string>? Sorted(IReadOnlyDictionary<string, string>? passages) =>
         passages?.ToImmutableSortedDictionary(StringComparer.Ordinal);
+
+    /// <summary>A sheet asks only for blanks, so its words add to those that were typed on the step's own page.</summary>
+    private static ImmutableSortedDictionary<string, string>? Over(
+        ImmutableSortedDictionary<string, string>? own,
+        ImmutableSortedDictionary<string, string>? ofSheet
+    ) => ofSheet is null ? own : own?.SetItems(ofSheet) ?? ofSheet;
+
+    /// <summary>What was left blank on one paper is asked for again on the next.</summary>
+    private static ImmutableSortedDictionary<string, string>? WithoutChoices(
+        ImmutableSortedDictionary<string, string>? sent
+    ) => sent?.RemoveRange(sent.Where(typed => typed.Value == BlankIds.LeftBlank).Select(typed => typed.Key));
 
     /// <summary>The second person of a count confirms the words of the first, so his own draft does not count.</summary>
     private static ImmutableSortedDictionary<string, string>? Drafted(WorkItem item, Draft? draft) =>
@@ -38,7 +50,7 @@ internal static class StandingPassages
         foreach (var @event in open.Case.Entries.SelectMany(entry => entry.Events).Reverse())
         {
             if (@event is WorkItemCompleted done && done.Step == open.Item.Step)
-                return done.Passages;
+                return WithoutChoices(done.Passages);
             if (@event is SheetEntered entered && entered.WorkItem == open.Item.Id)
                 return entered.Sheet.Passages;
         }

@@ -147,7 +147,11 @@ public sealed record WorkItemView
     /// <summary>Sending the form prints a paper, which can be previewed. The minutes of a vote exist once the second person confirms.</summary>
     public required bool Prints { get; init; }
 
-    /// <summary>The office's own words for free passages of the papers, by id: from the draft, or as the step was last sent.</summary>
+    /// <summary>The step gives a paper its number.</summary>
+    [JsonIgnore]
+    public bool Issues { get; init; }
+
+    /// <summary>The office's own words for the papers' free passages and blanks, by id: from the draft, or as the step was last sent.</summary>
     public IReadOnlyDictionary<string, string> Passages { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>The outcome that most people choose; null if the step has none.</summary>

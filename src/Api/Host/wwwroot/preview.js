@@ -1,6 +1,9 @@
 // On a wide screen, shows a step's paper beside its form and renews it after each save of the draft.
 // Without this script, and on a phone, a button leads to the page of the preview.
 
+/** @typedef {HTMLTextAreaElement | HTMLInputElement} Box */
+
+const boxes = '.passage textarea, .blanks [name]';
 const wide = matchMedia('(min-width: 1200px)');
 const pane = document.querySelector('[data-preview]');
 const form = pane?.parentElement?.querySelector('form');
@@ -21,12 +24,13 @@ function outcomeOf(form) {
 }
 
 /**
- * The step's form holds the words of a passage in a hidden field. An empty one means the standard words.
+ * The step's form holds the words of a passage or a blank in a hidden field. An empty one means the standard words.
+ * A blank that stands for a field of the form goes into that field.
  * @param {HTMLFormElement} form
- * @param {HTMLTextAreaElement} box
+ * @param {Box} box
  */
 function fieldOf(form, box) {
-  return /** @type {HTMLInputElement | null} */ (form.elements.namedItem(box.name));
+  return /** @type {HTMLInputElement | null} */ (form.elements.namedItem(box.name.replace(/^fill\./, 'f.')));
 }
 
 /**
@@ -52,12 +56,12 @@ async function renew() {
   if (request !== asked) return;
   pane.removeAttribute('aria-busy');
   if (!papers) return;
-  isBehind = pane.querySelector('textarea:focus') !== null;
+  isBehind = pane.querySelector(`:is(${boxes}):focus`) !== null;
   if (isBehind) return;
   // words that are not saved yet stay
-  for (const box of papers.querySelectorAll('textarea')) {
+  for (const box of /** @type {NodeListOf<Box>} */ (papers.querySelectorAll(boxes))) {
     const field = fieldOf(form, box);
-    if (field) box.value = field.value || box.placeholder;
+    if (field) box.value = field.value.replace(/^……$/, '') || box.placeholder;
   }
   papers.querySelectorAll('h1').forEach(demote);
   pane.replaceChildren(...papers.children);
@@ -66,7 +70,7 @@ async function renew() {
 
 /**
  * @param {HTMLFormElement} form
- * @param {HTMLTextAreaElement} box
+ * @param {Box} box
  */
 function copyToForm(form, box) {
   const field =
@@ -90,8 +94,8 @@ function copyToPrint(box) {
 }
 
 document.addEventListener('input', ({ target }) => {
-  if (!(target instanceof HTMLTextAreaElement) || !target.closest('.passage')) return;
-  copyToPrint(target);
+  if (!(target instanceof HTMLTextAreaElement || target instanceof HTMLInputElement) || !target.matches(boxes)) return;
+  if (target instanceof HTMLTextAreaElement && target.closest('.passage')) copyToPrint(target);
   if (form) copyToForm(form, target);
 });
 form?.addEventListener('kept', () => void renew());

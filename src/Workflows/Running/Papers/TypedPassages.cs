@@ -1,16 +1,22 @@
+using Procedures.Papers;
 using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Reads the words that somebody has written for the free passages of a step's papers.</summary>
+/// <summary>Reads the words that somebody has written for the free passages and the blanks of a step's papers.</summary>
 internal static class TypedPassages
 {
     private const string Path = "passages";
     private const int Most = 20;
+    private const int MostBlanks = 200;
 
     private static readonly Text TooMany = new(
         $"Một bước có nhiều nhất {Most} đoạn tự soạn.",
         $"A step has at most {Most} passages in your own words."
+    );
+    private static readonly Text TooManyBlanks = new(
+        $"Một bước điền được nhiều nhất {MostBlanks} chỗ trống.",
+        $"A step can fill at most {MostBlanks} blanks."
     );
     private static readonly Text TooLong = new(
         "Đoạn tự soạn dài quá 10.000 ký tự. Mở “Xem trước văn bản” để rút gọn.",
@@ -31,8 +37,11 @@ internal static class TypedPassages
             if (FieldConversion.Clean(JsonSerializer.SerializeToElement(words), lines: true) is { Length: > 0 } clean)
                 passages[id] = clean;
         }
-        if (passages.Count > Most)
+        var blanks = passages.Keys.Count(BlankIds.IsOfBlank);
+        if (passages.Count - blanks > Most)
             errors.Add(Path, TooMany);
+        if (blanks > MostBlanks)
+            errors.Add(Path, TooManyBlanks);
         if (passages.Values.Any(words => words.Length > FieldConversion.LongTextLength))
             errors.Add(Path, TooLong);
         return passages.Count == 0 ? null : passages.ToImmutable();

@@ -110,7 +110,7 @@ internal static class WorkActs
         }
     }
 
-    /// <summary>The holder looks at the paper of a half-filled form, fills in the rest, rewords the free passages and sends it.</summary>
+    /// <summary>The holder looks at the paper of a half-filled form, fills in the rest, writes into its passages and blanks, and sends it.</summary>
     private static async Task RewordAndSendAsync(Turn turn)
     {
         if (await OpenFormAsync(turn) is not { } form || !form.View.GetProperty("mine").GetBoolean())
@@ -121,8 +121,13 @@ internal static class WorkActs
 
         await form.SaveAsync();
         var preview = await turn.GetAsync(form.Holder, $"{form.Path}/preview");
-        var passages = preview.Rows("papers").SelectMany(paper => paper.Items("passages"));
-        form.Passages = passages.ToDictionary(passage => passage.Text("id"), _ => Turn.Reason);
+        var passages = preview
+            .Rows("papers")
+            .SelectMany(paper => paper.Items("passages").Concat(paper.Items("blanks")));
+        form.Passages = passages
+            .Select(passage => passage.Text("id"))
+            .Distinct()
+            .ToDictionary(id => id, _ => Turn.Reason);
         await form.SaveAsync();
         form.Passages = null;
         await form.SendAsync();

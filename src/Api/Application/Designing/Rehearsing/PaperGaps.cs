@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Definitions;
 using Procedures.Papers;
 using Procedures.Simulation;
@@ -14,7 +15,7 @@ internal sealed partial class PaperGaps(Definition draft, PaperType templates, C
 
     private readonly Dictionary<PrintedPaper, Proof> proofs = [];
 
-    /// <summary>A template that prints the path of each field in front of its value.</summary>
+    /// <summary>A template without its shared parts, and the fields of forms that it prints.</summary>
     private sealed record Proof(TemplateEngine Engine, PaperField[] Fields);
 
     /// <summary>Reports each paper once.</summary>
@@ -45,13 +46,9 @@ internal sealed partial class PaperGaps(Definition draft, PaperType templates, C
             proofs[paper] = proof = ProofOf(paper);
         if (proof.Fields.Length == 0)
             return [];
-        var printed = proof.Engine.Print(TemplateTexts.Plain, writer.Write()).Html ?? "";
-        return
-        [
-            .. proof.Fields.Where(field =>
-                printed.Contains($"⟦{field.Path}⟧{PaperPress.Blank}", StringComparison.Ordinal)
-            ),
-        ];
+        var printed = proof.Engine.PrintMarked(TemplateTexts.Plain, writer.Write()).Html ?? "";
+        var missing = BlankMarks.In(printed).Where(place => place is { IsBlank: true, IsExpected: false });
+        return [.. proof.Fields.IntersectBy(missing.Select(place => place.Name), field => field.Path)];
     }
 
     private Proof ProofOf(PrintedPaper paper)
@@ -60,8 +57,8 @@ internal sealed partial class PaperGaps(Definition draft, PaperType templates, C
         var fields = PaperWording
             .FieldsOf(draft, paper)
             .Where(field => IsOfStep(field) && text.Contains(field.Mark, StringComparison.Ordinal));
-        var marked = FieldMark().Replace(SharedPart().Replace(text, ""), "⟦$1⟧$0");
-        return new(new(templates.Texts.With(TemplateTexts.Plain, marked)), [.. fields]);
+        var body = SharedPart().Replace(text, "");
+        return new(new(templates.Texts.With(TemplateTexts.Plain, body)), [.. fields]);
     }
 
     /// <summary>A gap in a member's record is no fault of the drawing.</summary>
@@ -81,9 +78,6 @@ internal sealed partial class PaperGaps(Definition draft, PaperType templates, C
         string Names(Language language) =>
             string.Join(", ", gaps.Take(MostNamed).Select(field => $"“{field.Label.In(language)}”").Distinct());
     }
-
-    [GeneratedRegex(@"\{\{([\w-]+\.[\w.-]+)\}\}")]
-    private static partial Regex FieldMark();
 
     /// <summary>The head and the signature are the same on all papers, and slow to compile.</summary>
     [GeneratedRegex(@"\{\{>[^{}]*\}\}")]

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
@@ -14,6 +15,7 @@ public sealed class IssueQueries(
     ApprovalQueries approvals,
     CaseStore cases,
     StepPreviews previews,
+    BlankQueries blanks,
     PaperPdfs pdfs,
     Views views
 )
@@ -38,7 +40,8 @@ public sealed class IssueQueries(
     public async Task<NumberedPapersView> IssuedAsync(
         Viewer viewer,
         IReadOnlyList<WorkItemKey> items,
-        Language language
+        Language language,
+        bool withGaps = false
     )
     {
         var context = views.Context(viewer, language);
@@ -50,6 +53,7 @@ public sealed class IssueQueries(
             var completion = found.Entries.LastOrDefault(entry =>
                 entry.Events.OfType<WorkItemCompleted>().Any(done => done.WorkItem == key.Item)
             );
+            var gaps = withGaps ? await blanks.GapsAsync(viewer, key) : [];
             issued.AddRange(
                 from paper in CasePapers.Of(found.Entries, found.Drawing, context)
                 where paper.Entry == completion?.Number && paper.Number is not null
@@ -58,6 +62,9 @@ public sealed class IssueQueries(
                     found.State.Subject.Name,
                     CaseViews.Paper(paper, context)
                 )
+                {
+                    Gaps = [.. gaps.Where(gap => gap.Paper == paper.Id)],
+                }
             );
         }
         return new(issued, $"/api/papers/issued/pdf?items={PickedItems.Write(items)}");
@@ -74,18 +81,19 @@ public sealed class IssueQueries(
     private async Task<WaitingPaperView> LineAsync(Viewer viewer, WaitingDocument document, Language language)
     {
         var (ready, refusal) = await waiting.TryAsync(viewer, document.Keys[0]);
+        var preview = ready is null ? StepPreview.Empty : await previews.OfAsync(viewer, ready, language);
         return new(document.Keys[0].ToString(), document.Work[0].Number, document.Name.In(language), document.Subject)
         {
             Obstacle = refusal is null ? null : PaperObstacles.ReasonOf(refusal).In(language),
             Approval = ready is null ? null : await approvals.OfAsync(viewer, ready, document.Keys, language),
             Sheet = document.Sheet?.ToString(),
-            Warning = ready is null ? null : await WarningAsync(viewer, ready, language),
+            Warning = WarningOf(preview, language),
+            Blanks = [.. preview.Blanks.Where(blank => blank.IsOpen).Select(blank => blank.Label)],
         };
     }
 
-    private async Task<string?> WarningAsync(Viewer viewer, ReadyDocument ready, Language language)
+    private static string? WarningOf(StepPreview preview, Language language)
     {
-        var preview = await previews.OfAsync(viewer, ready, language);
         if (preview.MissingSigns is not [var (sign, around), ..])
             return null;
         var warning = new Text(

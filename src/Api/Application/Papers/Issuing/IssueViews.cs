@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Viewing;
 
@@ -13,6 +14,9 @@ public sealed record WaitingPaperView(string Id, string CaseNumber, string Name,
     /// <summary>Names the signs that the paper cannot print; null if it has none. They do not block its issue.</summary>
     public string? Warning { get; init; }
 
+    /// <summary>The labels of the blanks that nobody has filled or chosen to leave. They do not block its issue over the API.</summary>
+    public IReadOnlyList<string> Blanks { get; init; } = [];
+
     /// <summary>Null: the paper needs no approval.</summary>
     public PaperApprovalView? Approval { get; init; }
 
@@ -27,7 +31,11 @@ public sealed record WaitingPaperView(string Id, string CaseNumber, string Name,
 /// <param name="More">how many more papers wait than one command can take</param>
 public sealed record WaitingPapersView(IReadOnlyList<WaitingPaperView> Items, int More);
 
-public sealed record NumberedPaperView(string Case, string Subject, PaperView Paper);
+public sealed record NumberedPaperView(string Case, string Subject, PaperView Paper)
+{
+    /// <summary>The blanks that nobody filled or chose to leave. Only the answer to the issue has them.</summary>
+    public IReadOnlyList<PaperGapView> Gaps { get; init; } = [];
+}
 
 /// <param name="Pdf">the address of one file with all of them</param>
 public sealed record NumberedPapersView(IReadOnlyList<NumberedPaperView> Items, string Pdf);

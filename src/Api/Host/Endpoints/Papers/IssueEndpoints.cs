@@ -43,7 +43,7 @@ internal static class IssueEndpoints
         if (await commands.IssueAsync(asking.Viewer, items, request.Date ?? asking.Viewer.Today) is { } refusal)
             return asking.Refuse(refusal);
         WorkItemKey[] issued = [.. items.Select(item => WorkItemKey.Parse(item, null))];
-        return TypedResults.Ok(await queries.IssuedAsync(asking.Viewer, issued, asking.Language));
+        return TypedResults.Ok(await queries.IssuedAsync(asking.Viewer, issued, asking.Language, withGaps: true));
     }
 
     private static async Task<IResult> Pdf(string? items, Asking asking, IssueQueries queries) =>

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
@@ -13,7 +14,11 @@ namespace Procedures.Api.Host.Endpoints.WorkItems;
 internal static class PreviewEndpoints
 {
     /// <param name="Passages">the paragraphs that the office may word freely</param>
-    public sealed record PreviewedPaperView(string Name, string Html, IReadOnlyList<FreePassage> Passages);
+    public sealed record PreviewedPaperView(string Name, string Html, IReadOnlyList<FreePassage> Passages)
+    {
+        /// <summary>The places without a value. Empty until the draft is ready.</summary>
+        public IReadOnlyList<PaperBlank> Blanks { get; init; } = [];
+    }
 
     /// <param name="Ready">the draft could be sent as it is. If not, the papers have dotted lines for what is missing</param>
     public sealed record StepPreviewView(IReadOnlyList<PreviewedPaperView> Papers, bool Ready);
@@ -21,7 +26,10 @@ internal static class PreviewEndpoints
     public static void MapPreview(this RouteGroupBuilder items) =>
         items
             .MapGet("{id}/preview", Preview)
-            .Describe("PreviewWorkItem", "The papers that the caller's draft would print, with their free passages");
+            .Describe(
+                "PreviewWorkItem",
+                "The papers that the caller's draft would print, with their free passages and blanks"
+            );
 
     private static async Task<Results<Ok<StepPreviewView>, ProblemHttpResult>> Preview(
         string id,
@@ -47,7 +55,10 @@ internal static class PreviewEndpoints
             paper.Printed.Paper.Name,
             paper.Printed.Html,
             [.. paper.Passages]
-        ));
+        )
+        {
+            Blanks = paper.Blanks,
+        });
         return TypedResults.Ok(new StepPreviewView([.. papers], Ready: preview.Refusal is null));
     }
 }

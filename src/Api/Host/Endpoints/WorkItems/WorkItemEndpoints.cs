@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Http;
@@ -67,6 +68,9 @@ internal static class WorkItemEndpoints
     {
         /// <summary>For a meeting: the ticked lines of its agenda whose work stays open.</summary>
         public IReadOnlyList<UnrecordedLineView> Unrecorded { get; init; } = [];
+
+        /// <summary>The blanks in the step's papers that nobody filled or chose to leave.</summary>
+        public IReadOnlyList<PaperGapView> Gaps { get; init; } = [];
     }
 
     public sealed record UnrecordedLineView(string WorkItem, string Item, string Code, string Reason)
@@ -147,6 +151,7 @@ internal static class WorkItemEndpoints
         Asking asking,
         AgendaCommands agenda,
         StepPreviews previews,
+        BlankQueries blanks,
         CaseQueries reads
     )
     {
@@ -176,6 +181,7 @@ internal static class WorkItemEndpoints
             new CompleteAnswer(result.Answer?.Outcome, result.Answer?.Explanation?.In(asking.Language), after, confirm)
             {
                 Unrecorded = [.. unrecorded.Select(line => UnrecordedLineView.Of(line, asking.Language))],
+                Gaps = await blanks.GapsAsync(asking.Viewer, key),
             }
         );
     }

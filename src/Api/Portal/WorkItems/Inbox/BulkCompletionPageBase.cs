@@ -1,7 +1,9 @@
 using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Portal.Papers;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
@@ -67,6 +69,10 @@ public abstract class BulkCompletionPageBase : PortalPage
     [Inject]
     internal SheetTypists Typists { get; set; } = default!;
 
+    [Inject]
+    internal RowPreviews Previews { get; set; } = default!;
+
+    private protected StepPreview Preview { get; private set; } = StepPreview.Empty;
     private protected IReadOnlyList<BulkStepView> Steps { get; private set; } = [];
     private protected BulkCompletionView? Sheet { get; private set; }
     private protected Draft? Kept { get; private set; }
@@ -117,7 +123,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         if (Sheet?.Sheet is { } drawn)
         {
             if ((Kept = await Drafts.FindAsync(Viewer, drawn)) is { } draft)
-                Typed = SheetForm.OfDraft(Sheet, draft.Data);
+                Typed = SheetForm.OfDraft(Sheet, draft.Data).WithFilledBlanks();
             Others = await Typists.SayAsync(Viewer.Person, drawn, Language);
         }
         if (Sheet is null || IsPost)
@@ -139,6 +145,8 @@ public abstract class BulkCompletionPageBase : PortalPage
         }
         Warnings = await WarningsAsync(Typed);
         Show(await RefusalsOfAsync(LeftOver(), Typed), FormErrors.None);
+        if (Sheet.Trouble is null && (SheetPreview.Numbers(Sheet) || Typed is { HasBlanks: true }))
+            Preview = await SheetPreview.OfAsync(Previews, Viewer, Sheet, Typed, Language);
         if (Typed is { } kept)
             Sheet = await MeasuredAsync(Sheet, kept);
         Quota = await CountAsync(Sheet);
@@ -282,13 +290,12 @@ public abstract class BulkCompletionPageBase : PortalPage
         Errors = Refused?.AtFields ?? ofSheet;
     }
 
-    /// <summary>The errors that stop all rows: a list over its quota, and an outcome that was not chosen.</summary>
+    /// <summary>The errors that stop all rows: a list over its quota, a missing outcome, and a paper with open blanks.</summary>
     private async Task<FormErrors> ErrorsOfSheetAsync(SheetForm typed)
     {
-        var errors = FormErrors.None;
+        var errors = Preview.OpenBlanks > 0 ? BlankFields.StillOpen(Preview.OpenBlanks, Language) : FormErrors.None;
         if (Sheet!.Sheet is not null && await CountAsync(typed.Filled()) is { Refuses: true, IsOver: true } over)
         {
-            Quota = over;
             foreach (var refusal in over.Groups.Select(group => group.Refusal).OfType<string>())
                 errors = errors.With("quota", refusal);
         }
@@ -312,7 +319,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         var withOutcome = LacksOutcome(typed) ? typed.WithOutcome(Sheet!.Outcomes[0].Id) : typed;
         var refusals = await RefusalsOfAsync([.. rows.Take(MostRowsWithErrors)], withOutcome);
         Show(refusals.Where(row => row.Value.Code != QuotaGuard.OverQuota).ToDictionary(), ofSheet);
-        Sheet = typed.Filled();
+        await ShowAsTypedAsync(typed);
     }
 
     private protected string Address(IEnumerable<WorkItemKey> items, string? left = null) =>
@@ -336,9 +343,15 @@ public abstract class BulkCompletionPageBase : PortalPage
         if (Sheet is null || Sheet.Trouble is not null)
             return;
         var act = PostedWord("act")?.Split(':') ?? [];
-        var typed = Typed = await WithUsualAnswersAsync(new SheetForm(Sheet, Posted), act);
+        var typed = Typed = await WithUsualAnswersAsync(new SheetForm(Sheet, Posted).WithFilledBlanks(), act);
         if (Sheet.Sheet is { } sheet && await ActAsync(sheet, typed, act))
             return;
+        Preview = await SheetPreview.OfAsync(Previews, Viewer, Sheet, typed, Language);
+        if (act is ["preview"])
+        {
+            await ShowAsTypedAsync(typed);
+            return;
+        }
         var rows = Sheet
             .Rows.Index()
             .Where(row => row.Item.IsOpen && typed.IsSent(Sheet.LineOf(row.Item), row.Item))
@@ -369,6 +382,14 @@ public abstract class BulkCompletionPageBase : PortalPage
                     ("from", From)
                 )
         );
+    }
+
+    /// <summary>Answers a post with the sheet as it was typed.</summary>
+    private async Task ShowAsTypedAsync(SheetForm typed)
+    {
+        Warnings = await WarningsAsync(typed);
+        Sheet = await MeasuredAsync(Sheet!, typed);
+        Quota = await CountAsync(Sheet);
     }
 
     /// <summary>Enters what one tap gives: a likely day, or the usual answer of the empty rows.</summary>
@@ -491,5 +512,8 @@ public abstract class BulkCompletionPageBase : PortalPage
             Viewer,
             row.Key,
             new DraftRequest(request.Data, null, request.Outcome, null, request.Comment)
+            {
+                Passages = request.Passages is { Count: > 0 } words ? words : null,
+            }
         );
 }

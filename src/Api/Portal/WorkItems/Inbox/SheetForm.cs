@@ -1,6 +1,8 @@
 using Microsoft.Extensions.Primitives;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Portal.Papers;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Steps;
@@ -13,9 +15,17 @@ namespace Procedures.Api.Portal.WorkItems.Inbox;
 /// </summary>
 public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
 {
+    private Dictionary<string, string>? passages;
+
     public string? Outcome => Word("outcome");
     public string? Comment => Word("comment");
     public int DraftVersion => int.TryParse(Word("draft"), out var version) ? version : 0;
+
+    /// <summary>The page had fields for blanks, so it must show them again.</summary>
+    public bool HasBlanks => form.ContainsKey(PostedPassages.Shown) || Passages.Count > 0;
+
+    private Dictionary<string, string> Passages =>
+        passages ??= PostedPassages.Read(ImmutableDictionary<string, string>.Empty, form);
 
     public static string Path(BulkLineView line, string field) => FieldPath.Under(line.Key.ToString(), field);
 
@@ -81,7 +91,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             ),
             Comment
         );
-        return BulkCommands.Of(
+        var request = BulkCommands.Of(
             shared,
             new BulkCompletionItem(
                 null,
@@ -92,6 +102,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
                 Of("comment", line)
             )
         );
+        return request with { Passages = RowWords.OfSheetRow(row.Key, Passages) };
     }
 
     /// <summary>Builds the request for a row: either put it off to another day, or complete it.</summary>
@@ -218,6 +229,14 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
 
     public SheetForm WithOutcome(string outcome) =>
         new(sheet, new FormCollection(new Dictionary<string, StringValues>(form) { ["outcome"] = outcome }));
+
+    /// <summary>Returns the form with the words of each blank that stands for a shared field in that field.</summary>
+    public SheetForm WithFilledBlanks() =>
+        With(
+            from blank in PostedPassages.FieldsIn(form, sheet.Shared)
+            where blank.Words is not null && Shared(blank.Field) is null
+            select (blank.Field, blank.Words)
+        );
 
     /// <summary>
     /// Returns the form with rows moved to the next lower grade. It sets the "down" field of a vote, or selects the lower grade if grades

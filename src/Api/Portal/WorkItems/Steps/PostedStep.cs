@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Portal.Papers;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Sittings;
 
@@ -20,12 +21,8 @@ internal sealed record PostedStep(
     int? DraftVersion
 )
 {
-    /// <summary>The name of a field that only the page of the preview posts.</summary>
+    /// <summary>The name of a field that only the preview and the check page post.</summary>
     public const string PassagesOnly = "passagesOnly";
-
-    /// <summary>Prefixes of the fields that hold the typed words of a passage, and the template's words.</summary>
-    public const string Passage = "passage.",
-        Standard = "standard.";
 
     public IReadOnlyDictionary<string, string>? Passages { get; init; }
 
@@ -47,39 +44,27 @@ internal sealed record PostedStep(
             DraftVersionOf(form)
         )
         {
-            Passages = PassagesOf(item, form),
+            Passages = PostedPassages.Read(item.Passages, form),
         };
     }
 
-    /// <summary>Reads the page of the preview. All but the passages stays as it is in the draft.</summary>
+    /// <summary>Reads the preview or the check page. All but the passages and the blanks stays as it is in the draft.</summary>
     public static PostedStep ReadPassages(WorkItemView item, CompleteRequest? drafted, IFormCollection form)
     {
         var rest = drafted ?? CompleteRequest.Untouched(new StepForm(item, Language.Vietnamese).Item.Form);
         var dossier = item.Draft?.Dossier ?? ImmutableDictionary<string, TypedLine>.Empty;
         var version = rest.Version ?? item.Version;
-        return new(rest.Data!.Value, dossier, rest.Outcome, rest.ReturnTo, rest.Comment, version, DraftVersionOf(form))
+        var data = rest.Data!.Value;
+        foreach (var (field, words) in PostedPassages.FieldsIn(form, item.Form.Fields))
+            data = FormEdits.Put(data, field, words);
+        return new(data, dossier, rest.Outcome, rest.ReturnTo, rest.Comment, version, DraftVersionOf(form))
         {
-            Passages = PassagesOf(item, form),
+            Passages = PostedPassages.Read(item.Passages, form),
         };
     }
 
     private static int? DraftVersionOf(IFormCollection form) =>
         int.TryParse(Word(form, "draft"), out var draft) ? draft : null;
-
-    /// <summary>A passage that is empty or has the template's words is not kept. One that the form does not have stays as it is.</summary>
-    private static Dictionary<string, string> PassagesOf(WorkItemView item, IFormCollection form)
-    {
-        var passages = item.Passages.ToDictionary();
-        foreach (var name in form.Keys.Where(name => name.StartsWith(Passage, StringComparison.Ordinal)))
-        {
-            var id = name[Passage.Length..];
-            if (Word(form, name) is { } words && words != Word(form, Standard + id))
-                passages[id] = words.ReplaceLineEndings("\n");
-            else
-                passages.Remove(id);
-        }
-        return passages;
-    }
 
     /// <summary>The button that was pressed. The button of an outcome sends the form.</summary>
     public static string? ActOf(IFormCollection form) =>

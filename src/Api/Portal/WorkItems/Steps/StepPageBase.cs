@@ -54,9 +54,6 @@ public abstract class StepPageBase : PortalPage
     internal SittingCommands Sittings { get; set; } = default!;
 
     [Inject]
-    internal StepPreviews Printing { get; set; } = default!;
-
-    [Inject]
     internal Uploads Uploads { get; set; } = default!;
 
     [Inject]
@@ -152,7 +149,7 @@ public abstract class StepPageBase : PortalPage
 
     /// <summary>Prints the step's papers, if it has any. This is costly, so a request should do it once.</summary>
     private protected async Task<StepPreview> PreviewAsync(CompleteRequest request) =>
-        View is { Prints: true } ? await Printing.OfAsync(Viewer, Key, request, Language) : StepPreview.Empty;
+        View is { Prints: true } ? await Agenda.PreviewAsync(Viewer, Key, request, Language) : StepPreview.Empty;
 
     private protected async Task Submit()
     {
@@ -187,9 +184,9 @@ public abstract class StepPageBase : PortalPage
                 else if (
                     NeedsCheck(typed.Outcome)
                     || (await Acts.EndsAsync(Viewer, Key, typed.Completion, Language)).Count > 0
-                    || (await PreviewAsync(typed.Completion)).MissingSigns.Count > 0
+                    || (await PreviewAsync(typed.Completion)).NeedsCheck
                 )
-                    await KeepAsync(typed, Here + "/check?draft={draft}");
+                    await KeepAsync(typed, Here + "/check?draft={draft}", isValid: true);
                 else
                     await CompleteAsync(typed);
                 return;
@@ -319,7 +316,8 @@ public abstract class StepPageBase : PortalPage
     /// Ticks the dossier lines, then saves the draft. The lines belong to the case and count at once. A line that cannot be ticked stays in
     /// the draft.
     /// </summary>
-    private protected async Task KeepAsync(PostedStep typed, string next)
+    /// <param name="isValid">the step would be accepted, so a line that only its completion may tick is no error</param>
+    private protected async Task KeepAsync(PostedStep typed, string next, bool isValid = false)
     {
         if (!View!.Mine)
         {
@@ -353,7 +351,7 @@ public abstract class StepPageBase : PortalPage
             {
                 Dossier = left,
             },
-            left.Count == 0 ? next : $"{Here}?checked=papers#{ErrorSummary.Id}"
+            left.Count == 0 || isValid ? next : $"{Here}?checked=papers#{ErrorSummary.Id}"
         );
     }
 

@@ -1,0 +1,63 @@
+using Procedures.Api.Application.WorkItems;
+using Procedures.Papers;
+
+namespace Procedures.Api.Portal.Papers;
+
+/// <summary>Reads what a form holds for the free passages and the blanks of papers.</summary>
+internal static class PostedPassages
+{
+    /// <summary>The prefix of an input that holds the words of a passage or a blank.</summary>
+    public const string Words = "passage.";
+
+    /// <summary>The prefix of an input that holds the template's words for a passage.</summary>
+    public const string Standard = "standard.";
+
+    /// <summary>The prefix of a blank whose words go into a field of the step, so that the case and the next meeting know them too.</summary>
+    public const string Field = "fill.";
+
+    /// <summary>The input that names the blanks to which the tick "leave blank" applies.</summary>
+    public const string Shown = "blanks";
+
+    public const string LeaveBlank = "leaveBlank";
+
+    /// <summary>A passage that is empty or has the template's words is not kept. One that the form does not have stays as it is.</summary>
+    public static Dictionary<string, string> Read(IReadOnlyDictionary<string, string> before, IFormCollection form)
+    {
+        var passages = before.ToDictionary();
+        foreach (var id in NamesAfter(Words, form))
+        {
+            if (Typed(form, Words + id) is { } words && words != Typed(form, Standard + id))
+                passages[id] = words;
+            else
+                passages.Remove(id);
+        }
+        foreach (var id in form[Shown].ToString().Split(' ', StringSplitOptions.RemoveEmptyEntries))
+        {
+            if (form.ContainsKey(LeaveBlank))
+                passages.TryAdd(id, BlankIds.LeftBlank);
+            else if (passages.GetValueOrDefault(id) == BlankIds.LeftBlank)
+                passages.Remove(id);
+        }
+        return passages;
+    }
+
+    /// <summary>Returns the fields that the form has as blanks, each with its words; null if it was left empty.</summary>
+    public static IEnumerable<(string Field, string? Words)> FieldsIn(
+        IFormCollection form,
+        IEnumerable<FieldView> fields
+    ) =>
+        NamesAfter(Field, form)
+            .Intersect(fields.Where(TakesBlank).Select(field => field.Id))
+            .Select(id => (id, Typed(form, Field + id)));
+
+    public static bool TakesBlank(FieldView field) =>
+        field is { Type: "text" or "longText", Shown: true, ReadOnly: false, OnlyWith: null };
+
+    private static IEnumerable<string> NamesAfter(string prefix, IFormCollection form) =>
+        form
+            .Keys.Where(name => name.StartsWith(prefix, StringComparison.Ordinal))
+            .Select(name => name[prefix.Length..]);
+
+    private static string? Typed(IFormCollection form, string name) =>
+        form[name].ToString().Trim() is { Length: > 0 } words ? words.ReplaceLineEndings("\n") : null;
+}
