@@ -27,13 +27,14 @@ internal sealed class SheetErrors
         Language language
     )
     {
+        var placeOfLine = sheet.Lines.Index().ToDictionary(line => line.Item.Key, line => line.Index);
         mistakes =
         [
             .. ofSheet.ByPath.SelectMany(error =>
                 error.Value.Select(words => new Mistake(error.Key, null, null, words))
             ),
             .. wrong
-                .OrderBy(row => row.Key)
+                .OrderBy(row => placeOfLine[sheet.LineOf(sheet.Rows[row.Key]).Key])
                 .SelectMany(row => MistakesIn(sheet, sheet.Rows[row.Key], row.Value, language))
                 .Distinct(),
         ];
