@@ -47,27 +47,34 @@ internal sealed class FormProbes(Screen page, Work work, Log log)
             log.Fault("the draft loses what was typed", lost.Key);
     }
 
-    /// <summary>Forgets the first answer that the filled form demands, and then gives it again.</summary>
+    /// <summary>Forgets the first answer or paper that the filled form demands, and then gives it again.</summary>
     /// <returns>the page before, and the page with the error; null if the form demands none of its first answers</returns>
     public async Task<(string Filled, string Refused)?> TryOneMistakeAsync()
     {
         var filled = page.Html;
-        var answers = page.Filled().ToLookup(entry => entry.Key, entry => entry.Value);
-        var inView = page.All("[name^='f.']:not([type=hidden], [type=radio], [readonly], [disabled])")
-            .Where(input => input.Closest("[hidden], details:not([open])") is null)
-            .Select(input => input.GetAttribute("name")!)
-            .Where(answers.Contains)
-            .Distinct();
-        foreach (var name in inView.Take(MostMistakes).ToArray())
+        var answers = page.All("[name^='f.']:not([type=hidden], [readonly], [disabled])")
+            .Where(input => input.Closest("[hidden], details:not([open])") is null);
+        var papers = page.All("[type=checkbox][name^='d.'][checked]");
+        foreach (var name in FirstFilled(answers).Concat(FirstFilled(papers)))
         {
+            string[] answer = [.. page.ValuesOf(name)];
             page.Type(name);
             var refused = await ErrorsAsync() is null ? null : page.Html;
-            page.Type(name, [.. answers[name]]);
+            page.Type(name, answer);
             if (refused is not null)
                 return (filled, refused);
         }
         return null;
     }
+
+    private string[] FirstFilled(IEnumerable<IElement> inputs) =>
+        [
+            .. inputs
+                .Select(input => input.GetAttribute("name")!)
+                .Distinct()
+                .Where(name => page.ValuesOf(name).Any(value => value.Length > 0))
+                .Take(MostMistakes),
+        ];
 
     public async Task TryWithoutOptionalAsync()
     {

@@ -7,6 +7,7 @@ namespace Procedures.Journeys.Weight;
 /// <param name="pictures">the folder for a picture of each sheet</param>
 internal sealed class RatingWalk(Official official, string pictures)
 {
+    private const int Members = 22;
     private const int Excellent = 13;
     private const int Weak = 10;
 
@@ -20,7 +21,6 @@ internal sealed class RatingWalk(Official official, string pictures)
     public async Task<List<WeighedStep>> WalkAsync()
     {
         await OpenAsync(Accounts.CellSecretary, "cell-papers");
-        await SendWrongAsync("self-review-empty");
         await DoSheetAsync("self-review", EnterPointsAsync);
         await DoSheetAsync("proposal");
         await DoSheetAsync("votes", EnterVotesAsync);
@@ -42,6 +42,10 @@ internal sealed class RatingWalk(Official official, string pictures)
         await thumb.FillAsync(Box(Excellent, "above"), "4");
         await thumb.FillAsync(Page.Locator("[name='all.points']"), "80");
         await thumb.TryTapAsync("button[value^='same:']");
+
+        await Box(Weak, "points").FillAsync("");
+        await SendWrongAsync("self-review-without-points", refused: 1);
+        await Box(Weak, "points").FillAsync("65");
     }
 
     /// <summary>The cell has not met before, so the page knows nobody's duty yet.</summary>
@@ -60,7 +64,7 @@ internal sealed class RatingWalk(Official official, string pictures)
         ];
         foreach (var (field, value) in meeting)
             await thumb.FillAsync(Page.Locator($"[name='f.{field}']"), value);
-        await SendWrongAsync("votes-empty");
+        await SendWrongAsync("votes-empty", refused: Members);
         await thumb.TryTapAsync("[data-usual-votes]");
         await ForgetTellersAsync();
         await OpenRowAsync(thumb, Excellent);
@@ -79,17 +83,17 @@ internal sealed class RatingWalk(Official official, string pictures)
         string[] tellers = [await Teller(0).InputValueAsync(), await Teller(1).InputValueAsync()];
         foreach (var (row, _) in tellers.Index())
             await Teller(row).SelectOptionAsync("");
-        await SendWrongAsync("votes-without-tellers");
+        await SendWrongAsync("votes-without-tellers", refused: Members);
         foreach (var (row, teller) in tellers.Index())
             await Teller(row).SelectOptionAsync(teller);
     }
 
-    /// <summary>Sends a sheet of which no row can be written. These taps do not count.</summary>
-    private async Task SendWrongAsync(string name)
+    /// <summary>Sends a sheet with one mistake, and measures it. These taps do not count.</summary>
+    private async Task SendWrongAsync(string name, int refused)
     {
         var before = await ErrorWeight.HeightOfAsync(Page);
         await Page.LeaveAsync(() => Page.Locator("button[value=send]").ClickAsync());
-        await Assertions.Expect(Page.Locator(".errors")).ToContainTextAsync("22 hồ sơ chưa ghi được");
+        await Assertions.Expect(Page.Locator(".errors")).ToContainTextAsync($"{refused} hồ sơ chưa ghi được");
         await Page.ScreenshotAsync(new() { Path = Path.Combine(pictures, $"rating-{name}.png"), FullPage = true });
         Errors.Add(new(name, before, await ErrorWeight.HeightOfAsync(Page)));
     }
