@@ -91,10 +91,11 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
     }
 
     [Theory]
-    [InlineData(true, "111", "112")]
-    [InlineData(false, "113", "114")]
+    [InlineData(true, "2026-01-02", "111", "112")]
+    [InlineData(false, Today, "113", "114")]
     public async Task After_a_reopening_a_paper_keeps_its_own_number_or_frees_a_mistyped_one(
         bool asksNumber,
+        string firstDay,
         string mistyped,
         string right
     )
@@ -102,7 +103,7 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
         var paper = await host.NoticeAsync(asksNumber: asksNumber);
         var file = await SignedAsync(await HandOutAsync(paper));
         var before = await BookAsync();
-        await TakeBackAsync(paper, file, mistyped).JsonAsync();
+        await TakeBackAsync(paper, file, mistyped, date: firstDay).JsonAsync();
 
         foreach (var number in new[] { mistyped, right })
         {
@@ -117,6 +118,7 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
 
             NumberIn(await TakeBackAsync(paper, file, number).JsonAsync()).ShouldBe($"{number}-TB/ĐU");
 
+            (await host.CaseAsync(paper.Case)).Items("papers")[^1].Text("date").ShouldBe(Today);
             (await BookAsync()).Except(before).ShouldBe([$"{number}-TB/ĐU"]);
             await host.ShouldVerifyAsync();
         }
@@ -338,10 +340,11 @@ public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
         APaper paper,
         byte[] file,
         string number,
-        string user = Clerk
+        string user = Clerk,
+        string date = Today
     ) =>
         await (await host.AsAsync(user)).PostAsync(
-            $"{PathOf(paper)}/signed?number={Uri.EscapeDataString(number)}&date={Today}",
+            $"{PathOf(paper)}/signed?number={Uri.EscapeDataString(number)}&date={date}",
             new ByteArrayContent(file)
         );
 
