@@ -203,11 +203,23 @@ public sealed class BulkCompletionQueries(
             Organisation = views
                 .Context(viewer, language)
                 .Organisations.NameOf(sheet.Organisation, language == Language.English),
-            Name = definitions
-                .Published.SelectMany(drawn => drawn.Nodes.Values.OfType<HumanStep>())
-                .FirstOrDefault(step => step.Together?.Sheet == sheet.Sheet && step.Together.Name is not null)
-                ?.Together!.Name?.In(language),
+            Name = NameOf(sheet, rows)?.In(language),
         };
+    }
+
+    /// <summary>Procedures that share a sheet may name it differently, so only those of its rows count. Null if they disagree.</summary>
+    private Text? NameOf(SheetKey sheet, BulkCompletionRowView[] rows)
+    {
+        var procedures = rows.Select(row => row.Item?.Case.Procedure).ToHashSet();
+        var names = definitions
+            .Published.Where(drawn => procedures.Contains(drawn.Id))
+            .SelectMany(drawn => drawn.Nodes.Values.OfType<HumanStep>())
+            .Where(step => step.Together?.Sheet == sheet.Sheet)
+            .Select(step => step.Together!.Name)
+            .OfType<Text>()
+            .Distinct()
+            .ToList();
+        return names is [var only] ? only : null;
     }
 
     /// <summary>
