@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Own;
@@ -190,6 +191,51 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
         var minutes = PrintedText(preview.Items("papers")[0]);
         minutes.ShouldContain("ĐẢNG ỦY KHU TRUNG TÂM", Case.Sensitive);
         minutes.ShouldNotContain("CHI BỘ THÔN 1", Case.Sensitive);
+    }
+
+    [Fact]
+    public async Task The_unfinished_minutes_of_a_body_that_the_drawing_names_have_its_letterhead()
+    {
+        const string Drawing = """
+            { "id": "opinion-1", "definitionId": "opinion", "name": "Cho ý kiến", "version": 1, "isLatest": true, "isPublished": true,
+              "customProperties": { "procedure": { "en": { "name": "Opinion" }, "prefix": "YK", "subject": "applicant", "class": "B", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ] },
+                "papers": [ { "code": "BB", "vi": "Biên bản", "en": "Minutes", "of": ["vote"], "template": "vote-minutes", "issuer": "body", "series": "BB/CB" } ] } },
+              "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [
+                { "id": "start", "type": "Elsa.Start", "version": 1, "metadata": { "displayText": "Bắt đầu" } },
+                { "id": "vote", "type": "Procedures.Vote", "version": 1, "metadata": { "displayText": "Biểu quyết" }, "who": [ { "role": "committee-secretary", "of": "grassroots" } ],
+                  "body": { "kind": "standing-committee", "of": "grassroots" }, "threshold": "vote.standing", "quorum": "quorum.committee" },
+                { "id": "end", "type": "Elsa.Finish", "version": 1, "result": "done", "metadata": { "displayText": "Xong" } } ],
+              "connections": [
+                { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "vote", "port": "In" } },
+                { "source": { "activity": "vote", "port": "reached" }, "target": { "activity": "end", "port": "In" } },
+                { "source": { "activity": "vote", "port": "not-reached" }, "target": { "activity": "end", "port": "In" } },
+                { "source": { "activity": "vote", "port": "no-meeting" }, "target": { "activity": "end", "port": "In" } } ] } }
+            """;
+        await host.Get<DefinitionStore>().ImportAsync(Drawing, publish: true);
+        var subject = new
+        {
+            kind = "applicant",
+            name = "Người xin vào Đảng 705",
+            birthDate = "1998-05-17",
+        };
+        var opening = new
+        {
+            procedure = "opinion",
+            organisation = host.Cell,
+            subject,
+            data = new { },
+        };
+        var opened = await (await host.AsAsync(host.Secretary)).PostAsJsonAsync("/api/cases", opening).JsonAsync();
+        var vote = opened.Items("openWorkItems").Single();
+
+        var preview = await host.GetAsync(
+            vote.Items("assignees")[0].Text("userName"),
+            $"/api/work-items/{vote.Text("id")}/preview"
+        );
+
+        var minutes = PrintedText(preview.Items("papers")[0]);
+        minutes.ShouldContain("ĐẢNG ỦY KHU TRUNG TÂM", Case.Sensitive);
+        minutes.ShouldContain("-BB/ĐU");
     }
 
     [Fact]

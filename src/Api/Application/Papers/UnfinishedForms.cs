@@ -3,6 +3,7 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -11,7 +12,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>Lets a paper be sketched from a form that the engine does not accept yet.</summary>
-public sealed class UnfinishedForms(MemberStore members)
+public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
 {
     /// <summary>Returns a completion with the values that can be read. It has no result of a vote or of a roll, and is never stored.</summary>
     internal async Task<WorkItemCompleted> AsCompletedAsync(
@@ -30,7 +31,7 @@ public sealed class UnfinishedForms(MemberStore members)
         var finishesPart = chosen is null && partsLeft.Count > 1;
         var outcome = finishesPart ? partsLeft[0].Id : chosen ?? step.Outcomes.FirstOrDefault()?.Id;
         // without these two, a higher level's paper would get the letterhead of the case's own cell
-        var seat = WaitingVote.SeatWhenOpened(open.Item, step);
+        var seat = WaitingVote.SeatWhenOpened(open.Item, step) ?? await DrawnSeatAsync(open, step);
         var holder = open.Item.Assignees.FirstOrDefault(assignee => assignee.How != Holder.OnBehalf);
         return new(
             WorkItem: open.Item.Id,
@@ -53,6 +54,10 @@ public sealed class UnfinishedForms(MemberStore members)
             Passages = StandingPassages.Sorted(request.Passages) ?? StandingPassages.Of(open),
         };
     }
+
+    /// <summary>The committee's body that the drawing names for a vote; null for any other step.</summary>
+    private async Task<Seat?> DrawnSeatAsync(FoundWorkItem open, HumanStep step) =>
+        WaitingVote.IsAt(step) ? (await dryRuns.VotesAsync([(open.State, open.Item)]))[0].Seat : null;
 
     /// <summary>Nobody has checked the typed ids, so the paper names only members whom the viewer could look up anyway.</summary>
     private async Task<JsonElement> WithoutStrangersAsync(
