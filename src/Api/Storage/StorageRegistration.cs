@@ -163,6 +163,7 @@ public static class StorageRegistration
         services.AddSingleton<FrozenPaperStore>();
         services.AddSingleton<PaperEditionStore>();
         services.AddSingleton<LaterPaperStore>();
+        services.AddSingleton<ListedCaseStore>();
         services.AddSingleton<WaitingCorrectionStore>();
         services.AddSingleton<WaitingQuestionStore>();
         services.AddSingleton<Turns>();

@@ -58,6 +58,10 @@ internal static class CommonFields
             Case
         ),
         new("case.decider", new("Cấp có thẩm quyền quyết định", "The body that decides the case"), Case),
+        new("case.hasCommittee", new("Khi tổ chức của hồ sơ có cấp ủy", "If the organisation has a committee"), Case)
+        {
+            IsAsked = true,
+        },
         new("case.period", new("Kỳ của hồ sơ (năm, quý, tháng)", "Period of the case"), Case),
         new("case.openedOn", new("Ngày mở hồ sơ", "Opened on"), Case),
         new("subject.name", new("Họ và tên", "Name"), Subject),
@@ -92,6 +96,16 @@ internal static class CommonFields
                 new("cell", new("Chi bộ", "Cell"), Rows),
                 new("grades", new("Các mức của một tổ chức", "The grades of an organisation"), Rows),
                 new("grade", new("Mức", "Grade"), Rows),
+                new("votes", new("Số phiếu", "Votes"), Rows),
+            ],
+        },
+        new("ballots", new("Các hội nghị đã bỏ phiếu xếp mức", "The meetings that gave the grades"), Rows)
+        {
+            Columns =
+            [
+                new("date", new("Ngày họp", "Date"), Rows),
+                new("present", new("Có mặt", "Present"), Rows),
+                new("base", new("Được tính để bỏ phiếu", "Entitled to vote"), Rows),
             ],
         },
         new("totals", new("Tổng số theo từng mức", "How many have each grade"), Rows)

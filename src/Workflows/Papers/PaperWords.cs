@@ -9,7 +9,7 @@ namespace Procedures.Papers;
 /// The paths that a template may use: <c>paper.*</c>, <c>case.*</c>, <c>subject.*</c>, <c>grounds</c>, <c>fields</c> (the label and text of
 /// everything entered), <c>from.&lt;step&gt;</c> (true if the case came from that step), <c>step.*</c> (the step that the paper is printed
 /// from), <c>row.*</c> (if one paper is printed per row) and <c>&lt;step&gt;.*</c>. A paper with a row for each case also has <c>list</c>
-/// (<c>no</c>, <c>name</c>, <c>cell</c>, <c>grade</c> and every path of the case), <c>totals</c> (the count of each grade), <c>missing</c>
+/// (<c>no</c>, <c>name</c>, <c>cell</c>, <c>grade</c> and every path of the case), <c>totals</c> (the count of each grade), <c>ballots</c>, <c>missing</c>
 /// (who gets no case in the campaign, and why) and <c>quotas</c> (a sentence for each group). A step has its fields,
 /// <c>&lt;choice&gt;-&lt;option&gt;</c> and <c>&lt;yesNo&gt;-yes</c> (true if so chosen), <c>&lt;repeat&gt;-byName</c>, <c>outcome</c>,
 /// <c>outcome-&lt;id&gt;</c>, <c>eventDate</c>, <c>comment</c>, <c>times</c> and the results of its kind
@@ -31,7 +31,8 @@ public static class PaperWords
         new("why", FieldType.Text, new("Lý do", "Reason")),
     ];
     private static readonly FrozenSet<string> OfStep = ["outcome", "eventDate", "comment", "times"];
-    private static readonly FrozenSet<string> OfListed = ["no", "name", "cell", "grade", "grades"],
+    private static readonly FrozenSet<string> OfListed = ["no", "name", "cell", "grade", "grades", "votes"],
+        OfBallots = ["date", "present", "base"],
         OfTotals = ["grade", "count", "share"],
         OfMissing = ["name", "reason"];
 
@@ -56,7 +57,7 @@ public static class PaperWords
         string path,
         ImmutableArray<string> rows
     ) =>
-        path is "grounds" or "fields" or "list" or "totals" or "missing" or "quotas"
+        path is "grounds" or "fields" or "list" or "totals" or "ballots" or "missing" or "quotas"
         || !RowsAt(definition, paper, of, rows.Add(path)).IsEmpty;
 
     private static bool Knows(
@@ -69,6 +70,8 @@ public static class PaperWords
     {
         if (rows is ["totals"])
             return OfTotals.Contains(path);
+        if (rows is ["ballots"])
+            return OfBallots.Contains(path);
         if (rows is ["missing"])
             return OfMissing.Contains(path);
         if (rows is ["list", ..])
@@ -84,7 +87,7 @@ public static class PaperWords
         }
         if (path is "grounds" or "fields")
             return true;
-        if (path is "list" or "totals" or "missing" or "quotas")
+        if (path is "list" or "totals" or "ballots" or "missing" or "quotas")
             return paper.List;
         var (head, rest) = Cut(path);
         if (rest.Length == 0)

@@ -143,6 +143,13 @@ public sealed record CaseState
                     .Select(part => KeyValuePair.Create(part.Key, part.Value.SoFar!))
             );
 
+    /// <summary>Returns the body of an organisation that met or voted last in the case; null if none has.</summary>
+    public string? LastBodyOf(OrganisationId organisation) =>
+        Written
+            .Values.Where(visit => visit.Body?.Organisation == organisation)
+            .MaxBy(visit => visit.Number)
+            ?.Body?.Body;
+
     /// <summary>Returns the finished parts of a step that is not done yet, including voided parts.</summary>
     internal ImmutableArray<FinishedPart> PartsOf(string step) => Parts?.GetValueOrDefault(step)?.Finished ?? [];
 

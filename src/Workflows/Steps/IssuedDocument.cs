@@ -72,27 +72,40 @@ public sealed record IssuedDocument(
 
     private PaperBook BookOf(StepContext context, DateOnly on)
     {
-        var issuer = (Issuer is Handler or "" ? context.By.Organisation : context.Place(Issuer))
-            ?? context.Case.Organisation;
-        return context.Facts.BookOn(issuer, SeriesAt(issuer, context.Case), on);
+        var issuer = IssuerIn(context);
+        var series = PaperSeries.At(SeriesOfBody(context, issuer), issuer, context.Facts.Organisations, on);
+        return context.Facts.BookOn(issuer, series, on);
     }
 
-    /// <summary>A drawing cannot know which body will decide. An inspection commission numbers its decisions in its own book.</summary>
-    private string SeriesAt(OrganisationId issuer, CaseState @case)
+    private OrganisationId IssuerIn(StepContext context) =>
+        (Issuer is Handler or "" ? context.By.Organisation : context.Place(Issuer)) ?? context.Case.Organisation;
+
+    /// <summary>A drawing cannot know which body will act. An inspection commission numbers its papers in its own book.</summary>
+    private string SeriesOfBody(StepContext context, OrganisationId issuer)
     {
-        if (Issuer != Places.Decider || Series.Split('/') is not [var kind, "ĐU"])
-            return Series;
-        var lastVote = @case
-            .Visits.Values.Where(visit => visit.Body?.Organisation == issuer)
-            .MaxBy(visit => visit.Number);
-        return lastVote?.Body?.Body == Bodies.InspectionCommission ? $"{kind}/UBKT" : Series;
+        var body = context.Case.LastBodyOf(issuer)
+            ?? (Issuer == Places.Decider ? context.CompetenceBefore.DeciderBody : null);
+        return body == Bodies.InspectionCommission ? PaperSeries.OfCommission(Series) : Series;
+    }
+
+    /// <summary>
+    /// Returns the next number of the book. Earlier releases kept every issuer's numbers under the drawn series, so the numbers go on from
+    /// the last one there.
+    /// </summary>
+    private int NextIn(StepContext context, PaperBook book, DateOnly on)
+    {
+        var next = context.Facts.NextPaperNumber(book);
+        var drawn = SeriesOfBody(context, book.Issuer);
+        return drawn == book.Series
+            ? next
+            : Math.Max(next, context.Facts.NextPaperNumber(context.Facts.BookOn(book.Issuer, drawn, on)));
     }
 
     /// <summary>The next number of the paper's book as it is written: 05-QĐ/ĐU.</summary>
     internal string NumberAfter(StepContext context, DateOnly on)
     {
         var book = BookOf(context, on);
-        return PaperNumbers.Written(context.Facts.NextPaperNumber(book), book.Series);
+        return PaperNumbers.Written(NextIn(context, book, on), book.Series);
     }
 
     /// <summary>
@@ -118,8 +131,9 @@ public sealed record IssuedDocument(
         var numbered = new JsonArray();
         foreach (var row in list.EnumerateArray())
         {
-            var book = BookOf(context, DateOf(row) ?? context.On);
-            var before = last.TryGetValue(book, out var given) ? given : context.Facts.NextPaperNumber(book) - 1;
+            var day = DateOf(row) ?? context.On;
+            var book = BookOf(context, day);
+            var before = last.TryGetValue(book, out var given) ? given : NextIn(context, book, day) - 1;
             var paper = HasNumber(row)
                 ? row
                 : With(row, field, JsonValue.Create(PaperNumbers.Written(before + 1, book.Series)));
@@ -193,7 +207,7 @@ public sealed record IssuedDocument(
                 && !IsOwnNumber(context, book, number)
             )
             {
-                var next = PaperNumbers.Written(context.Facts.NextPaperNumber(book), book.Series);
+                var next = NumberAfter(context, date ?? context.On);
                 errors.Add(
                     path,
                     new(

@@ -70,6 +70,22 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_cell_numbers_in_its_own_series_and_goes_on_from_the_book_of_the_drawn_one()
+    {
+        var drawn = series.Replace("/CB", "/ĐU", StringComparison.Ordinal);
+        var second = Drawing
+            .Replace(series, drawn, StringComparison.Ordinal)
+            .Replace($"{Procedure}-1", $"{Procedure}-2", StringComparison.Ordinal)
+            .Replace("\"version\": 1, \"isLatest\"", "\"version\": 2, \"isLatest\"", StringComparison.Ordinal);
+        await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(second, publish: true);
+        await SayAsync(27, drawn).JsonAsync();
+
+        Papers(await IssueAsync(await NoticeAsync(), "").JsonAsync()).ShouldBe([$"28-{series}"]);
+
+        Number(await NoticeAsync()).ShouldBe($"29-{series}");
+    }
+
+    [Fact]
     public async Task Two_officers_who_were_shown_the_same_number_do_not_both_get_it()
     {
         var (one, other) = (await NoticeAsync(), await NoticeAsync());
@@ -121,10 +137,10 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
     private static string Number(JsonElement item) =>
         item.GetProperty("form").Items("fields").Single(field => field.Text("id") == "number").Text("value");
 
-    private async Task<HttpResponseMessage> SayAsync(int last) =>
+    private async Task<HttpResponseMessage> SayAsync(int last, string? book = null) =>
         await (await host.AsAsync("quantri")).PostAsJsonAsync(
             $"/api/begin/paper-books/{host.Cell}",
-            new { last = new Dictionary<string, int> { [series] = last } }
+            new { last = new Dictionary<string, int> { [book ?? series] = last } }
         );
 
     private async Task<JsonElement> OpenAsync()

@@ -4,6 +4,7 @@ using Procedures.Api.Application.Papers;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Ways;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Own;
 using Procedures.Papers;
 using Procedures.Running;
@@ -38,7 +39,9 @@ internal static class ToldPapers
         string[] Assumed,
         OrganisationId Issuer,
         string Template,
-        PaperWriter Writer
+        PaperWriter Writer,
+        DateOnly Date,
+        OrganisationDirectory Tree
     );
 
     /// <summary>Every paper of every case of the story.</summary>
@@ -128,7 +131,9 @@ internal static class ToldPapers
                     ],
                     one.Paper.Issuer,
                     one.Paper.Drawn.Template ?? TemplateTexts.Plain,
-                    one.Writer
+                    one.Writer,
+                    one.Paper.Date,
+                    province.Organisations
                 )),
         ];
 }

@@ -58,7 +58,7 @@ public sealed class OwnPaperJourney(Browser browser)
                     "về việc Hỗ trợ chi bộ",
                     "Điều 1. Hỗ trợ Chi bộ",
                     "Điều 2. Nội dung: sửa nhà văn hóa",
-                    "T/M BAN THƯỜNG VỤ",
+                    "T/M ĐẢNG ỦY",
                     "Nơi nhận",
                 ]
         )

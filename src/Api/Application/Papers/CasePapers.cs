@@ -29,6 +29,9 @@ public sealed record CasePaper(
 {
     /// <summary>What this paper corrects; null if it is not a correction.</summary>
     public CorrectedPaper? Correction { get; init; }
+
+    /// <summary>Its place in the run of numbers of a congress; null for other papers, and for one that the register numbers.</summary>
+    public int? InCongress { get; init; }
 }
 
 /// <summary>What a correcting paper is about: a corrected step, or the wording of an issued paper.</summary>
@@ -159,7 +162,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                 }
             before[entry.Number] = papers;
         }
-        return papers;
+        return CongressNumbers.GiveTo(papers, definition);
     }
 
     /// <param name="handler">the organisation whose post did the step; null if it is the case's own, or the history does not record it</param>

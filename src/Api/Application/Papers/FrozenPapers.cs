@@ -33,14 +33,16 @@ public sealed partial class FrozenPapers(
     public async Task<PaperContent> ReadAsync(CasePaper paper, FoundCase seen, Viewer reader)
     {
         var directory = views.Context(reader, Language.Vietnamese).Organisations;
-        var seesEveryRow =
-            HolderOf(paper, seen) == seen.State.Id || reader.Sees(directory.ReachAt(paper.Issuer, paper.Date));
+        var seesIssuer = reader.Sees(directory.ReachAt(paper.Issuer, paper.Date));
+        var isStoredWithCase = HolderOf(paper, seen) == seen.State.Id;
         if (!IsFinal(paper))
             return await printer.PrintAsync(paper, seen, reader);
-        var frozen = seesEveryRow
-            ? await FreezeAsync(paper, seen, default)
-            : await store.FindAsync(HolderOf(paper, seen), KeyOf(paper), default);
+        var frozen =
+            seesIssuer || isStoredWithCase
+                ? await FreezeAsync(paper, seen, default)
+                : await store.FindAsync(HolderOf(paper, seen), KeyOf(paper), default);
         var stored = ContentOf(frozen);
+        var seesEveryRow = seesIssuer || isStoredWithCase && frozen?.Listed <= 1;
         var content =
             stored is not null && seesEveryRow && (frozen!.IsOpen || seen.Drawings.Whole)
                 ? stored

@@ -4,6 +4,7 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -19,10 +20,16 @@ namespace Procedures.Api.Application.Papers;
 public sealed record ListedCase(CaseState State, Definition Drawing, string Step);
 
 /// <summary>
-/// Finds the cases that a paper lists: those of the same campaign, below the issuer, that have the same paper. A reader gets no row for a
-/// case that the reader may not know.
+/// Finds the cases that a paper lists: those below the issuer that have the same paper, and the same campaign or else the same period. A
+/// reader gets no row for a case that the reader may not know.
 /// </summary>
-public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryRun dryRuns)
+public sealed class ListedCases(
+    SubCaseStore subCases,
+    ListedCaseStore withoutCampaign,
+    CaseStore cases,
+    CaseDryRun dryRuns,
+    PaperEditions editions
+)
 {
     /// <summary>
     /// Returns the subjects below the issuer that were excluded from the campaign, with the reasons. Empty unless the viewer sees the whole
@@ -53,23 +60,21 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
     }
 
     /// <param name="of">the case in which the paper is printed, as it was at that time</param>
+    /// <param name="unsent">other cases as they will be once a sheet is sent; they replace the stored ones</param>
     public async Task<ImmutableArray<ListedCase>> OnAsync(
         CasePaper paper,
         CaseState of,
         SeenDrawings drawings,
         Viewer viewer,
-        ViewContext context
+        ViewContext context,
+        IReadOnlyCollection<CaseState>? unsent = null
     )
     {
-        var ids = new List<CaseId>();
-        if (
-            of.Parent is { Case: var campaign }
-            && context.Organisations.ReachAt(paper.Issuer, paper.Date) is { Length: > 0 } path
-        )
-            ids = await subCases.CasesWithinAsync(campaign, path);
-        var others = await cases.StatesAsync(viewer.ForReads(), [.. ids.Where(id => id != of.Id)]);
+        var known = (unsent ?? []).Prepend(of).DistinctBy(state => state.Id).ToList();
+        var ids = await CandidatesAsync(paper, of, drawings, context.Organisations);
+        var others = await cases.StatesAsync(viewer.ForReads(), [.. ids.Except(known.Select(state => state.Id))]);
         var rows = others
-            .Values.Append(of)
+            .Values.Concat(known)
             .SelectMany(state =>
                 drawings.Find(state.DefinitionVersion) is { } drawing
                     ? StepsOn(paper, state, drawing).Select(step => new ListedCase(state, drawing, step))
@@ -77,6 +82,36 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
             );
         return InOrder(rows, paper.Date, context.Organisations);
     }
+
+    private async Task<List<CaseId>> CandidatesAsync(
+        CasePaper paper,
+        CaseState of,
+        SeenDrawings drawings,
+        OrganisationDirectory organisations
+    )
+    {
+        if (organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path)
+            return [];
+        if (of.Parent is { Case: var campaign })
+            return await subCases.CasesWithinAsync(campaign, path);
+        if (of.Class.IsNeedToKnow() || await WasIssuedAloneAsync(paper, of))
+            return [];
+
+        var procedures = drawings
+            .Book.Published.Where(drawing => drawing.Papers.Any(drawn => drawn.List && drawn.Code == paper.Drawn.Code))
+            .Select(drawing => drawing.Id)
+            .Append(of.Procedure)
+            .Distinct();
+        var ids = new List<CaseId>();
+        foreach (var procedure in procedures)
+            ids.AddRange(await withoutCampaign.WithinAsync(procedure, of.Occasion?.Period?.Id, path, paper.Date));
+        return ids;
+    }
+
+    /// <summary>Outside a campaign, the first revision listed only the paper's own case. Such a paper stays as it was issued.</summary>
+    private async Task<bool> WasIssuedAloneAsync(CasePaper paper, CaseState of) =>
+        of.Written.GetValueOrDefault(paper.Step) is { } made
+        && await editions.RevisionOfAsync(editions.At(made.At)) == MergeFieldRevision.First;
 
     /// <summary>By organisation, then by post, then by name.</summary>
     internal static ImmutableArray<ListedCase> InOrder(
@@ -144,15 +179,19 @@ public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryR
 
     /// <summary>
     /// Returns the steps of a case that are on a list. The issuer is compared too, because merged cells may have used the same number on
-    /// the same day.
+    /// the same day, and bodies of two levels may have met on it.
     /// </summary>
     internal static IEnumerable<string> StepsOn(CasePaper paper, CaseState state, Definition drawing) =>
         drawing
             .Papers.Where(drawn => drawn.List && drawn.Code == paper.Drawn.Code)
+            .Where(drawn =>
+                paper.Number is not null || drawn.Issuer != Places.Cell || state.Organisation == paper.Issuer
+            )
             .SelectMany(drawn => drawn.Of)
             .Distinct()
             .Where(step =>
                 state.Written.GetValueOrDefault(step) is { Lapsed: false } visit
+                && (visit.Body is not { } body || body.Organisation == paper.Issuer)
                 && (
                     paper.Number is { } number
                         ? state.Papers.Any(issued =>

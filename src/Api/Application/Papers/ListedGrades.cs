@@ -13,12 +13,20 @@ internal static class ListedGrades
     /// <summary>The merge field that only the row of an organisation has.</summary>
     private const string Grades = "grades";
 
-    /// <summary>Sets a row's <c>name</c> and <c>grade</c>. The grade is from the paper's own ballot, or else from the latest one.</summary>
+    /// <summary>The ballot that gave a row its grade. No template can name it.</summary>
+    private const string Ballot = "(ballot)";
+
+    /// <summary>
+    /// Sets a row's <c>name</c>, <c>grade</c> and <c>votes</c>. They are from the paper's own ballot, or else from the last one before the
+    /// paper.
+    /// </summary>
     public static void AddTo(Dictionary<string, object?> row, CaseState state, Definition definition, string step)
     {
+        var made = state.Written.GetValueOrDefault(step)?.Number ?? int.MaxValue;
         var ballots = state
             .Written.Where(visit =>
                 !visit.Value.Lapsed
+                && visit.Value.Number <= made
                 && definition.Nodes.GetValueOrDefault(visit.Key) is HumanStep { RuleOfGrades: not null }
             )
             .OrderBy(visit => visit.Key == step)
@@ -26,6 +34,12 @@ internal static class ListedGrades
             .ToList();
         var (lastStep, last) = ballots.LastOrDefault();
         row["grade"] = last is null ? null : GradeOf(last);
+        if (last?.Found is { } result)
+        {
+            var voters = Value.At(result, "base").Print();
+            row["votes"] = $"{Value.At(result, "sum").Print()}/{voters}";
+            row[Ballot] = new Held(last.EventDate, Value.At(last.Data, VoteSheetFields.Present).Print(), voters);
+        }
         if (state.Subject.Person is not null)
         {
             row["name"] = PersonNames.Written(state.Subject.Name);
@@ -64,6 +78,23 @@ internal static class ListedGrades
                 }),
         ];
     }
+
+    /// <summary>Returns each meeting at which rows got their grades, the earliest first.</summary>
+    public static List<Dictionary<string, object?>> Ballots(IReadOnlyList<Dictionary<string, object?>> rows) =>
+        [
+            .. rows.Select(row => row.GetValueOrDefault(Ballot))
+                .OfType<Held>()
+                .DistinctBy(meeting => meeting.Day)
+                .OrderBy(meeting => meeting.Day)
+                .Select(meeting => new Dictionary<string, object?>
+                {
+                    ["date"] = meeting.Day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture),
+                    ["present"] = meeting.Present,
+                    ["base"] = meeting.Base,
+                }),
+        ];
+
+    private sealed record Held(DateOnly Day, string Present, string Base);
 
     private static string GradeOf(Visit ballot) =>
         ballot.Found is { } found && Value.At(found, "gradeName") is { IsEmpty: false } grade

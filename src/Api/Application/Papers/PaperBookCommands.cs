@@ -63,7 +63,9 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
             return Refusal.NotAllowed;
         if (referenceData.Current.Directory.Find(issuer) is not { } organisation)
             return Refusals.NotFound;
+        // a last number under the drawn series counts too: the issuer's own series goes on from it
         var known = SeriesOf(issuer).Select(series => series.Key).ToHashSet();
+        known.UnionWith(DrawnFor(issuer).Select(paper => paper.Series));
         return await database.RunAsync<Refusal?>(
             async session =>
             {
@@ -143,17 +145,21 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
     private Task Read(Query[] queries) => database.ReadAsync(default, queries);
 
     /// <summary>Returns, by series, the papers that this cell or committee numbers in the procedures in force.</summary>
-    internal IEnumerable<IGrouping<string, Text>> SeriesOf(OrganisationId issuer)
+    internal IEnumerable<IGrouping<string, Text>> SeriesOf(OrganisationId issuer) =>
+        DrawnFor(issuer)
+            .GroupBy(
+                paper => PaperSeries.At(paper.Series, issuer, referenceData.Current.Directory, clock.Today),
+                paper => paper.Name
+            )
+            .OrderBy(series => series.Key, StringComparer.Ordinal);
+
+    private IEnumerable<(string Series, Text Name)> DrawnFor(OrganisationId issuer)
     {
         var cell = OrganisationTypes.IsCell(referenceData.Current.Directory.TypeAt(issuer, clock.Today));
-        return (
-            from definition in referenceData.Current.Definitions.Published
+        return from definition in referenceData.Current.Definitions.Published
             from step in definition.Nodes.Values.OfType<HumanStep>()
             where step.Issues is { Series.Length: > 0 } document && document.Issuer == "cell" == cell
-            group definition.Class.IsNeedToKnow() || step.Class.IsNeedToKnow()
-                ? Restricted
-                : step.Issues!.Name by step.Issues!.Series into series
-            select series
-        ).OrderBy(series => series.Key, StringComparer.Ordinal);
+            let isRestricted = definition.Class.IsNeedToKnow() || step.Class.IsNeedToKnow()
+            select (step.Issues!.Series, isRestricted ? Restricted : step.Issues!.Name);
     }
 }

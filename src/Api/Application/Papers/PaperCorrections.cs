@@ -98,14 +98,16 @@ public sealed class PaperCorrections(
         ViewContext context
     )
     {
-        if (paper is not { Drawn.List: true, Number: { } number } || found.State.Parent is not { Case: var campaign })
+        if (paper is not { Drawn.List: true, Number: { } number })
             return [];
         var issuing = await laterPapers.CasesAsync(paper.Issuer, paper.Drawn.Code, number, paper.Date);
         if (issuing.Count == 0 || context.Organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path)
             return [];
 
+        if (found.State.Parent is { Case: var campaign })
+            issuing = [.. issuing.Intersect(await subCases.CasesWithinAsync(campaign, path))];
         var others = new List<FoundCase>();
-        foreach (var id in issuing.Intersect(await subCases.CasesWithinAsync(campaign, path)))
+        foreach (var id in issuing)
             if (id != found.State.Id && await cases.FindAsync(reader.ForReads(), id) is { } other)
                 others.Add(other);
         return others;

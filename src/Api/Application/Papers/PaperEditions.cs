@@ -26,16 +26,26 @@ public sealed class PaperEditions(PaperEditionStore store, PaperPress press)
         var edition = store[number];
         if (edition.Name == store.Current.Name)
             return new(edition, press, data);
-        if (!earlier.TryGetValue(edition.Name, out var loaded))
-            loaded = earlier.GetOrAdd(edition.Name, new Earlier(await store.FilesOfAsync(edition)));
+        var loaded = await LoadAsync(edition);
         return new(edition, loaded.Press, loaded.In(data));
     }
+
+    internal async Task<MergeFieldRevision> RevisionOfAsync(int number) =>
+        store[number].Name == store.Current.Name
+            ? MergeFieldRevision.ByIssuer
+            : (await LoadAsync(store[number])).Revision;
+
+    private async Task<Earlier> LoadAsync(PaperEdition edition) =>
+        earlier.GetValueOrDefault(edition.Name)
+        ?? earlier.GetOrAdd(edition.Name, new Earlier(await store.FilesOfAsync(edition)));
 
     private sealed class Earlier(Shipped files)
     {
         private readonly ConditionalWeakTable<ReferenceData, ReferenceData> known = [];
 
         public PaperPress Press { get; } = new(files);
+
+        public MergeFieldRevision Revision { get; } = MergeFieldRevisions.Of(files);
 
         public ReferenceData In(ReferenceData data) => known.GetValue(data, WithOwnRules);
 

@@ -194,6 +194,7 @@ public sealed class PaperPrinter(
         {
             Comments = PaperWriter.CommentsIn(found.Entries, paper.Entry),
             Askings = WrittenAsking.In(found.Entries, paper.Entry),
+            Revision = await editions.RevisionOfAsync(number),
             Competence = await dryRuns.CompetenceOfPaperAsync(state, paper.Date, forEngine),
             List = [.. rows.Select(RowOf)],
             Missing = paper.Drawn.List ? await listed.WithoutAsync(paper, state, found.Drawings, reader, context) : [],

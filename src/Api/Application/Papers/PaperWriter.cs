@@ -58,6 +58,16 @@ public sealed class PaperWriter(
     /// <summary>The row of the competence table that fits the case; null: none does.</summary>
     public Competence? Competence { get; init; }
 
+    /// <summary>The revision of the edition that prints the paper.</summary>
+    public MergeFieldRevision Revision { get; init; } = MergeFieldRevision.ByIssuer;
+
+    private PaperSigner Signer =>
+        new(paper, state, vietnamese.Organisations)
+        {
+            Competence = Competence,
+            IsOfFirstRevision = Revision == MergeFieldRevision.First,
+        };
+
     public Dictionary<string, object?> Write()
     {
         foreach (var (step, visit) in state.Written)
@@ -99,6 +109,7 @@ public sealed class PaperWriter(
             ("grassroots", addressees.Grassroots),
             ("between", addressees.Between),
             ("decider", addressees.Decider),
+            ("hasCommittee", HasCommittee(state.Organisation) ? true : null),
             ("period", state.Occasion?.Period?.Name.Vi),
             ("openedOn", Day(state.OpenedAt.Day))
         );
@@ -109,6 +120,7 @@ public sealed class PaperWriter(
             .Select(pair => Words(("name", PersonNames.Written(pair.Name)), ("reason", pair.Reason)))
             .ToList();
         root["totals"] = ListedGrades.Totals(List);
+        root.TryAdd("ballots", ListedGrades.Ballots(List));
         return root;
     }
 
@@ -207,9 +219,8 @@ public sealed class PaperWriter(
         OrganisationDirectory organisations
     )
     {
-        var people = new HashSet<PersonId>();
-        if (new PaperSigner(paper, state, organisations).Holder is { } signer)
-            people.Add(signer.Person);
+        // any of the issuer's posts may sign
+        var people = organisations.AllPostsAt(paper.Issuer).Select(post => post.Person).ToHashSet();
         if (paper.Correction?.Step is { } corrected)
             Gather(FieldsOf(definition, corrected.Step), corrected.Before);
         foreach (var (step, visit) in state.Written)
@@ -242,7 +253,7 @@ public sealed class PaperWriter(
 
     private PaperSignature SignatureByPosts()
     {
-        var signer = new PaperSigner(paper, state, vietnamese.Organisations);
+        var signer = Signer;
         if (signer.WasReplacedAfter(entry))
             return new(signer.Post, PersonNames.Written(entry.PersonName));
         return new(signer.Post, signer.Holder is { } holder ? Name(holder.Person) : null);
@@ -250,19 +261,19 @@ public sealed class PaperWriter(
 
     private Dictionary<string, object?> OfPaper()
     {
-        var signer = new PaperSigner(paper, state, vietnamese.Organisations);
+        var signer = Signer;
         var committee = Committee(paper.Issuer);
         var above = Head.Above;
         var organ = signer.Organ;
         var words = Words(
             ("code", paper.Drawn.Code),
             ("name", paper.Drawn.Name.Vi),
-            ("number", paper.Number ?? TypedNumber(signer.Series)),
+            ("number", paper.Number ?? TypedNumber(signer.Series) ?? NumberInCongress(signer.Series)),
             ("series", signer.Series),
             ("date", LongDay(paper.Date)),
             ("place", Head.Place),
             ("above", (organ is null ? above : committee)?.ToUpperInvariant()),
-            ("aboveName", CommitteeNames.Of(above ?? "cấp ủy cấp trên")),
+            ("aboveName", CommitteeNames.Of(above ?? AboveProvince)),
             ("issuer", (organ ?? committee).ToUpperInvariant()),
             ("congress", signer.IsOfCongress ? $"Đại hội {Name(paper.Issuer)}".ToUpperInvariant() : null),
             ("issuerName", $"{organ} {committee}".Trim()),
@@ -278,6 +289,14 @@ public sealed class PaperWriter(
     private string? TypedNumber(string series) =>
         paper.Drawn.NumberField is { } field && Typed(paper.Step, field) is { } number
             ? PaperNumbers.InFull(number, series)
+            : null;
+
+    private string AboveProvince =>
+        Revision == MergeFieldRevision.First ? "cấp ủy cấp trên" : "Ban Chấp hành Trung ương";
+
+    private string? NumberInCongress(string series) =>
+        paper.InCongress is { } serial && Revision != MergeFieldRevision.First
+            ? PaperNumbers.Written(serial, series)
             : null;
 
     /// <summary>Returns a text as it was typed at a step; null if it is empty.</summary>
@@ -542,6 +561,9 @@ public sealed class PaperWriter(
         vietnamese.Organisations.Find(id)?.Named(entry.At).Name ?? vietnamese.Organisations.NameOf(id);
 
     private string Name(PersonId id) => PersonNames.Written(people.GetValueOrDefault(id) ?? vietnamese.NameOf(id));
+
+    private bool HasCommittee(OrganisationId id) =>
+        vietnamese.Organisations.Find(id) is not null && !vietnamese.Organisations.Committee(id, paper.Date).IsEmpty;
 
     private string Committee(OrganisationId id) => CommitteeNames.Of(Name(id));
 

@@ -138,7 +138,7 @@ public sealed class PaperDrafts(
     private async Task<bool> CanApproveAsync(PersonId signer, ReadyDocument ready, ViewContext context)
     {
         var state = ready.Case.State;
-        var isOneOfMany = ready.Step.Issues!.List && state.Parent is not null;
+        var isOneOfMany = ready.Step.Issues!.List && (state.Parent is not null || state.Occasion?.Period is not null);
         var isOwnCase = state.Subject.Person == signer && !isOneOfMany;
         var isRestricted = Projection.ClassOf(ready.Step.Id, state.Class, ready.Case.Drawing).IsNeedToKnow();
         if (isOwnCase || isRestricted || (await accounts.UserNamesAsync([signer])).Count == 0)

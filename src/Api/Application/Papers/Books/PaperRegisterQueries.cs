@@ -247,11 +247,7 @@ public sealed class PaperRegisterQueries(
             return new(issuer, first.Series, first.Begins);
         // an office whose procedures number no papers starts with the series for decisions
         var directory = referenceData.Current.Directory;
-        return await OpenAsync(
-            issuer,
-            $"QĐ/{directory.Get(issuer).Symbol ?? (OrganisationTypes.IsCell(directory.TypeAt(issuer, viewer.Today)) ? "CB" : "ĐU")}",
-            cancel
-        );
+        return await OpenAsync(issuer, PaperSeries.At("QĐ/ĐU", issuer, directory, viewer.Today), cancel);
     }
 
     public async Task<PaperBook> OpenAsync(OrganisationId issuer, string series, CancellationToken cancel = default) =>

@@ -28,7 +28,7 @@ public sealed record ReadyDocument(FoundCase Case, CompleteWorkItem Command, Acc
 }
 
 /// <summary>A paper that waits to be issued.</summary>
-/// <param name="Work">one work item, or those of all cases on a campaign's list</param>
+/// <param name="Work">one work item, or those of all cases on a list</param>
 /// <param name="Sheet">the shared sheet on which such a list is issued</param>
 public sealed record WaitingDocument(IssuedDocument Paper, IReadOnlyList<InboxEntry> Work, SheetKey? Sheet)
 {
@@ -72,9 +72,7 @@ public sealed class WaitingDocuments(
             let document = DocumentOf(entry)
             where document is not null
             orderby entry.OpenedAt.Milliseconds, entry.Number
-            let sheet = document.List && entry.Sheet?.Campaign is not null && !entry.Class.IsNeedToKnow()
-                ? entry.Sheet
-                : null
+            let sheet = document.List && !entry.Class.IsNeedToKnow() ? entry.Sheet : null
             let single = sheet is null ? entry : null
             group entry by (document.Name, document.Template, Sheet: sheet, single) into paper
             select new WaitingDocument(DocumentOf(paper.First())!, [.. paper], paper.Key.Sheet),

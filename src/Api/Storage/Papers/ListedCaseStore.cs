@@ -1,0 +1,30 @@
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Secrecy;
+
+namespace Procedures.Api.Storage.Papers;
+
+/// <summary>Finds the cases outside any campaign that may share a list. It gives ids only; their states are read through the gate.</summary>
+public sealed class ListedCaseStore(IDatabase database)
+{
+    // a case that had ended before the day of a paper cannot be on it
+    private static readonly string Candidates = $"""
+        select c.id from {CaseRows.ForAnybody} c
+        where c.procedure = $1:text and c.parent is null and c.unit_path >= $2:text and c.unit_path < $3:text and (c.closed_at is null or c.closed_at >= $4:long)
+        """;
+
+    private static readonly Statement OfPeriod = new($"{Candidates} and c.period = $5:text");
+    private static readonly Statement WithoutPeriod = new($"{Candidates} and c.period is null");
+
+    /// <param name="path">the issuer's place in the tree</param>
+    /// <param name="day">the date of the paper</param>
+    public Task<List<CaseId>> WithinAsync(string procedure, string? period, string path, DateOnly day)
+    {
+        var end = SubCaseStore.EndOf(path);
+        var since = Instant.StartOf(day);
+        var query = period is null
+            ? WithoutPeriod.With(procedure, path, end, since)
+            : OfPeriod.With(procedure, path, end, since, period);
+        return database.ListAsync(query, row => row.Case(0));
+    }
+}

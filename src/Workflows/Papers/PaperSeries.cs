@@ -1,0 +1,64 @@
+using Procedures.Organisations;
+
+namespace Procedures.Papers;
+
+/// <summary>
+/// The letters after a paper's number: its type and the symbol of its issuer, as in QĐ/ĐU. A drawing cannot know which level or which body
+/// will issue a paper, so the symbol that it names is replaced by the issuer's.
+/// </summary>
+public static class PaperSeries
+{
+    /// <summary>The symbol of a cell.</summary>
+    public const string Cell = "CB";
+
+    /// <summary>The symbol of a committee below the province.</summary>
+    public const string Committee = "ĐU";
+
+    /// <summary>The symbol of the provincial committee. Its organs add it to their own: BTCTU.</summary>
+    public const string Province = "TU";
+
+    /// <summary>The symbol of an organisation board.</summary>
+    public const string Board = "BTC";
+
+    /// <summary>The symbol of an inspection commission.</summary>
+    public const string Commission = "UBKT";
+
+    /// <summary>The symbol of a congress.</summary>
+    public const string Congress = "ĐH";
+
+    /// <summary>Returns the letters after the slash; null if there are none.</summary>
+    public static string? SymbolOf(string series) => series.Split('/').ElementAtOrDefault(1);
+
+    /// <summary>Whether the series is that of an organisation board.</summary>
+    public static bool IsOfBoard(string series) => SymbolOf(series) is Board or Board + Province;
+
+    /// <summary>Whether the series is that of an inspection commission.</summary>
+    public static bool IsOfCommission(string series) => SymbolOf(series) is Commission or Commission + Province;
+
+    /// <summary>Whether the series is that of a cell or a committee itself, and not of an organ.</summary>
+    public static bool IsOfOrganisation(string series) => SymbolOf(series) is Cell or Committee or Province;
+
+    /// <summary>Whether a drawing's series follows the issuer. That of a congress, and one with a symbol of the office's own, does not.</summary>
+    public static bool FollowsIssuer(string series) =>
+        IsOfOrganisation(series) || IsOfBoard(series) || IsOfCommission(series);
+
+    /// <summary>Returns the series as it is when the inspection commission acts for its committee.</summary>
+    public static string OfCommission(string series) => IsOfOrganisation(series) ? With(series, Commission) : series;
+
+    /// <summary>Returns the series in which an organisation issues a paper on a day. A cell has no organs, so all its papers are its own.</summary>
+    public static string At(string drawn, OrganisationId issuer, OrganisationDirectory tree, DateOnly on)
+    {
+        if (!FollowsIssuer(drawn) || tree.Find(issuer) is not { } organisation)
+            return drawn;
+        if (OrganisationTypes.IsCell(organisation.TypeAt(on)))
+            return With(drawn, Cell);
+
+        var isProvince = issuer == tree.Root;
+        if (IsOfOrganisation(drawn))
+            return With(drawn, organisation.Symbol ?? (isProvince ? Province : Committee));
+        var organ = IsOfBoard(drawn) ? Board : Commission;
+        return With(drawn, isProvince ? organ + Province : organ);
+    }
+
+    private static string With(string series, string symbol) => $"{series.Split('/')[0]}/{symbol}";
+}
