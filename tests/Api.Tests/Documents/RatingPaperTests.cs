@@ -1,12 +1,18 @@
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Papers;
+using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Documents;
 
 /// <summary>Papers of the ratings, printed from the stories that come with their drawings.</summary>
 public sealed class RatingPaperTests
 {
+    private static readonly string ByTheCell = Path.Combine(
+        Repository.Root,
+        "tests/Examples/papers/member-rating.json"
+    );
+
     private static readonly Lazy<IReadOnlyList<ToldPapers.Told>> Member = new(() =>
         ToldPapers.Of("member-rating/scenarios/01-typed-three-days-later.json")
     );
@@ -37,6 +43,13 @@ public sealed class RatingPaperTests
         "lên cấp ủy cấp trên trực tiếp của Ban thường vụ Đảng ủy xã Mẫu 01 đến hết ngày 25/01/2027"
     )]
     public void A_members_rating_is_printed(string code, params string[] words) => Carries(Member.Value, code, words);
+
+    [Theory]
+    [InlineData("BC-XL", "<em>Kính gửi:</em> Đảng ủy xã Mẫu 01", "quyết định xếp loại đảng viên theo thẩm quyền")]
+    [InlineData("QĐ-XL", "Số 01-QĐ/CB", "Chi bộ Mẫu 01 ngày 05/01/2026 (có mặt 20/20 đồng chí)", "<td>20/20</td>")]
+    [InlineData("TB-XL", "<strong>Hoàn thành xuất sắc nhiệm vụ</strong>", "khiếu nại lên Đảng ủy xã Mẫu 01 đến")]
+    public void A_cell_that_decides_by_itself_prints_its_own_ballot(string code, params string[] words) =>
+        Carries([ToldPapers.ToTheEnd(ByTheCell).First(paper => paper.Code == code)], code, words);
 
     [Fact]
     public void The_cell_on_the_list_of_its_members_is_not_counted_as_one_of_them()

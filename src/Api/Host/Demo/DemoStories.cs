@@ -93,10 +93,16 @@ internal sealed class DemoStories(
             || step.RuleOfGrades is not null;
     }
 
-    /// <summary>Returns the values to enter: the day of the meeting and, for an agenda, every vote that waits for the committee.</summary>
+    /// <summary>Returns the values to enter: the number of a shared list, the day of a meeting, and the votes that wait for an agenda.</summary>
     private async Task<JsonObject> AnswersAsync(DemoStory story, CaseState state, WorkItem item)
     {
         var answers = new JsonObject();
+        if (views.Definition(state).Step(item.Step).Issues is { List: true, NumberField: { } field })
+        {
+            if (await NumberOfListAsync(story, item.Step) is { } number)
+                answers[field] = number;
+            return answers;
+        }
         if (story is not { About: DemoAbout.Organisation, Meets: { } meets } || !state.Visits.IsEmpty)
             return answers;
         answers["plannedOn"] = $"{referenceData.Current.Calendars.Province.AddWorkingDays(clock.FirstDay, -meets):O}";
@@ -106,5 +112,16 @@ internal sealed class DemoStories(
                 .. waiting.Items.Select(vote => new JsonObject { [SittingFields.Item] = $"{vote.Id}" }),
             ]);
         return answers;
+    }
+
+    /// <summary>The number under which another case of the story has issued the list today; null if none has.</summary>
+    private async Task<string?> NumberOfListAsync(DemoStory story, string step)
+    {
+        var running = await cases.RunningAtAsync(story.Procedure, story.Organisation);
+        var states = await cases.StatesAsync(running, default);
+        return states
+            .Values.SelectMany(state => state.Papers)
+            .FirstOrDefault(paper => paper.Step == step && paper.Date == clock.Today)
+            ?.Number;
     }
 }
