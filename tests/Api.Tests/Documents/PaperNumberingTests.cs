@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Records;
 
 namespace Procedures.Api.Tests.Documents;
 
@@ -73,16 +74,32 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
     public async Task A_cell_numbers_in_its_own_series_and_goes_on_from_the_book_of_the_drawn_one()
     {
         var drawn = series.Replace("/CB", "/ĐU", StringComparison.Ordinal);
-        var second = Drawing
-            .Replace(series, drawn, StringComparison.Ordinal)
-            .Replace($"{Procedure}-1", $"{Procedure}-2", StringComparison.Ordinal)
-            .Replace("\"version\": 1, \"isLatest\"", "\"version\": 2, \"isLatest\"", StringComparison.Ordinal);
-        await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(second, publish: true);
+        await RedrawAsync(series, drawn);
         await SayAsync(27, drawn).JsonAsync();
 
         Papers(await IssueAsync(await NoticeAsync(), "").JsonAsync()).ShouldBe([$"28-{series}"]);
 
         Number(await NoticeAsync()).ShouldBe($"29-{series}");
+    }
+
+    [Fact]
+    public async Task A_list_without_a_campaign_has_every_case_of_its_number_and_a_cell_reads_only_its_own_row()
+    {
+        const int OtherCell = 21;
+        await RedrawAsync(
+            """ "issuer": "cell", "numberField": "number" """,
+            """ "issuer": "province", "numberField": "number", "list": true, "template": "paper", "html": "<h1>Thông báo</h1>{{#each list}}<p>{{name}}</p>{{/each}}" """
+        );
+        var own = await ListAsync(host.Secretary, host.Cell, "Người Một");
+        await ListAsync(TheRecords.SecretaryOf(OtherCell), OtherCell, "Người Hai");
+
+        var whole = await host.WordAsync(own, "notice-1", TheRecords.Province);
+        var extract = await host.WordAsync(own, "notice-1", host.Secretary);
+
+        whole.ShouldContain("Người Một");
+        whole.ShouldContain("Người Hai");
+        extract.ShouldContain("Người Một");
+        extract.ShouldNotContain("Người Hai");
     }
 
     [Fact]
@@ -129,6 +146,42 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
                     .JsonAsync()
             )
             .ShouldBe([$"01-{series}", "5", $"06-{series}"]);
+    }
+
+    /// <summary>Publishes a second version, with one piece of the drawing replaced.</summary>
+    private async Task RedrawAsync(string piece, string by)
+    {
+        var second = Drawing
+            .Replace(piece, by, StringComparison.Ordinal)
+            .Replace($"{Procedure}-1", $"{Procedure}-2", StringComparison.Ordinal)
+            .Replace("\"version\": 1, \"isLatest\"", "\"version\": 2, \"isLatest\"", StringComparison.Ordinal);
+        await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(second, publish: true);
+    }
+
+    /// <summary>Opens a case and issues its notice as number 5. Returns the case's id.</summary>
+    private async Task<string> ListAsync(string user, int cell, string name)
+    {
+        var secretary = await host.AsAsync(user);
+        var subject = new
+        {
+            kind = "applicant",
+            name,
+            birthDate = "1998-05-17",
+        };
+        var opening = new
+        {
+            procedure = Procedure,
+            organisation = cell,
+            subject,
+            data = new { },
+        };
+        var @case = await secretary.PostAsJsonAsync("/api/cases", opening).JsonAsync();
+        foreach (var data in (JsonObject[])[new() { ["rows"] = new JsonArray() }, new() { ["number"] = "5" }])
+        {
+            var item = await secretary.GetAsync($"/api/work-items/{ACase.FirstItem(@case)}").JsonAsync();
+            @case = (await secretary.CompleteAsync(item, data, "issued").JsonAsync()).GetProperty("case");
+        }
+        return @case.Text("id");
     }
 
     private static string[] Papers(JsonElement done) =>

@@ -1,12 +1,9 @@
 using System.Text.Json;
 using Microsoft.Data.Sqlite;
-using Procedures.Api.Application.Papers;
-using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;
@@ -153,22 +150,15 @@ public abstract class LivedInTests(AHost host)
     }
 
     [Fact]
-    public async Task A_decision_outside_a_campaign_lists_all_its_ratings_and_shows_a_member_only_their_own()
+    public async Task The_ratings_of_a_cell_share_one_decision_without_a_campaign()
     {
         var rated = (await AskAsync("bithu.o33", "/api/cases?procedure=member-rating")).Items();
         var names = rated.Select(@case => @case.GetProperty("subject").Text("name").Split(',')[0]).ToList();
-        var own = rated[0];
-        var member = new PersonId(own.GetProperty("subject").GetProperty("id").GetInt32());
-        var withoutPost = new Viewer("", member, "", "", [], false, host.Get<CaseClock>().Today);
 
-        var whole = await host.WordAsync(own.Text("id"), "decision-1", "bithu.o33");
-        var extract = await host.Get<PaperQueries>()
-            .OneAsync(withoutPost, new CaseId(Guid.Parse(own.Text("id"))), "decision-1", Language.Vietnamese);
+        var decision = await host.WordAsync(rated[0].Text("id"), "decision-1", "bithu.o33");
 
         names.Count.ShouldBeGreaterThan(1);
-        names.Where(whole.Contains).ShouldBe(names);
-        Formats.PrintedWords.In(extract!.Html).ShouldContain(names[0]);
-        extract.Html.Split("<tr>").Length.ShouldBe(3, "the head of the table and one row");
+        names.Where(decision.Contains).ShouldBe(names);
     }
 
     [Fact]
