@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
@@ -29,6 +30,18 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         await RecordAsync(await SittingAsync(vote), Roll(9), Items(Counted(vote, 9)));
 
         (await VoteOfAsync(vote)).Data.Text("form").ShouldBe("secret-ballot");
+    }
+
+    [Fact]
+    public async Task A_show_of_hands_stays_one_in_the_case()
+    {
+        await BeginAsync();
+        var vote = (await VotesAsync(1))[0];
+
+        await RecordAsync(await SittingAsync(vote), Roll(9), Items(InBlock(vote)));
+
+        var content = await GetAsync(B, $"/api/cases/{vote.Case}/content");
+        Regex.Unescape(content.GetRawText()).ShouldContain("Giơ tay");
     }
 
     [

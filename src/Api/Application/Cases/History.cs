@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Mail;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
@@ -42,8 +43,9 @@ internal static class History
         return new HistoryView(views);
     }
 
+    /// <summary>A confirmer holds no post. The entry has the case's organisation, to which that person need not belong.</summary>
     private static string Post(string role, OrganisationId? organisation, ViewContext context) =>
-        organisation is { } at
+        organisation is { } at && role != Roles.Confirmer
             ? $"{context.Role(role)}, {context.Organisations.NameOf(at, context.English)}"
             : context.Role(role);
 

@@ -153,7 +153,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
     {
         OptionView[] all =
         [
-            new(VoteSheetFields.MemberCard, context.Say("Giơ tay", "Show of hands")),
+            new(VoteSheetFields.MemberCard, context.Say(VoteSheetFields.ShowOfHands)),
             new(VoteSheetFields.SecretBallot, context.Say("Bỏ phiếu kín", "Secret ballot")),
         ];
         var permitted = all.IntersectBy(field.Options!.Select(option => option.Id), option => option.Id).ToArray();

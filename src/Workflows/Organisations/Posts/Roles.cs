@@ -32,7 +32,7 @@ public sealed class Roles
     public const string Administrator = "administrator";
 
     /// <summary>The second person whom a form names to confirm it. This is no post: a teller or a secretary can be that person.</summary>
-    internal const string Confirmer = "confirmer";
+    public const string Confirmer = "confirmer";
 
     private const string StandInPrefix = "for:";
 

@@ -30,6 +30,9 @@ public static partial class VoteSheetFields
         MemberCard = "member-card",
         WrittenOpinion = "written-opinion";
 
+    /// <summary>What <see cref="MemberCard"/> is called at a sitting of a committee, where nobody raises a card.</summary>
+    public static readonly Text ShowOfHands = new("Giơ tay", "Show of hands");
+
     /// <summary>What one meeting has in common for all the cases it decides. Counts and what is said of a person stay in their case.</summary>
     public static readonly ImmutableArray<string> OfMeeting = [Place, Chair, MinutesTaker, Form, Present, SecondPerson];
 
@@ -139,7 +142,6 @@ public static partial class VoteSheetFields
             new Field(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Where the minutes are kept")),
             new Field(SecondPerson, FieldType.Member, new("Người xác nhận thứ hai", "Second person who confirms"))
             {
-                Help = new("Biên bản ghi là người kiểm phiếu.", "The minutes name this person as the teller."),
                 Required = true,
                 OptionsFrom = members,
             },

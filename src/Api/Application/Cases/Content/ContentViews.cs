@@ -190,8 +190,8 @@ internal sealed class ContentViews(
     private ContentRoundView Describe(Round round) =>
         new(
             round.Entry.At.Day,
-            round.Entry.Person is null ? context.Say(round.Entry.PersonName, "System") : round.Entry.PersonName,
-            round.Entry.Role is { } role ? context.Role(role) : null,
+            round.Author.Person is null ? context.Say(round.Author.PersonName, "System") : round.Author.PersonName,
+            round.Author.Role is { } role ? context.Role(role) : null,
             round.OnBehalf,
             round.Ended is { } outcome ? context.Say(outcome.Label) : null,
             round.Comment is { Length: > 0 } comment ? comment : null,

@@ -29,6 +29,8 @@ internal sealed class FieldWords(
             return "";
         if (field.Type == FieldType.Member && Value.From(value).Number is { } id)
             return people.GetValueOrDefault(new PersonId((int)id)) ?? context.NameOf(new PersonId((int)id));
+        if (round.IsAtSitting && field.Id == VoteSheetFields.Form && value.ToString() == VoteSheetFields.MemberCard)
+            return context.Say(VoteSheetFields.ShowOfHands);
         if (field.OptionsFrom is { } from && Chosen(from, value, round) is { } chosen)
             return chosen;
         var words = FieldViews.Of([field], FormSources.None with { Values = data }, context)[0].ValueWords ?? "";

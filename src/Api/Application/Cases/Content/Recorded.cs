@@ -18,6 +18,13 @@ internal sealed record Round(CaseEntry Entry, int? WorkItem, string Step, JsonEl
     public string? From { get; init; }
     public bool OnBehalf { get; init; }
 
+    /// <summary>The entry of whoever filled in the form. It differs from <see cref="Entry"/> if a second person confirmed the form.</summary>
+    public CaseEntry Author { get; init; } = Entry;
+
+    /// <summary>The entry of whoever wrote the comment.</summary>
+    public CaseEntry Commenter { get; init; } = Entry;
+    public bool IsAtSitting { get; init; }
+
     /// <summary>This round corrects the previous one.</summary>
     public bool IsCorrection { get; init; }
     public VoteRecord? Vote { get; init; }
@@ -71,6 +78,7 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
     {
         var drawn = latest;
         var rounds = new List<Round>();
+        var unconfirmed = new Dictionary<int, (CaseEntry Entry, string? Comment)>();
         var remarks = ImmutableArray.CreateBuilder<Remark>();
         foreach (var entry in entries)
         foreach (var @event in entry.Events)
@@ -79,10 +87,17 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
                 drawn = versions(version) ?? drawn;
             switch (@event)
             {
+                case SheetEntered entered:
+                    unconfirmed[entered.WorkItem] = (entry, entered.Sheet.Comment);
+                    break;
                 case WorkItemCompleted done:
+                    var (author, ownComment) = unconfirmed.GetValueOrDefault(done.WorkItem, (entry, null));
                     rounds.Add(
                         new Round(entry, done.WorkItem, done.Step, done.Data, drawn)
                         {
+                            Author = author,
+                            Commenter = ownComment is null ? entry : author,
+                            IsAtSitting = done.Sitting is not null,
                             Outcome = done.Outcome,
                             Comment = done.Comment,
                             ReturnTo = done.ReturnTo,
@@ -99,6 +114,8 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
                         wrong with
                         {
                             Entry = entry,
+                            Author = entry,
+                            Commenter = entry,
                             Data = corrected.Data,
                             Comment = corrected.ProposedBy is { } name
                                 ? $"Đính chính theo đề nghị của {name}: {corrected.Reason}"

@@ -46,7 +46,7 @@ internal sealed record Saying(
                 yield return new(
                     step,
                     round.Entry,
-                    Author(round.Entry, context),
+                    Author(round.Commenter, context),
                     verdict,
                     round.Straight,
                     comment,
@@ -153,13 +153,15 @@ internal sealed record Saying(
         );
     }
 
-    /// <summary>At a hearing, an official writes down what somebody else says. The field's label tells whose words they are.</summary>
+    /// <summary>At a hearing, an official writes down what somebody else says. The statement stands under the speaker's name.</summary>
     private static string SpeakerOf(Field field, Round round, ViewContext context)
     {
-        var author = Author(round.Entry, context);
-        return round.Node is Hearing
-            ? context.Say($"{field.Label.Vi} (người ghi: {author})", $"{field.Label.En} (recorded by {author})")
-            : author;
+        var author = Author(round.Author, context);
+        if (round.Node is not Hearing)
+            return author;
+        var heard = Value.At(round.Record ?? CaseJson.Empty, "person").Print();
+        var speaker = field.Id == HearingFields.Statement && heard.Length > 0 ? heard : context.Say(field.Label);
+        return context.Say($"{speaker} (người ghi: {author})", $"{speaker} (recorded by {author})");
     }
 
     private static string Author(CaseEntry entry, ViewContext context) =>
