@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Procedures.Definitions;
 
 /// <summary>A given day of the first month of the case's period. If the month is too short, it is the month's last day.</summary>
@@ -56,6 +58,24 @@ public sealed record StartOfQuarter(Term Day) : ComputedTerm
         Day.Of(values).Day is { } day ? Value.Of(new DateOnly(day.Year, (day.Month - 1) / 3 * 3 + 1, 1)) : Value.Empty;
 
     public override JsonNode ToJson() => new JsonObject { [Name] = Day.ToJson() };
+}
+
+/// <summary>The years in dates or texts, joined by a dash as in the name of a term of office: "2027–2032". Empty if a part has no year.</summary>
+public sealed partial record YearsTerm(ImmutableArray<Term> Sources) : ComputedTerm
+{
+    internal override string Name => "years";
+    internal override ImmutableArray<Term> Parts => Sources;
+
+    public override Value Of(IValues values)
+    {
+        var found = Sources.Select(source => Year().Matches(source.Of(values).Print())).ToArray();
+        if (found.Any(years => years.Count == 0))
+            return Value.Empty;
+        return Value.Of(string.Join('–', found.SelectMany(years => years).Select(year => year.Value)));
+    }
+
+    [GeneratedRegex("[0-9]{4}")]
+    private static partial Regex Year();
 }
 
 /// <summary>A number as text without a thousands separator: the year 2026, not 2.026.</summary>

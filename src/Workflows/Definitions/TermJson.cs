@@ -41,6 +41,7 @@ internal static class TermJson
         "reached",
         "startOfYear",
         "startOfQuarter",
+        "years",
         "cases",
         "records",
     ];
@@ -103,6 +104,7 @@ internal static class TermJson
             "mean" => new Mean(Many(part, at)),
             "nextDay" => new NextDay(Parse(part, at)),
             "endOfYear" => new EndOfYear(Parse(part, at)),
+            "years" => new YearsTerm(Many(part, at)),
             "plain" => new PlainNumber(Parse(part, at)),
             "share" => Two(part, at, (a, b) => new ShareOf(a, b)),
             "dayOfPeriod" => new DayOfPeriod(Parse(part, at)),
