@@ -82,6 +82,49 @@ public sealed class StepFormTests(WalkedOffice office) : IClassFixture<WalkedOff
     }
 
     [Fact]
+    public async Task A_meeting_shows_who_its_minutes_name_and_its_button_names_the_vote()
+    {
+        var id = await BeginAsync("branch-congress");
+        await walker.CarryAsync(id, state => state.WorkItems.Values.Any(item => item.Part == "hold"));
+        var page = await OpenAsync(id, "congress");
+
+        page.TextOf(".known summary")!.ShouldMatch("Chủ trì .*Thư ký ghi biên bản ");
+        page.TextOf("button[value=send]").ShouldStartWith("Tất cả tán thành.");
+        await page.ActAsync("example");
+        page.TypeAll(".motions .number", "");
+        page.Type("f.motions[2].against", "2");
+        await page.ActAsync("send");
+
+        page.TextOf(".summary")!.ShouldMatch("chủ tịch: tất cả tán thành.*đại hội: Không tán thành 2", page.Errors);
+    }
+
+    [Fact]
+    public async Task A_statement_and_a_confirmed_vote_stand_under_the_names_of_their_authors()
+    {
+        var id = await BeginAsync("member-discipline");
+        var page = await OpenAsync(id, "submit-to-body");
+        var accused = (await walker.WorkInAsync(id)).Single().Case.Subject.Name;
+
+        page.TextOf(".opinions")!.ShouldContain($"{accused} (người ghi: ");
+        await page.OpenAsync($"/cases/{id}?tab=content");
+        Screen.Words(page.Main).ShouldNotMatch("(?i)Người xác nhận(?! thứ hai)");
+        await page.OpenAsync($"/cases/{id}?tab=history");
+        Screen.Words(page.Main).ShouldMatch("Người xác nhận(?!, Chi bộ)");
+        Screen.Words(page.Main).ShouldNotContain("Người xác nhận, Chi bộ");
+    }
+
+    [Fact]
+    public async Task The_person_concerned_is_offered_for_no_duty_at_the_ballot()
+    {
+        var id = await BeginAsync("member-discipline");
+        var page = await OpenAsync(id, "cell-vote");
+        var concerned = (await walker.WorkInAsync(id)).Single().Case.Subject.Person;
+
+        page.All("[name='f.chair'] option").Count().ShouldBeGreaterThan(2);
+        page.All($"option[value='{concerned}']").ShouldBeEmpty();
+    }
+
+    [Fact]
     public async Task Nobody_is_asked_to_check_a_paper_that_his_own_step_prints()
     {
         var page = await OpenAsync(await BeginAsync("admission"), "ceremony");

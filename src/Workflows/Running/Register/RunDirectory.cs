@@ -24,6 +24,12 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     public ImmutableArray<FieldOption> Options(string optionsFrom) =>
         listed.TryGetValue(optionsFrom, out var options) ? options : listed[optionsFrom] = List(optionsFrom);
 
+    /// <summary>Takes the person concerned out of those who are offered for a duty at a meeting, such as the chair.</summary>
+    public ImmutableArray<FieldOption> WithoutConcerned(Field field, ImmutableArray<FieldOption> options) =>
+        field.OptionsFrom is "meeting-officials" or "meeting-members"
+            ? options.RemoveAll(option => option.Id == run.Concerned?.ToString())
+            : options;
+
     private ImmutableArray<FieldOption> List(string optionsFrom) =>
         optionsFrom switch
         {

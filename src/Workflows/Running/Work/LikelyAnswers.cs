@@ -17,7 +17,7 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
         var firstOutcome = offer.FindsOutcome ? null : offer.Outcomes.FirstOrDefault()?.Outcome.Id;
         var values = Values(Step, context.Typed, firstOutcome);
         var required = Step
-            .Fields.Where(field => field.RequiredWhen?.Holds(values) == true || IsPrintedOfSubject(field))
+            .Fields.Where(field => field.RequiredWhen?.Holds(values) == true || LeavesGap(field))
             .Select(field => field.Id);
         var notNeeded = Step.Dossier.Where(line => Definition.DossierLine(line.Code)?.When?.Holds(values) == false);
         var lastMeeting = StepContext.Try(AsLastMeeting, out _) ?? [];
@@ -30,8 +30,14 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
         };
     }
 
-    /// <summary>The register has no native place, so the paper would have a gap if its field were folded away.</summary>
-    private bool IsPrintedOfSubject(Field field) => Step.Issues is not null && field.Id == PaperField.NativePlace;
+    /// <summary>Checks whether a paper would have a gap if the field were folded away. The register knows none of these values.</summary>
+    private bool LeavesGap(Field field) =>
+        field.Id switch
+        {
+            PaperField.NativePlace => true,
+            Place or MeetingFields.Time => Definition.Papers.Any(paper => paper.Of.Contains(Step.Id)),
+            _ => false,
+        };
 
     private ImmutableSortedDictionary<string, ImmutableArray<DateOnly>> DaysOfFields(IValues values) =>
         Step.Fields.Where(IsNearToday).ToImmutableSortedDictionary(field => field.Id, field => DaysOf(field, values));

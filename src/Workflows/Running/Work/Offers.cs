@@ -188,7 +188,7 @@ internal sealed class Offers(Run run) : RunPart(run)
         var data = new JsonObject();
         foreach (var field in step.Fields)
             if (field.Prefill?.Of(values) is { IsEmpty: false } value)
-                data[field.Id] = value.ToJson();
+                data[field.Id] = FieldKind.Of(field.Type).Prefilled(value);
         return data;
     }
 
@@ -253,6 +253,8 @@ internal sealed class Offers(Run run) : RunPart(run)
         ImmutableArray<FieldOption> Listed(Field field)
         {
             var found = FormReader.Options(field, values, directory);
+            if (!step.ListsEverybody)
+                found = directory.WithoutConcerned(field, found);
             return field.Type == FieldType.Member
                 ? [.. found.OrderBy(option => NameOrder.Of(option.Label.Vi), StringComparer.Ordinal)]
                 : found;

@@ -49,8 +49,8 @@ internal static class MeetingForm
         ?? CaseJson.Empty;
 
     /// <summary>
-    /// Returns the initial values of the result: the day and place of the invitation, and the whole roll with the states that are already
-    /// known. Nobody is marked present in advance.
+    /// Returns the initial values of the result: the day and place of the invitation or of the last meeting, and the whole roll with the
+    /// states that are already known. Nobody is marked present in advance.
     /// </summary>
     public static JsonObject Holding(Meeting meeting, StepContext context)
     {
@@ -64,6 +64,8 @@ internal static class MeetingForm
                 .. members.Select(member => Row(member, Excuse(member, day, context))),
             ]),
         };
+        if (Before(MeetingFields.Place) is { IsEmpty: false } usualPlace)
+            start[MeetingFields.Place] = usualPlace.ToJson();
         if (context.Finished.LastOrDefault(part => part.Part == Meeting.Convene) is { } invited)
         {
             if (Value.At(invited.Data, MeetingFields.Place) is { IsEmpty: false } place)
@@ -180,7 +182,7 @@ internal static class MeetingForm
                 .. Members(meeting, context)
                     .Select(member => Row(member, RollStates.KnownOf(member) ?? RollStates.Present)),
             ]),
-            [MeetingFields.Motions] = meeting.Motions.IsEmpty ? null : Put(meeting, context),
+            [MeetingFields.Motions] = meeting.Motions.IsEmpty ? null : Unopposed(meeting, context),
             [MeetingFields.Lines] = null,
             [MeetingFields.SecondPerson] = meeting.Confirmed
                 ? Members(meeting, context)
@@ -470,6 +472,14 @@ internal static class MeetingForm
         if (state == RollStates.Excused)
             row[MeetingFields.Reason] = "duty";
         return row;
+    }
+
+    private static JsonArray Unopposed(Meeting meeting, StepContext context)
+    {
+        var motions = Put(meeting, context);
+        foreach (var motion in motions.OfType<JsonObject>())
+            motion[MeetingFields.Against] = 0;
+        return motions;
     }
 
     private static JsonArray Put(Meeting meeting, StepContext context) =>

@@ -32,6 +32,8 @@ internal sealed record PostedStep(
         var data = VoteCounts.WithWhatFollows(PostedForm.Read(item.Form.Fields, form), item.Form.Fields);
         if (Word(form, "act") is "send" or "example" && Word(form, "allInFavour") is { } all)
             data = VoteCounts.WithAllInFavour(data, item.Form.Fields, all);
+        if (Word(form, "act") is "send" && Word(form, "nobodyAgainst") is not null)
+            data = MotionCounts.WithNobodyAgainst(data);
         string?[] comments = [Word(form, "comment"), Word(form, $"comment.{outcome}")];
         var comment = string.Join('\n', comments.OfType<string>());
         return new(

@@ -29,25 +29,15 @@ internal static class RollWords
                     {
                         ValueWords = Away(field, rows, names, language),
                     },
+                    { Id: MeetingFields.Motions, ValueWords.Length: > 0 } => field with
                     {
-                        Id: MeetingFields.Motions,
-                        Value: { ValueKind: JsonValueKind.Array } rows,
-                        ValueWords.Length: > 0
-                    } when rows.EnumerateArray().All(IsUnopposed) => field with
-                    {
-                        ValueWords =
-                            $"{field.ValueWords}: {new Text("tất cả tán thành", "all in favour").In(language)}",
+                        ValueWords = MotionCounts.Words(field, language),
                     },
                     _ => field,
                 }
             ),
         ];
     }
-
-    private static bool IsUnopposed(JsonElement motion) =>
-        new[] { MeetingFields.For, MeetingFields.Against, MeetingFields.NoOpinion }.All(count =>
-            Word(motion, count).Length == 0
-        );
 
     private static string Away(FieldView field, JsonElement rows, Dictionary<string, string> names, Language language)
     {

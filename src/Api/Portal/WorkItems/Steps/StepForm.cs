@@ -40,6 +40,7 @@ public sealed class StepForm
     {
         var request = drafted ?? CompleteRequest.Untouched(Item.Form);
         var data = VoteCounts.WithWhatFollows(request.Data!.Value, Item.Form.Fields);
+        data = MotionCounts.WithNobodyAgainst(data);
         return request with
         {
             Outcome = outcome ?? request.Outcome ?? Item.UsualOutcome,

@@ -44,6 +44,9 @@ public abstract class FieldKind
     private protected static JsonNode? AsText(Value value) =>
         value.Number is { } number ? JsonValue.Create(number.ToString(CultureInfo.InvariantCulture)) : value.ToJson();
 
+    /// <summary>Returns what a field starts with when its <c>prefill</c> has this value.</summary>
+    internal virtual JsonNode? Prefilled(Value value) => value.ToJson();
+
     private static FieldKind Create(FieldType type) =>
         type switch
         {

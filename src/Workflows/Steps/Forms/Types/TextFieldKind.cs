@@ -26,4 +26,11 @@ internal class TextFieldKind(int longest = FieldConversion.TextLength, bool hasL
 internal sealed class LongTextFieldKind() : TextFieldKind(FieldConversion.LongTextLength, hasLines: true)
 {
     public override Text Name => new("Đoạn văn", "Long text");
+
+    /// <summary>The values of a list's column become lines.</summary>
+    internal override JsonNode? Prefilled(Value value) =>
+        value.ToJson() is JsonArray ? string.Join('\n', value.Items.Select(item => item.Print())) : value.ToJson();
+
+    internal override JsonNode? Fit(Value value, IFormDirectory directory) =>
+        value.Number is null ? Prefilled(value) : base.Fit(value, directory);
 }
