@@ -95,6 +95,8 @@ internal sealed class UnknownPath : DefinitionCheck
         // a column of a row that a term takes from the register
         if (reference.Rows.Any(row => IsColumnOfTerm(drawing, row, ofRow)))
             return true;
+        if (ofRow == "organisation" && reference.Rows.Contains("subject.committees"))
+            return true;
         // a column of a row that the step's kind computes
         if (
             reference.Rows.Any(row =>

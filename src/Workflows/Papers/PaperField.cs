@@ -5,7 +5,7 @@ namespace Procedures.Papers;
 /// <param name="Group">the step that it comes from, or another heading</param>
 public sealed record PaperField(string Path, Text Label, Text Group)
 {
-    /// <summary>The field of a step from which its paper prints the native place of the subject.</summary>
+    /// <summary>The field of a step from which papers print the native place of the subject.</summary>
     public const string NativePlace = "nativePlace";
 
     /// <summary>True for a flag. A template uses it in conditions and never prints it.</summary>
@@ -64,9 +64,11 @@ internal static class CommonFields
         },
         new("case.period", new("Kỳ của hồ sơ (năm, quý, tháng)", "Period of the case"), Case),
         new("case.openedOn", new("Ngày mở hồ sơ", "Opened on"), Case),
+        new("case.lastDecision", new("Số, ngày của quyết định gần nhất", "Number and date of the last decision"), Case),
         new("subject.name", new("Họ và tên", "Name"), Subject),
         new("subject.birthDate", new("Ngày sinh", "Date of birth"), Subject),
         new("subject.nativePlace", new("Quê quán", "Native place"), Subject),
+        new("subject.offices", new("Chức vụ trong Đảng", "Party offices"), Subject),
         new("subject.cell", new("Chi bộ", "Cell"), Subject),
         new("subject.helper", new("Đảng viên giúp đỡ", "Helper"), Subject),
         new("subject.joinDate", new("Ngày kết nạp", "Date of admission"), Subject),

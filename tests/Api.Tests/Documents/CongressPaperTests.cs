@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace Procedures.Api.Tests.Documents;
 
 /// <summary>Papers of a congress, printed from the stories that come with its drawing.</summary>
@@ -35,6 +37,30 @@ public sealed class CongressPaperTests
 
         report.ShouldMatch("<td>Đảng viên 0001</td>.*<td>tái cử</td>");
         report.ShouldContain("<td>mới</td>");
+    }
+
+    [Theory, InlineData("NQ-ĐH"), InlineData("TTr-CY"), InlineData("QĐ-CY")]
+    public void The_papers_of_a_congress_state_the_same_term(string code) =>
+        ToldPapers
+            .Of("branch-congress/scenarios/01-from-calendar-to-ratified-committee.json")
+            .First(paper => paper.Code == code)
+            .Html.ShouldContain("nhiệm kỳ 2027–2032, từ ngày 15/05/2027 đến ngày 15/05/2032");
+
+    [Fact]
+    public void Somebody_of_the_new_committee_other_than_the_chair_certifies_the_resolution()
+    {
+        var resolutions = Directory
+            .GetFiles(Path.Combine(ToldPapers.Folder, "branch-congress", "scenarios"), "?1-*")
+            .SelectMany(ToldPapers.Of)
+            .Where(paper => paper.Code == "NQ-ĐH");
+
+        var certified = resolutions
+            .Select(paper => Regex.Match(paper.Html, "chữ ký của đồng chí (.*?)</em>.*BÍ THƯ.*<strong>(.*?)</strong>"))
+            .Where(block => block.Success)
+            .ToList();
+
+        certified.ShouldNotBeEmpty();
+        certified.ShouldAllBe(block => block.Groups[1].Value != block.Groups[2].Value);
     }
 
     [Fact]

@@ -89,6 +89,42 @@ public sealed class DisciplinePaperTests
     }
 
     [Fact]
+    public void A_removal_names_the_offices_that_it_ends() =>
+        ToldPapers
+            .ToTheEnd(Path.Combine(ToldPapers.Folder, "member-discipline/scenarios/03-may-only-propose.json"))
+            .ShouldContain(paper =>
+                paper.Html.Contains("<strong>cách chức Chi ủy viên Chi bộ Mẫu 01</strong>", StringComparison.Ordinal)
+            );
+
+    [Fact]
+    public void A_decision_states_the_verified_facts_and_a_hearing_names_whose_statement_it_records()
+    {
+        var papers = ToldPapers.Of(
+            "member-discipline",
+            """ "clock": "2026-09-07", "subject": { "official": 5 } """,
+            """
+            { "do": "open" },
+            { "do": "go", "to": "cell-vote", "with": {
+                "open-discipline": { "summary": "Bị tố bỏ họp năm kỳ" },
+                "verify": { "facts": [ { "fact": "Bỏ họp hai kỳ" }, { "fact": "Nộp đảng phí muộn" } ] },
+                "cell-hearing": { "statement": "Tôi đi làm xa" } } },
+            { "do": "complete", "step": "cell-vote", "grades": { "warning": 20, "of": 20 },
+              "expect": { "form": { "cell-decision": { "violation": "Bỏ họp hai kỳ\nNộp đảng phí muộn" } } } },
+            { "do": "go", "to": "tell-state-body" }
+            """
+        );
+
+        var decision = papers.Single(paper => paper.Code == "KL-8");
+        decision.Html.ShouldMatch("(?s)Bỏ họp hai kỳ.*Nộp đảng phí muộn");
+        decision.Html.ShouldNotContain("Bị tố");
+        papers
+            .Single(paper => paper.Code == "KL-3")
+            .Html.ShouldMatch("Ý kiến của đồng chí Đảng viên 0005: .*Tôi đi làm xa");
+        papers.Single(paper => paper.Code == "KL-9").Html.ShouldContain($"Quyết định số {decision.Number}");
+        papers.Single(paper => paper.Code == "BC-KL").Html.ShouldContain("Kính gửi:</em> Đảng ủy");
+    }
+
+    [Fact]
     public void A_secretary_who_is_replaced_on_the_day_of_their_own_paper_stays_its_signer()
     {
         var province = ToldPapers.After("member-discipline/scenarios/01-added-up-to-a-warning.json");

@@ -33,32 +33,33 @@ internal sealed class PaperForm
         ),
         (
             new("^Biên bản sinh hoạt"),
-            [
-                @"tháng \d+ năm \d+\n-----",
-                "Thời gian: ",
-                "Địa điểm: ",
-                "chính thức.*dự bị.*miễn",
-                "Vắng ",
-                "Khách mời: ",
-            ]
+            [@"tháng \d+ năm \d+\n-----", "Thời gian: ", "Địa điểm: ", "chính thức.*dự bị.*miễn", "Vắng "]
         ),
         (
             new("^Biên bản sinh hoạt(?!.*không đủ để tiến hành)", RegexOptions.Singleline),
-            ["Thảo luận\n- Đồng chí", "Kết luận của chủ trì", "tán thành", "kết thúc lúc", "đọc lại biên bản"]
+            ["Thảo luận\n", "Kết luận của chủ trì", "kết thúc (lúc|sau)", "đọc lại biên bản"]
         ),
         (
             new("^Biên bản (?!sinh hoạt|kiểm phiếu biểu quyết bằng văn bản).*CHỦ TRÌ", RegexOptions.Singleline),
             ["Địa điểm: "]
         ),
         (
-            new("^Biên bản (họp và )?kiểm phiếu biểu quyết"),
-            ["Nội dung biểu quyết: ", "Người kiểm phiếu: ", "Tán thành\n[^\n]* %", "Không tán thành\n[^\n]* %"]
+            new("^Biên bản (họp và )?(kiểm phiếu )?biểu quyết"),
+            ["Nội dung biểu quyết: ", "xác nhận kết quả: ", "Tán thành\n[^\n]* %", "Không tán thành\n[^\n]* %"]
         ),
-        (new("^Biên bản kiểm phiếu(, hồ sơ| kỷ luật)"), ["[Kk]iểm phiếu: ", @"\d %"]),
+        (new("^Biên bản (họp và )?kiểm phiếu(, hồ sơ| kỷ luật| biểu quyết)"), ["NGƯỜI KIỂM PHIẾU", @"\d %"]),
         (new("^Biên bản kiểm phiếu biểu quyết bằng văn bản"), ["Gửi phiếu ngày", "chốt phiếu ngày"]),
         (
             new("^Nghị quyết [Đđ]ại hội"),
-            ["có mặt", "\nquyết nghị\n", "chỉ tiêu", "kết quả bầu", "tán thành", "T/M ĐOÀN CHỦ TỊCH", "Xác nhận chữ ký"]
+            [
+                "có mặt",
+                "\nquyết nghị\n",
+                "chỉ tiêu",
+                "kết quả bầu",
+                "tán thành",
+                "T/M ĐOÀN CHỦ TỊCH",
+                "khóa mới xác nhận chữ ký",
+            ]
         ),
     ];
 

@@ -54,7 +54,42 @@ public sealed class PaperPartTests
 
     [Fact]
     public void A_meeting_on_another_day_does_not_take_the_hour_of_its_invitation() =>
-        TextOf(Meeting("2027-01-04"), "meeting-minutes").ShouldContain("Thời gian: …… giờ ……, ngày 04/01/2027");
+        TextOf(Meeting("2027-01-04"), "meeting-minutes").ShouldContain("Thời gian: bắt đầu lúc ………, ngày 04/01/2027");
+
+    [Fact]
+    public void Minutes_print_no_vote_that_nobody_entered()
+    {
+        var papers = Meeting("2027-01-03", """, "motions": [ { "motion": "resolution" } ]""");
+
+        TextOf(papers, "meeting-minutes").ShouldNotContain("tán thành");
+    }
+
+    [Theory]
+    [InlineData(""" "for": 20, "of": 20 """, true)]
+    [InlineData(""" "form": "member-card", "for": 20, "against": 0, "noOpinion": 0 """, false)]
+    public void Whoever_confirms_a_vote_does_not_sign_as_its_teller(string vote, bool hasTeller)
+    {
+        var papers = Admission(
+            $$"""{ "do": "go", "to": "cell-vote" }, { "do": "complete", "step": "cell-vote", "vote": { {{vote}} } }"""
+        );
+
+        var minutes = TextOf(papers, "vote-minutes");
+
+        minutes.ShouldContain("Người xác nhận kết quả: ");
+        minutes.Contains("kiểm phiếu", StringComparison.OrdinalIgnoreCase).ShouldBe(hasTeller);
+        minutes.ShouldNotContain("NGƯỜI KIỂM PHIẾU(ký)");
+    }
+
+    [Fact]
+    public void The_decision_prints_the_native_place_that_was_entered_with_the_CV()
+    {
+        var papers = Admission(
+            """{ "do": "go", "to": "ceremony", "with": { "cv": { "nativePlace": "xã Ia Mẫu" }, "decision": { "nativePlace": null } } }"""
+        );
+
+        TextOf(papers, "cell-resolution").ShouldContain("Quê quán: xã Ia Mẫu;");
+        TextOf(papers, "admission-decision").ShouldContain("quê quán xã Ia Mẫu,");
+    }
 
     [Fact]
     public void A_chair_who_is_also_named_as_minutes_taker_signs_once()

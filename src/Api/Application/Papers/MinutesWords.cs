@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Shared;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
 using Procedures.Votes;
@@ -14,6 +15,8 @@ internal sealed class MinutesWords(HumanStep step, Visit visit, Dictionary<strin
     [
         .. VoteSheetFields.Of(new(VotingBody.FullCommittee, null)).Select(field => field.Id),
     ];
+
+    private static readonly string[] Counts = [VoteSheetFields.For, VoteSheetFields.Against, VoteSheetFields.NoOpinion];
 
     /// <summary>One person cannot sign as chair and as minutes taker. If the form names him twice, the second line is left for handwriting.</summary>
     public void AddTaker()
@@ -52,6 +55,31 @@ internal sealed class MinutesWords(HumanStep step, Visit visit, Dictionary<strin
             AddTally(GradedFields.Votes, GradedFields.Grade, GradedFields.Count, Value.At(record, "base").Whole);
     }
 
+    public void AddSanction()
+    {
+        if (
+            step is GradedVote
+            && visit.Found is { } record
+            && Value.At(record, GradedFields.Grade).Print() == Sanctions.Removal
+        )
+            Put("minutes.removal", true);
+    }
+
+    /// <summary>Adds what an election takes from its meeting.</summary>
+    public void AddElection(CaseState state, Definition definition, Func<PersonId, string> nameOf)
+    {
+        if (step is not Election election || !state.Visits.TryGetValue(election.Meeting, out var held))
+            return;
+        if (definition.Nodes.GetValueOrDefault(election.Meeting) is Meeting { Rows: null, Body.IsCell: false })
+            Put("minutes.byCommittee", true);
+        if (Value.At(held.Data, MeetingFields.Chair).Whole is not { } chair)
+            return;
+        Put("minutes.chair", nameOf(new PersonId(chair)));
+        var elected = Value.At(visit.Found ?? CaseJson.Empty, "elected").Items.OfType<ObjectValue>();
+        if (elected.Any(row => Value.At(row.Json, MeetingFields.Member).Whole == chair))
+            Put("minutes.chairElected", true);
+    }
+
     /// <param name="asking">null if the system did not send the question itself</param>
     public void AddVote(VoteRecord vote, string subject, WrittenAsking? asking)
     {
@@ -59,8 +87,9 @@ internal sealed class MinutesWords(HumanStep step, Visit visit, Dictionary<strin
         var day = words.GetValueOrDefault(VoteSheetFields.MeetingDate) ?? PaperPress.Blank;
         Put("vote.occasion", isWritten ? $"bằng văn bản ngày {day}" : $"tại hội nghị ngày {day}");
         Put("vote.question", step.Question?.Vi.Replace("{name}", subject, StringComparison.Ordinal) ?? step.Label.Vi);
+        Put("vote.form", IsByHands ? VoteSheetFields.ShowOfHands.Vi : words.GetValueOrDefault(VoteSheetFields.Form));
         Put("vote.details", Details());
-        foreach (var count in (string[])[VoteSheetFields.For, VoteSheetFields.Against, VoteSheetFields.NoOpinion])
+        foreach (var count in Counts)
             Put($"vote.{count}Share", Share(Typed(count).Whole, vote.Base));
         if (!isWritten)
             return;
@@ -68,6 +97,9 @@ internal sealed class MinutesWords(HumanStep step, Visit visit, Dictionary<strin
         Put("vote.sentOn", asking is null ? null : Written.Date(asking.SentOn));
         Put("vote.sent", asking?.Asked ?? Typed(VoteSheetFields.Issued).Whole);
     }
+
+    private bool IsByHands =>
+        visit.Sitting is not null && Typed(VoteSheetFields.Form).Print() == VoteSheetFields.MemberCard;
 
     private void AddTally(string repeat, string nameColumn, string votesColumn, int? all)
     {
@@ -109,7 +141,7 @@ internal sealed class MinutesWords(HumanStep step, Visit visit, Dictionary<strin
     }
 
     /// <summary>Null if the motion was not put.</summary>
-    private static Dictionary<string, object?>? OfMotion(Motion motion, JsonElement record)
+    private Dictionary<string, object?>? OfMotion(Motion motion, JsonElement record)
     {
         if (Value.At(record, $"motions.{motion.Id}") is not ObjectValue { Json: var counted })
             return null;
@@ -120,8 +152,16 @@ internal sealed class MinutesWords(HumanStep step, Visit visit, Dictionary<strin
             ["against"] = Value.At(counted, "against").Print(),
             ["noOpinion"] = Value.At(counted, "noOpinion").Whole is > 0 and var silent ? silent : null,
             ["adopted"] = Value.At(counted, "adopted").YesNo == true,
+            ["entered"] = HasCount(motion),
         };
     }
+
+    /// <summary>A motion without any count is recorded as unanimous, although nobody has said so.</summary>
+    private bool HasCount(Motion motion) =>
+        Typed(MeetingFields.Motions)
+            .Items.OfType<ObjectValue>()
+            .Where(row => Value.At(row.Json, MeetingFields.Motion).Print() == motion.Id)
+            .Any(row => Counts.Any(count => !Value.At(row.Json, count).IsEmpty));
 
     /// <summary>What the drawing asks for besides the vote's sheet, such as the name of a nominee.</summary>
     private List<Dictionary<string, object?>> Details() =>

@@ -111,6 +111,7 @@ public sealed class PaperWriter(
             ("decider", addressees.Decider),
             ("hasCommittee", HasCommittee(state.Organisation) ? true : null),
             ("period", state.Occasion?.Period?.Name.Vi),
+            ("lastDecision", LastDecision()),
             ("openedOn", Day(state.OpenedAt.Day))
         );
         root["subject"] = OfSubject();
@@ -305,14 +306,28 @@ public sealed class PaperWriter(
             ? typed.Print()
             : null;
 
+    private string? TypedLast(string field) =>
+        state
+            .Visits.OrderBy(visit => visit.Value.Number)
+            .Select(visit => Typed(visit.Key, field))
+            .LastOrDefault(typed => typed is not null);
+
+    /// <summary>"số 12-QĐ/ĐU, ngày 05/01/2026"; null if the case has issued no decision.</summary>
+    private string? LastDecision() =>
+        state.Papers.LastOrDefault(issued => issued.Number.Contains("QĐ", StringComparison.Ordinal)) is { } decision
+            ? $"số {decision.Number}, ngày {Day(decision.Date)}"
+            : null;
+
     private Dictionary<string, object?> OfSubject()
     {
         var facts = state.Subject.Facts;
+        var offices = new PartyOffices(vietnamese.Organisations, Name);
         return Words(
             ("name", PersonNames.Written(state.Subject.Name)),
             ("birthDate", facts.Born?.ToString()),
             // the register has no native place, so a step may ask for it
-            ("nativePlace", Typed(paper.Step, PaperField.NativePlace)),
+            ("nativePlace", Typed(paper.Step, PaperField.NativePlace) ?? TypedLast(PaperField.NativePlace)),
+            ("offices", state.Subject.Person is { } person ? offices.Of(person, paper.Date) : null),
             ("joinDate", facts.Joined?.ToString()),
             ("probationEnd", Day(facts.ProbationEnd)),
             ("officialDate", Day(facts.OfficialDate)),
@@ -340,6 +355,8 @@ public sealed class PaperWriter(
             minutes.AddTaker();
             minutes.AddMeeting();
             minutes.AddTally();
+            minutes.AddSanction();
+            minutes.AddElection(state, definition, Name);
             if (visit.Vote is { } vote)
             {
                 words["vote"] = OfVote(vote, visit);

@@ -60,11 +60,11 @@ internal static class DemoWords
                 "cellComment" or "comment" => One(Comments, @case),
                 "report" => "Hồ sơ đủ, đúng trình tự; đề nghị xét kết nạp.",
                 "direction" => "Chi bộ tiếp tục giúp đỡ, họp xét lại khi đủ điều kiện.",
-                "termName" => "2025–2030",
                 "time" => "8 giờ",
                 "agenda" when @case.Organisation == DemoProvince.Commune => SittingTopics,
                 "agenda" => "Tổng kết nhiệm kỳ; phương hướng nhiệm kỳ mới; bầu chi ủy, bí thư, phó bí thư.",
-                "summary" => "Bỏ sinh hoạt chi bộ hai kỳ không có lý do; không thực hiện việc được phân công.",
+                "summary" or "violation" =>
+                    "Bỏ sinh hoạt chi bộ hai kỳ không có lý do; không thực hiện việc được phân công.",
                 _ when @case.Procedure == DemoStory.Discipline && field.Type == FieldType.LongText =>
                     "Đồng chí nhận khuyết điểm và hứa sửa chữa.",
                 _ => null,

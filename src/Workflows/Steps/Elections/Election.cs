@@ -64,6 +64,8 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
 
     public override ImmutableArray<RecordPath> Paths => [.. ElectionRecord.Paths, .. ElectionRecord.OnPaper];
 
+    internal override IEnumerable<RecordPath> PaperWords => [.. base.PaperWords, .. MinutesPaths.OfElection];
+
     public override IEnumerable<Use> Uses =>
         [
             .. Use.Known("elects.body", body: Body),

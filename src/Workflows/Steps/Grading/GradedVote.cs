@@ -167,7 +167,8 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     ];
 
     /// <summary>The votes of a grade are read by its id; the rule says which there are.</summary>
-    internal override IEnumerable<RecordPath> PaperWords => [.. base.PaperWords, MinutesPaths.Tally];
+    internal override IEnumerable<RecordPath> PaperWords =>
+        [.. base.PaperWords, MinutesPaths.Tally, MinutesPaths.Removal];
 
     public override ImmutableArray<RecordPath> Paths =>
         [.. Found, new("votes.*", RecordPath.Number, new("Số phiếu của một mức", "Votes of a grade"))];

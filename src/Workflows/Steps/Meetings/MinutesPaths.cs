@@ -27,6 +27,19 @@ internal static class MinutesPaths
         ],
     };
 
+    public static readonly RecordPath Removal = new(
+        "minutes.removal",
+        RecordPath.YesNo,
+        new("Khi hình thức đạt phiếu là cách chức", "If the ballot gave removal from post")
+    );
+
+    public static readonly ImmutableArray<RecordPath> OfElection =
+    [
+        new("minutes.chair", RecordPath.Text, new("Người chủ trì buổi bầu cử", "Chair of the meeting that elects")),
+        new("minutes.chairElected", RecordPath.YesNo, new("Khi người chủ trì trúng cử", "If the chair was elected")),
+        new("minutes.byCommittee", RecordPath.YesNo, new("Khi cấp ủy bầu", "If a committee elects")),
+    ];
+
     public static readonly ImmutableArray<RecordPath> OfMeeting =
     [
         new("minutes.month", RecordPath.Text, new("Tháng của cuộc họp", "Month of the meeting")),
@@ -45,6 +58,7 @@ internal static class MinutesPaths
                 new("against", RecordPath.Number, new("Không tán thành", "Against")),
                 new("noOpinion", RecordPath.Number, new("Không có ý kiến", "No opinion")),
                 new("adopted", RecordPath.YesNo, new("Được thông qua", "Adopted")),
+                new("entered", RecordPath.YesNo, new("Khi có người ghi số phiếu", "If somebody entered a count")),
             ],
         },
     ];
@@ -57,6 +71,7 @@ internal static class MinutesPaths
             RecordPath.Text,
             new("Tại hội nghị hay bằng văn bản, ngày nào", "Where and when it voted")
         ),
+        new("vote.form", RecordPath.Text, new("Hình thức biểu quyết, như đã chọn", "Form of voting, as it was chosen")),
         new("vote.forShare", RecordPath.Text, new("Tỷ lệ tán thành", "Share in favour")),
         new("vote.againstShare", RecordPath.Text, new("Tỷ lệ không tán thành", "Share against")),
         new("vote.noOpinionShare", RecordPath.Text, new("Tỷ lệ không có ý kiến", "Share without an opinion")),
