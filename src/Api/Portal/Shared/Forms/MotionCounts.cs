@@ -19,6 +19,13 @@ internal static class MotionCounts
         return data;
     }
 
+    /// <summary>A row would fold its optional columns, but the counts are what the user has opened it for.</summary>
+    public static FieldView WithOpenCounts(FieldView motions) =>
+        motions with
+        {
+            Fields = [.. motions.Fields!.Select(column => column with { MayBeDemanded = true })],
+        };
+
     public static bool AreTyped(FieldView motions) => RowsOf(motions.Value).Any(motion => !IsUnopposed(motion));
 
     public static string Names(FieldView motions) =>
