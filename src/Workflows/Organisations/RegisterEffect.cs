@@ -9,6 +9,7 @@ namespace Procedures.Organisations;
 /// </summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "kind")]
 [JsonDerivedType(typeof(PersonBecameApplicant), "person-became-applicant")]
+[JsonDerivedType(typeof(DetailsCorrected), "details-corrected")]
 [JsonDerivedType(typeof(ReturnedToSympathiser), "returned-to-sympathiser")]
 [JsonDerivedType(typeof(AdmissionDecided), "admission-decided")]
 [JsonDerivedType(typeof(AdmissionDecisionLapsed), "admission-decision-lapsed")]

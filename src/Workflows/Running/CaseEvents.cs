@@ -295,7 +295,7 @@ public sealed record SheetDisputed(
     Returned Returned
 ) : CaseEvent
 {
-    /// <summary>The entered figures, if nobody disputed them but the second person has left. The form is prefilled with them.</summary>
+    /// <summary>The entered figures, if the second person has left or the first took them back. The form starts with them.</summary>
     public JsonElement? Unconfirmed { get; init; }
 
     public override CaseState ApplyTo(CaseState @case)

@@ -55,6 +55,7 @@ internal sealed partial class Run
 
     internal Corrections Corrections => field ??= new(this);
     internal CorrectionCheck CorrectionCheck => field ??= new(this);
+    internal CorrectedDays CorrectedDays => field ??= new(this);
 
     internal Talk Talk => field ??= new(this);
 

@@ -312,6 +312,7 @@ internal static class CaseViews
                 Vote = visit.Vote,
                 Record = visit.Record,
                 Words = visit.Words,
+                On = visit.EventDate,
             }
             : done;
 

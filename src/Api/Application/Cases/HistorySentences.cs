@@ -155,6 +155,13 @@ internal sealed class HistorySentences(
             ),
             PaperIssued issued => Issued(issued.Paper),
             StepCorrected corrected => Corrected(corrected),
+            CorrectionProposed { Reopens: true, Correction: var wanted } => Line(
+                "correction-proposed",
+                $"Đề nghị mở lại bước “{Step(wanted.Step)}” để sửa.",
+                $"Proposed to reopen “{Step(wanted.Step)}” and correct it.",
+                wanted.Reason,
+                wanted.Step
+            ),
             CorrectionProposed { Correction: var wanted } => Line(
                 "correction-proposed",
                 $"Đề nghị đính chính “{Step(wanted.Step)}”.",

@@ -88,6 +88,11 @@ internal static class RegisterSentences
                 $"Danh sách: người xin vào Đảng của {Cell(e.Cell)} từ {Day(e.From)}.",
                 $"Register: applicant of {Cell(e.Cell)} from {Day(e.From)}."
             ),
+            DetailsCorrected { Name: { } name } => new(
+                $"Danh sách: sửa họ tên thành {name}.",
+                $"Register: the name is corrected to {name}."
+            ),
+            DetailsCorrected => new("Danh sách: sửa thông tin cá nhân.", "Register: personal details are corrected."),
             ReturnedToSympathiser e => new(
                 $"Danh sách: trở lại cảm tình Đảng từ {Day(e.From)}.",
                 $"Register: sympathiser again from {Day(e.From)}."

@@ -65,8 +65,19 @@ public sealed class UndoCommands(
         if (await runner.RefusalOfReopeningAsync(found.State, after, found.Drawing) is { } alreadyOpen)
             return (null, alreadyOpen);
 
+        var ends = EndedWorkView.Of(decision, found.State, null, found.Drawing, viewer, context);
+        return (await DescribeAsync(found, step, context) with { Ends = ends }, null);
+    }
+
+    /// <summary>Lists what would become void, whoever does it. The open work that would end is left out.</summary>
+    internal async Task<UndoPreview> DescribeAsync(FoundCase found, string? step, ViewContext context)
+    {
         var first = step is null ? 1 : found.State.Visits[step].Number;
-        var voided = found.Entries.Where(entry => entry.Number >= first).SelectMany(entry => entry.Events).ToArray();
+        var kept = new KeptCorrections(found.Entries, first);
+        var voided = found
+            .Entries.Where(entry => entry.Number >= first && !kept.Include(entry.Number))
+            .SelectMany(entry => entry.Events)
+            .ToArray();
         var effects = voided.OfType<RegisterChanged>().SelectMany(change => change.Effects).ToArray();
         context = context with
         {
@@ -75,8 +86,8 @@ public sealed class UndoCommands(
         var steps = found.State.Visits.Where(visit => visit.Value.Number >= first).OrderBy(visit => visit.Value.Number);
         var papers = CasePapers
             .Of(found.Entries, found.Drawing, context)
-            .Where(paper => paper.Entry >= first && paper.LapsedOn is null);
-        var preview = new UndoPreview(
+            .Where(paper => paper.FirstEntry >= first && paper.LapsedOn is null);
+        return new UndoPreview(
             NeedsReason: step is not null || RightsOf(found, context).NeedsReason,
             Steps: [.. steps.Select(visit => Words.Step(visit.Key, found.Drawing, context).Name)],
             Papers: [.. papers.Select(paper => $"{context.Say(paper.Drawn.Name)} {paper.Number}".Trim())],
@@ -86,10 +97,18 @@ public sealed class UndoCommands(
                     .Where(effect => effect is not TreeEffect)
                     .Select(effect => context.Say(RegisterSentences.Of(effect, context))),
             ],
-            Stays: [.. Staying(voided, context)],
-            Ends: EndedWorkView.Of(decision, found.State, null, found.Drawing, viewer, context)
+            Stays: [.. Staying(voided, context), .. kept.Steps.Select(CorrectionOf)],
+            Ends: []
         );
-        return (preview, null);
+
+        string CorrectionOf(string corrected)
+        {
+            var name = Words.Step(corrected, found.Drawing, context).Name;
+            return context.Say(
+                $"Đính chính của bước “{name}” vẫn có giá trị.",
+                $"The correction of “{name}” stays valid."
+            );
+        }
     }
 
     internal static UndoRights RightsOf(FoundCase found, ViewContext context) =>

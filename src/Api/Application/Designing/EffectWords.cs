@@ -85,6 +85,8 @@ internal static class EffectWords
     [
         .. typeof(RegisterEffect)
             .GetCustomAttributes<JsonDerivedTypeAttribute>()
+            // only a correction causes this one
+            .Where(derived => derived.DerivedType != typeof(DetailsCorrected))
             .Select(derived => new EffectView(
                 (string)derived.TypeDiscriminator!,
                 Kinds.GetValueOrDefault((string)derived.TypeDiscriminator!)

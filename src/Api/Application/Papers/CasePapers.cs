@@ -32,6 +32,9 @@ public sealed record CasePaper(
 
     /// <summary>Its place in the run of numbers of a congress; null for other papers, and for one that the register numbers.</summary>
     public int? InCongress { get; init; }
+
+    /// <summary>The entry that made the paper or, for a correction, the paper that it corrects.</summary>
+    internal int FirstEntry => Correction?.Original.FirstEntry ?? Entry;
 }
 
 /// <summary>What a correcting paper is about: a corrected step, or the wording of an issued paper.</summary>
@@ -146,7 +149,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                         papers =
                         [
                             .. papers.Select(paper =>
-                                paper.Entry >= rewound.Entry
+                                (rewound.KeepsCorrections ? paper.FirstEntry : paper.Entry) >= rewound.Entry
                                     ? paper with
                                     {
                                         LapsedOn = paper.LapsedOn ?? entry.On,

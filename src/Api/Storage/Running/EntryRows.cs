@@ -60,6 +60,12 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
                 : subjectKey,
             another
         );
+        // nobody opens a second case under the corrected name
+        if (HasCorrectedDetails(entry) && !after.IsClosed && definition.Start.Single && after.Occasion is null)
+        {
+            var key = Concealed.SubjectKey(after.Procedure, SubjectKeys.Of(after.Subject, settings.SubjectKey));
+            rows.Add(StepStatements.KeepSubject.With(after.Procedure, key, after.Id));
+        }
         if (occasionKey is not null)
             rows.Add(
                 StepStatements.InsertOpening.With(after.Procedure, occasionKey, after.Id, after.Occasion?.Period?.Id)
@@ -99,6 +105,9 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
             );
         return rows;
     }
+
+    private static bool HasCorrectedDetails(CaseEntry entry) =>
+        entry.Events.Only<RegisterChanged>().Any(change => change.Effects.OfType<DetailsCorrected>().Any());
 
     private static string PathOf(OrganisationDirectory directory, OrganisationId organisation, DateOnly today) =>
         directory.Find(organisation) is null ? "/" : directory.PathAt(organisation, today);

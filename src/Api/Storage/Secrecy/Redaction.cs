@@ -299,6 +299,7 @@ internal sealed class Redaction
             CorrectionProposed e => secrets.HasStep(e.Correction.Step) ? null : e,
             CorrectionDeclined e => secrets.HasStep(e.Step) ? null : e,
             CaseRewound e => secrets.HasStep(e.Step) ? null : e with { Before = Redact(e.Before) },
+            RegisterUndone e => e with { Kept = null },
             CaseReopened e => e with { Before = Redact(e.Before) },
             TakenBack e => secrets.HasStep(e.Step) ? null : e with { Before = Redact(e.Before) },
             TakeBackKept e => secrets.HasStep(e.Last.Step) ? null : e,

@@ -13,7 +13,7 @@ namespace Procedures.Running;
 internal sealed class CorrectionCheck(Run run) : RunPart(run)
 {
     private static readonly Refusal ChangesOutcome = new(
-        "correction-decides",
+        CorrectStep.Decides,
         "Sửa như vậy làm thay đổi kết quả hoặc việc đã làm theo bước này. Đề nghị cán bộ cấp trên mở lại hồ sơ từ bước này.",
         "This would change the outcome, or what has followed from the step. Ask the officer above to reopen the case from this step."
     );
@@ -26,6 +26,51 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         JsonElement typed,
         string reason
     )
+    {
+        var (entry, done) = (sent.Entry, sent.Done);
+        var (data, settled, changedIds) = Read(sent, typed);
+        var item = Facts.StateBefore(entry.Number).WorkItems[done.WorkItem];
+        var asked = new StepContext(Run, Definition.Step(done.Step), item).Step;
+        RefuseUnless(
+            settled is { Next: null }
+                && settled.Outcome == done.Outcome
+                && !changedIds.Intersect(asked.Uncorrectable).Any(),
+            ChangesOutcome
+        );
+        DateOnly? day = changedIds.Contains(asked.EventDate) ? AsWhenSent(State, entry).EventDateOf(asked, data) : null;
+        RefuseUnless(day is null || Run.CorrectedDays.MayBe(sent, day.Value), ChangesOutcome);
+
+        var correction = new StepCorrected(done.Step, entry.Number, sent.Data, data, reason)
+        {
+            On = day,
+            Record = settled!.Record,
+            Words = settled.Vote is null ? settled.Words : null,
+            Vote = settled.Vote,
+        };
+        var corrected = correction.ApplyTo(State);
+        var wrong = AsWhenSent(State, entry).CorrectionCheck;
+        var wrongEffects = wrong.EffectsOf(done.Step);
+        var rightEffects = AsWhenSent(corrected, entry).CorrectionCheck.EffectsOf(done.Step);
+        var gone = Missing(wrongEffects, from: rightEffects);
+        var added = Missing(rightEffects, from: wrongEffects);
+        var ofSubject = SubjectFollowing(sent, [.. gone.OfType<MemberEffect>()], [.. added.OfType<MemberEffect>()]);
+
+        // a date of birth can decide something, but a name cannot
+        var subject = State.Subject with { Facts = SubjectCorrections.Apply(State.Subject, ofSubject).Facts };
+        var right = AsWhenSent(corrected with { Subject = subject }, entry).CorrectionCheck;
+        RefuseUnless(
+            LookedAtSince(sent).All(mention => wrong.AnswerTo(mention) == right.AnswerTo(mention)),
+            ChangesOutcome
+        );
+        var records = RecordsFollowing(
+            [.. gone.Where(effect => effect is not MemberEffect)],
+            [.. added.Where(effect => effect is not MemberEffect)]
+        );
+        return (correction, [.. ofSubject, .. records]);
+    }
+
+    /// <summary>Checks the corrected form as the step would have, and returns it whole. Refuses a form without a change.</summary>
+    internal (JsonElement Data, Settled? Settled, string[] ChangedIds) Read(SentForm sent, JsonElement typed)
     {
         var (entry, done) = (sent.Entry, sent.Done);
         var before = Facts.StateBefore(entry.Number);
@@ -45,32 +90,33 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             .. sent.Data.EnumerateObject().Where(field => !changedIds.Contains(field.Name)),
             .. isRead.EnumerateObject().Where(field => changedIds.Contains(field.Name)),
         ]);
-        var asked = new StepContext(Run, Definition.Step(done.Step), before.WorkItems[done.WorkItem]).Step;
-        RefuseUnless(
-            settled is { Next: null }
-                && settled.Outcome == done.Outcome
-                && !changedIds.Contains(asked.EventDate)
-                && !changedIds.Intersect(asked.Uncorrectable).Any(),
-            ChangesOutcome
-        );
+        return (data, settled, changedIds);
+    }
 
-        var correction = new StepCorrected(done.Step, entry.Number, sent.Data, data, reason)
+    private static RegisterEffect[] Missing(
+        Dictionary<string, RegisterEffect> effects,
+        Dictionary<string, RegisterEffect> from
+    ) => [.. effects.ExceptBy(from.Keys, effect => effect.Key).Select(effect => effect.Value)];
+
+    /// <summary>Returns the effects that put the subject's own row right. Refuses if a later step has written the same.</summary>
+    private ImmutableArray<RegisterEffect> SubjectFollowing(SentForm sent, MemberEffect[] gone, MemberEffect[] added)
+    {
+        RefuseUnless(gone.Length == added.Length, ChangesOutcome);
+        var later = Run.EventsSince(sent.Entry.Number + 1)
+            .OfType<RegisterChanged>()
+            .Where(change => change.Step != sent.Done.Step && State.Visits.ContainsKey(change.Step))
+            .Where(change => !Definition.SecretStepsIn(State).Contains(change.Step))
+            .SelectMany(change => change.Effects);
+        var effects = ImmutableArray.CreateBuilder<RegisterEffect>();
+        foreach (var (wrong, right) in gone.Zip(added))
         {
-            Record = settled!.Record,
-            Words = settled.Vote is null ? settled.Words : null,
-            Vote = settled.Vote,
-        };
-        var wrong = AsWhenSent(State, entry);
-        var right = AsWhenSent(correction.ApplyTo(State), entry);
-        RefuseUnless(
-            LookedAtSince(sent)
-                .All(mention => wrong.CorrectionCheck.AnswerTo(mention) == right.CorrectionCheck.AnswerTo(mention)),
-            ChangesOutcome
-        );
-        return (
-            correction,
-            RecordsFollowing(wrong.CorrectionCheck.EffectsOf(done.Step), right.CorrectionCheck.EffectsOf(done.Step))
-        );
+            var effect = SubjectCorrections.Replacing(wrong, right);
+            var isSuperseded = later.Any(other => other.GetType() == wrong.GetType());
+            RefuseUnless(effect is not null && !isSuperseded && Concerned is not null, ChangesOutcome);
+            RefuseUnless(Run.PendingRegister.Apply(effect!, CheckedOn.Today) is null, ChangesOutcome);
+            effects.Add(effect!);
+        }
+        return effects.ToImmutable();
     }
 
     /// <summary>Creates a separate run, at the time and with the actor of the entry. It is used only to evaluate.</summary>
@@ -180,12 +226,25 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             var paths = mention
                 .References.Where(reference => !reference.IsRule)
                 .SelectMany(reference => reference.Rows.Take(1).Append(reference.Name));
-            return string.Join(' ', paths.Select(path => values.At(path).ToJson()?.ToJsonString()));
+            return string.Join(' ', paths.Select(path => Compared(values.At(path), path, mention)));
         }
         catch (RuleFaultException fault)
         {
             return fault.Sentence.En;
         }
+    }
+
+    /// <summary>Who was elected decides what follows. Their votes do so only where the drawing names them.</summary>
+    private string? Compared(Value value, string path, Mention mention)
+    {
+        var isOfElection = Definition.Nodes.GetValueOrDefault(path.Split('.')[0]) is Election;
+        if (!isOfElection || !path.EndsWith(".elected", StringComparison.Ordinal) || HasCarriedRows(mention))
+            return value.ToJson()?.ToJsonString();
+        string[] columns = ["member", .. mention.References.Select(reference => reference.Name)];
+        var rows = value
+            .Items.OfType<ObjectValue>()
+            .Select(row => string.Join(',', columns.Select(column => Value.At(row.Json, column).Print())));
+        return string.Join(';', rows.Order(StringComparer.Ordinal));
     }
 
     /// <summary>Returns the effects of a finished step on the register, keyed by their JSON.</summary>
@@ -208,13 +267,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     /// Annuls the records that the wrong form caused and adds those of the right one. Any other change is refused,
     /// because it would decide something.
     /// </summary>
-    private ImmutableArray<RegisterEffect> RecordsFollowing(
-        Dictionary<string, RegisterEffect> wrong,
-        Dictionary<string, RegisterEffect> right
-    )
+    private ImmutableArray<RegisterEffect> RecordsFollowing(RegisterEffect[] gone, RegisterEffect[] added)
     {
-        var gone = wrong.ExceptBy(right.Keys, effect => effect.Key).Select(effect => effect.Value).ToArray();
-        var added = right.ExceptBy(wrong.Keys, effect => effect.Key).Select(effect => effect.Value).ToArray();
         RefuseUnless(
             gone.Concat(added).All(effect => effect is Recorded { Replaces: false, Which: null }),
             ChangesOutcome

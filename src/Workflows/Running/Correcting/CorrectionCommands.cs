@@ -7,6 +7,21 @@ namespace Procedures.Running;
 /// <param name="Data">the fields that were wrong, with their right values; null empties a field</param>
 public sealed record CorrectStep(string Step, JsonElement Data, string? Reason) : Command
 {
+    /// <summary>The code of the refusal of a correction that would change an outcome, or what has followed.</summary>
+    public const string Decides = "correction-decides";
+
+    /// <summary>
+    /// The step is done again, and its form starts with the right values. This may change an outcome. Whoever may
+    /// reopen the case does so at once. Anybody else proposes it.
+    /// </summary>
+    public bool Reopens { get; init; }
+
+    /// <summary>The officer above must agree even in the author's time, as when another's paper states the value.</summary>
+    public bool NeedsConsent { get; init; }
+
+    /// <summary>For a dry run only: the event has the form as the step reads it, and nothing asks what would follow.</summary>
+    public bool IsPreview { get; init; }
+
     public override bool FitsIn(CaseState seen) => seen.Visits.ContainsKey(Step);
 }
 

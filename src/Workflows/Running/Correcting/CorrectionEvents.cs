@@ -14,6 +14,9 @@ public sealed record StepCorrected(string Step, int Entry, JsonElement Before, J
     public Text? Words { get; init; }
     public VoteRecord? Vote { get; init; }
 
+    /// <summary>The day on which the step really happened; null: its day stays.</summary>
+    public DateOnly? On { get; init; }
+
     /// <summary>The name of the person who asked for it; null: the author of the entry did.</summary>
     public string? ProposedBy { get; init; }
 
@@ -28,8 +31,12 @@ public sealed record StepCorrected(string Step, int Entry, JsonElement Before, J
             Record = Record,
             Words = Words,
             Vote = Vote,
+            EventDate = On ?? visit.EventDate,
         };
-        return @case with { Visits = @case.Visits.SetItem(Step, corrected) };
+        var visits = @case.Visits.SetItem(Step, corrected);
+        var movesLatestDay = On is not null && (visit.EventDate == @case.EventDate || On > @case.EventDate);
+        var latestDay = movesLatestDay ? visits.Values.Max(done => done.EventDate) : @case.EventDate;
+        return @case with { Visits = visits, EventDate = latestDay };
     }
 }
 
@@ -42,6 +49,12 @@ public sealed record CorrectionProposed(
     ImmutableArray<Recipient> To
 ) : CaseEvent
 {
+    /// <summary>
+    /// The case would be reopened from the step, whose form would start with the corrected values.
+    /// The correction then holds only the fields that change.
+    /// </summary>
+    public bool Reopens { get; init; }
+
     public override CaseState ApplyTo(CaseState @case) => @case;
 }
 

@@ -6,7 +6,11 @@ namespace Procedures.Running;
 
 /// <summary>A finished step as it can be corrected: the form of its last part, with all corrections so far.</summary>
 /// <param name="Entry">the entry that finished it</param>
-public sealed record SentForm(CaseEntry Entry, WorkItemCompleted Done, JsonElement Data);
+public sealed record SentForm(CaseEntry Entry, WorkItemCompleted Done, JsonElement Data)
+{
+    /// <summary>The entry of the person who typed the form, if a second person has confirmed it.</summary>
+    public CaseEntry? Entered { get; init; }
+}
 
 /// <summary>Who may correct what was sent at a step. The engine and the pages ask the same questions here.</summary>
 public sealed class CorrectionRights(
@@ -50,6 +54,7 @@ public sealed class CorrectionRights(
         {
             StepCorrected corrected => corrected.Step,
             CorrectionDeclined declined => declined.Step,
+            CaseRewound { KeepsCorrections: true } rewound => rewound.Step,
             _ => null,
         };
 
@@ -70,14 +75,17 @@ public sealed class CorrectionRights(
                 versions.Push((later.Number, data));
                 data = corrected.Data;
             }
-            else if (@event is CaseRewound rewound)
+            else if (@event is CaseRewound { KeepsCorrections: false } rewound)
             {
-                // a reopening voids the corrections that came after its step
                 while (versions.TryPeek(out var last) && last.Entry >= rewound.Entry)
                     data = versions.Pop().Before;
             }
-        return new(entry, done, data);
+        return new(entry, done, data) { Entered = EntryOfSheet(done, entry) };
     }
+
+    /// <summary>Whether the person has sent the step, holds the post of its author, or is an officer above.</summary>
+    public bool AnswersFor(SentForm sent) =>
+        person != @case.Subject.Person && (IsAuthor(sent) || HoldsPostOfAuthor(sent) || IsOfficerAbove(sent.Done.Step));
 
     public Refusal? RefusalToCorrect(string step)
     {
@@ -99,7 +107,7 @@ public sealed class CorrectionRights(
         // A correction bars the undo of a closing, and that refusal would tell an outsider of the secret step.
         if (ClosingReasons.Of(@case) is not null && definition.SecretStepsIn(@case).Contains(step))
             return Refusal.CaseClosed;
-        if (person == @case.Subject.Person || !(IsAuthor(sent) || HoldsPostOfAuthor(sent) || IsOfficerAbove(step)))
+        if (!AnswersFor(sent))
             return new(
                 Refusal.NotAllowed.Code,
                 "Chỉ người đã gửi, người giữ cùng chức danh hoặc cán bộ cấp trên mới đính chính được.",
@@ -127,14 +135,23 @@ public sealed class CorrectionRights(
         return field is { ReadOnly: false, Type: not FieldType.File } && columns.All(IsTyped);
     }
 
-    public bool IsAuthor(SentForm sent) => sent.Done.By == person;
+    public bool IsAuthor(SentForm sent) => sent.Done.By == person || sent.Entered?.Person == person;
 
     /// <summary>Whether the person may correct the step without approval and answer proposals.</summary>
     public bool IsOfficerAbove(string step) => IsOfficerAbove(step, person);
 
     /// <summary>The nearest officers who may agree to a correction of the step.</summary>
     /// <param name="concerned">the people whose records would change; they may not agree to the correction</param>
-    public ImmutableArray<Recipient> OfficersAbove(string step, IReadOnlySet<PersonId> concerned)
+    public ImmutableArray<Recipient> OfficersAbove(string step, IReadOnlySet<PersonId> concerned) =>
+        NearestOfficers(officer => !concerned.Contains(officer) && IsOfficerAbove(step, officer));
+
+    /// <summary>The nearest officers who may reopen the case from the step.</summary>
+    internal ImmutableArray<Recipient> OfficersWhoReopen(string step) =>
+        NearestOfficers(officer =>
+            new UndoRights(@case, history, definition, directory, officer, today).RefusalToReopen(step) is null
+        );
+
+    private ImmutableArray<Recipient> NearestOfficers(Func<PersonId, bool> qualifies)
     {
         foreach (var organisation in directory.AncestorsAt(@case.Organisation, today))
         {
@@ -142,7 +159,7 @@ public sealed class CorrectionRights(
             [
                 .. directory
                     .Holders(Roles.OrganisationOfficer, organisation, today)
-                    .Where(officer => !concerned.Contains(officer.Person) && IsOfficerAbove(step, officer.Person))
+                    .Where(officer => qualifies(officer.Person))
                     .Select(officer => new Recipient(officer.Person, officer.Name, officer.Role)),
             ];
             if (!officers.IsEmpty)
@@ -174,19 +191,36 @@ public sealed class CorrectionRights(
             && new Oversight(@case, directory, today).Has(officer, [acted], fromAbove: true);
     }
 
-    private bool HoldsPostOfAuthor(SentForm sent) =>
-        directory
+    private bool HoldsPostOfAuthor(SentForm sent)
+    {
+        var written = sent.Entered ?? sent.Entry;
+        return directory
             .PostsOf(person, today)
-            .Any(post => post.Role == sent.Entry.Role && post.Organisation == sent.Entry.Organisation);
+            .Any(post => post.Role == written.Role && post.Organisation == written.Organisation);
+    }
+
+    /// <summary>Returns the entry with the sheet that a second person has confirmed; null if one person did the step.</summary>
+    private CaseEntry? EntryOfSheet(WorkItemCompleted done, CaseEntry finished)
+    {
+        var last = history.LastOrDefault(entry => entry.Number < finished.Number && entry.Events.Any(ConcernsSheet));
+        return last?.Events.Last(ConcernsSheet) is SheetEntered ? last : null;
+
+        bool ConcernsSheet(CaseEvent @event) =>
+            @event switch
+            {
+                SheetEntered entered => entered.WorkItem == done.WorkItem,
+                SheetDisputed disputed => disputed.WorkItem == done.WorkItem,
+                CaseRewound rewound => rewound.Step == done.Step,
+                _ => false,
+            };
+    }
 
     /// <summary>
     /// Whether the step's form can be corrected. A paper is corrected by another paper instead, and a launch by adjusting its scope.
     /// </summary>
     private bool IsCorrectable(HumanStep step, SentForm sent)
     {
-        var hasForm =
-            sent.Data.ValueKind == JsonValueKind.Object
-            && FieldsOf(step, sent).Any(field => field.Id != step.EventDate);
+        var hasForm = sent.Data.ValueKind == JsonValueKind.Object && FieldsOf(step, sent).Any();
         var endedOpenly =
             step.Outcome(sent.Done.Outcome) is { Unfinished: false } outcome && !outcome.Class.IsNeedToKnow();
         var wasRedrawn = Migrations.After(sent.Entry.Number, history).Any(migrated => migrated.HasRedrawn(step.Id));

@@ -9,31 +9,88 @@ namespace Procedures.Running;
 internal sealed class Corrections(Run run) : RunPart(run)
 {
     private static readonly Answer Corrected = new("corrected", null),
-        Proposed = new("proposed", null);
+        Proposed = new("proposed", null),
+        Reopened = new("reopened", null);
+
+    private static readonly Refusal Outdated = new(
+        "correction-outdated",
+        "Bước này đã thay đổi sau khi có đề nghị. Đề nghị từ chối để người gửi xem lại.",
+        "The step has changed since the proposal. Decline it, so that its author looks again."
+    );
 
     private CorrectionRights Rights =>
         new(State, Facts.History(), Definition, Facts.Organisations, By.Person ?? default, Today);
 
     internal Decision Correct(CorrectStep correct)
     {
+        if (correct.Reopens)
+            return Reopen(correct);
         var rights = Rights;
         if (rights.RefusalToCorrect(correct.Step) is { } refusal)
             return Decision.Refuse(refusal);
-        RequireReason(correct.Reason);
         var sent = rights.SentAt(correct.Step)!;
-        var (correction, effects) = Run.CorrectionCheck.Examine(
-            sent,
-            FormFields.Over(sent.Data, correct.Data),
-            correct.Reason!.Trim()
-        );
+        var typed = FormFields.Over(sent.Data, correct.Data);
+        if (correct.IsPreview)
+        {
+            Emit(
+                new StepCorrected(
+                    correct.Step,
+                    sent.Entry.Number,
+                    sent.Data,
+                    Run.CorrectionCheck.Read(sent, typed).Data,
+                    ""
+                )
+            );
+            return Accept(Nothing);
+        }
+
+        RequireReason(correct.Reason);
+        var (correction, effects) = Run.CorrectionCheck.Examine(sent, typed, correct.Reason!.Trim());
 
         var isAuthorInTime = rights.IsAuthor(sent) && Today <= LastDayOfAuthor(sent);
-        var concernsOthers = !effects.IsEmpty || Definition.Step(correct.Step).IsConfirmed;
+        var concernsOthers = !effects.All(IsAboutApplicant) || Definition.Step(correct.Step).IsConfirmed;
         var concerned = PeopleOf(effects);
         var decidesAlone = rights.IsOfficerAbove(correct.Step) && !concerned.Contains(By.Person!.Value);
-        return decidesAlone || (isAuthorInTime && !concernsOthers)
+        return decidesAlone || (isAuthorInTime && !concernsOthers && !correct.NeedsConsent)
             ? Write(correction, effects)
-            : Propose(correction, effects, rights.OfficersAbove(correct.Step, concerned));
+            : Propose(new(correction, effects, rights.OfficersAbove(correct.Step, concerned)));
+    }
+
+    /// <summary>An applicant is not on the list of members yet, so the author's word is enough for the applicant's details.</summary>
+    private bool IsAboutApplicant(RegisterEffect effect) =>
+        effect is MemberEffect { Of: null } && State.Subject.Facts.State == MemberStates.Applicant;
+
+    /// <summary>Reopens the case with the right values, or proposes that to the officers who may.</summary>
+    private Decision Reopen(CorrectStep correct)
+    {
+        var rights = Rights;
+        var refusal = Run.Undoing.Rights.RefusalToReopen(correct.Step);
+        if (refusal is not null && refusal.Code != Refusal.NotAllowed.Code)
+            return Decision.Refuse(refusal);
+        var sent = rights.SentAt(correct.Step);
+        RefuseUnless(sent is not null && (refusal is null || rights.AnswersFor(sent)), Refusal.NotAllowed);
+        RequireReason(correct.Reason);
+
+        var hasValues = correct.Data.ValueKind == JsonValueKind.Object && correct.Data.GetPropertyCount() > 0;
+        if (hasValues && rights.RefusalToCorrect(correct.Step) is { } uncorrectable)
+            return Decision.Refuse(uncorrectable);
+        var (data, _, changedIds) = hasValues
+            ? Run.CorrectionCheck.Read(sent!, FormFields.Over(sent!.Data, correct.Data))
+            : (sent!.Data, null, []);
+        // the rest of the form stays out of a proposal, because it may belong to a secret outcome
+        var before = FormFields.Of(sent.Data.EnumerateObject().Where(field => changedIds.Contains(field.Name)));
+        var after = FormFields.Of(data.EnumerateObject().Where(field => changedIds.Contains(field.Name)));
+        var wanted = new StepCorrected(correct.Step, sent.Entry.Number, before, after, correct.Reason!.Trim());
+        return refusal is null
+            ? ReopenWith(wanted)
+            : Propose(new(wanted, [], rights.OfficersWhoReopen(correct.Step)) { Reopens = true });
+    }
+
+    private Decision ReopenWith(StepCorrected wanted)
+    {
+        var form = wanted.ApplyTo(State).Visits[wanted.Step].Data;
+        var decision = Run.Undoing.ReopenFrom(new(wanted.Step, wanted.Reason) { By = By }, form);
+        return decision is Accepted accepted ? accepted with { Answer = Reopened } : decision;
     }
 
     internal Decision AnswerCorrection(AnswerCorrection answer)
@@ -63,16 +120,24 @@ internal sealed class Corrections(Run run) : RunPart(run)
         }
 
         var wanted = proposal!.Correction;
-        var sent = rights.RefusalToCorrect(answer.Step) is null ? rights.SentAt(answer.Step) : null;
-        RefuseUnless(
-            sent?.Entry.Number == wanted.Entry && JsonElement.DeepEquals(sent.Data, wanted.Before),
-            new(
-                "correction-outdated",
-                "Bước này đã thay đổi sau khi có đề nghị. Đề nghị từ chối để người gửi xem lại.",
-                "The step has changed since the proposal. Decline it, so that its author looks again."
-            )
-        );
-        var (correction, effects) = Run.CorrectionCheck.Examine(sent!, wanted.Data, wanted.Reason);
+        var isPossible = proposal.Reopens || rights.RefusalToCorrect(answer.Step) is null;
+        var sent = isPossible ? rights.SentAt(answer.Step) : null;
+        RefuseUnless(sent?.Entry.Number == wanted.Entry, Outdated);
+        if (proposal.Reopens)
+        {
+            Emit(
+                new NoticeSent(
+                    answer.Step,
+                    proposer,
+                    new($"Bước “{label.Vi}” đã được mở lại", $"“{label.En}” is reopened"),
+                    new("Đề nghị kiểm tra và gửi lại bước này.", "Check the step and send it again.")
+                )
+            );
+            return ReopenWith(wanted);
+        }
+
+        RefuseUnless(JsonElement.DeepEquals(sent!.Data, wanted.Before), Outdated);
+        var (correction, effects) = Run.CorrectionCheck.Examine(sent, wanted.Data, wanted.Reason);
         RefuseUnless(!PeopleOf(effects).Contains(By.Person!.Value), Refusal.PersonConcerned);
         Emit(
             new NoticeSent(
@@ -153,19 +218,19 @@ internal sealed class Corrections(Run run) : RunPart(run)
         Run.Names.NameCase(Definition.Step(correction.Step));
         if (!effects.IsEmpty)
             Emit(new RegisterChanged(correction.Step, effects));
+        var subject = SubjectCorrections.Apply(State.Subject, effects);
+        if (subject != State.Subject)
+            Emit(new SubjectLookedUp(subject.Name, subject.Facts));
         return Accept(Corrected);
     }
 
     /// <summary>
     /// Proposes the correction to the officers above. Refuses for a need-to-know case or step, because they would learn of it.
     /// </summary>
-    private Accepted Propose(
-        StepCorrected correction,
-        ImmutableArray<RegisterEffect> effects,
-        ImmutableArray<Recipient> officers
-    )
+    private Accepted Propose(CorrectionProposed proposal)
     {
-        var step = Definition.Step(correction.Step);
+        var officers = proposal.To;
+        var step = Definition.Step(proposal.Correction.Step);
         RefuseUnless(
             !officers.IsEmpty && !State.Class.IsNeedToKnow() && !step.Class.IsNeedToKnow(),
             new(
@@ -174,7 +239,9 @@ internal sealed class Corrections(Run run) : RunPart(run)
                 "An officer above has to make this correction. Speak with that officer."
             )
         );
-        Emit(new CorrectionProposed(correction, effects, officers));
+        if (Rights.Waiting.Any(waiting => waiting.Entry.Person == By.Person && IsSame(waiting.Proposal, proposal)))
+            return Accept(Proposed);
+        Emit(proposal);
         Emit(
             new NoticeSent(
                 step.Id,
@@ -188,4 +255,11 @@ internal sealed class Corrections(Run run) : RunPart(run)
         );
         return Accept(Proposed);
     }
+
+    private static bool IsSame(CorrectionProposed first, CorrectionProposed second) =>
+        first.Reopens == second.Reopens
+        && first.To.SequenceEqual(second.To)
+        && first.Correction.Entry == second.Correction.Entry
+        && first.Correction.Reason == second.Correction.Reason
+        && JsonElement.DeepEquals(first.Correction.Data, second.Correction.Data);
 }

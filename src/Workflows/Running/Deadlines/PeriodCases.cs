@@ -205,7 +205,8 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
                     "This case is open; enter it as usual."
                 )
         );
-        Emit(new CaseReopened(Facts.StateBefore(State.Missed!.Value)));
+        var missed = State.Missed!.Value;
+        Emit(new CaseReopened(new KeptCorrections(Facts.History(), missed).ApplyTo(Facts.StateBefore(missed))));
         RefuseUnless(
             Run.Rights.IsHandler()
                 || State.WorkItems.Values.Any(item => Run.Rights.IsOnBehalf(Definition.Step(item.Step))),

@@ -5,6 +5,8 @@ internal sealed class TakingBack(Run run) : RunPart(run)
 {
     internal Decision TakeBack(TakeBack takeBack)
     {
+        if (State.WorkItems.GetValueOrDefault(takeBack.WorkItem) is { Pending: not null } unconfirmed)
+            return Run.Confirmations.TakeBack(unconfirmed);
         RefuseUnless(
             State.Last is { } last && last.By == By.Person && last.WorkItem == takeBack.WorkItem,
             Refusal.NothingToTakeBack

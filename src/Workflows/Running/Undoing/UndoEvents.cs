@@ -12,6 +12,12 @@ public sealed record CaseDiscarded(string? Reason) : CaseEvent
 /// <param name="Step">the step that is due again; null: a death or a closing was undone</param>
 public sealed record CaseRewound(string? Step, int Entry, string Reason, CaseState Before) : CaseEvent
 {
+    /// <summary>
+    /// Whether later corrections of earlier steps and papers stay valid; <see cref="Before"/> then has them.
+    /// False only in events of earlier releases.
+    /// </summary>
+    public bool KeepsCorrections { get; init; }
+
     public override CaseState ApplyTo(CaseState @case) => TakenBack.Restore(Before, @case);
 }
 
@@ -22,12 +28,20 @@ public sealed record RegisterUndone(
     ImmutableArray<OrganisationId> Organisations
 ) : CaseEvent
 {
+    /// <summary>The later entries whose rows stay, because they correct an earlier step; null: there are none.</summary>
+    public ImmutableArray<int>? Kept { get; init; }
+
     public override CaseState ApplyTo(CaseState @case) => @case;
 
     /// <summary>The causes of the rows that are taken back.</summary>
     /// <param name="last">the last entry before this event</param>
     public HashSet<string> Causes(CaseId @case, int last) =>
-        [.. Enumerable.Range(Entry, last - Entry + 1).Select(entry => MemberRow.CauseOf(@case, entry))];
+        [
+            .. Enumerable
+                .Range(Entry, last - Entry + 1)
+                .Except(Kept ?? [])
+                .Select(entry => MemberRow.CauseOf(@case, entry)),
+        ];
 }
 
 /// <summary>The register says that the person concerned has died, or that this was a mistake.</summary>

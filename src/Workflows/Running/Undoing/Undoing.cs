@@ -45,7 +45,8 @@ internal sealed class Undoing(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    internal Decision ReopenFrom(ReopenFrom reopen)
+    /// <param name="form">what the step starts with; null: what was sent</param>
+    internal Decision ReopenFrom(ReopenFrom reopen, JsonElement? form = null)
     {
         if (Rights.RefusalToReopen(reopen.Step) is { } refusal)
             return Decision.Refuse(refusal);
@@ -66,7 +67,7 @@ internal sealed class Undoing(Run run) : RunPart(run)
                 DelegatedBy = null,
                 Pending = null,
                 InWriting = null,
-                Prefill = visit.Data,
+                Prefill = form ?? visit.Data,
                 Returned = new Returned(item.Step, By.Name, reason, Now),
             };
     }
@@ -83,8 +84,8 @@ internal sealed class Undoing(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Restores the case to its state before an entry. It keeps its organisation, its person, its dossier ticks and the
-    /// numbers of its papers.
+    /// Restores the case to its state before an entry. It keeps its organisation, its person, its dossier ticks, the
+    /// numbers of its papers, and the corrections of what stays valid.
     /// </summary>
     /// <param name="asOpenAgain">transforms each work item that was open at that time</param>
     internal void Restore(string? step, int entry, string reason, Func<WorkItem, WorkItem> asOpenAgain)
@@ -94,8 +95,10 @@ internal sealed class Undoing(Run run) : RunPart(run)
                 Run.WorkItems.Close(item, reason);
         UndoRegister(entry);
 
-        var earlier = Run.TakingBack.OnThisVersion(Facts.StateBefore(entry));
-        var issuedSince = State.Papers.Skip(earlier.Papers.Count).Where(paper => !paper.Lapsed).ToArray();
+        var kept = new KeptCorrections(Facts.History(), entry);
+        var earlier = kept.ApplyTo(Run.TakingBack.OnThisVersion(Facts.StateBefore(entry)));
+        var issuedSince = State.Papers.Skip(earlier.Papers.Count).ToArray();
+        var voided = issuedSince.Where(paper => !paper.Lapsed && !kept.Include(paper)).ToArray();
         var restored = earlier with
         {
             WorkItems = earlier.WorkItems.ToImmutableSortedDictionary(
@@ -108,12 +111,12 @@ internal sealed class Undoing(Run run) : RunPart(run)
             Joined = State.Joined,
             Dossier = State.Dossier,
             Papers = earlier.Papers.AddRange(
-                State.Papers.Skip(earlier.Papers.Count).Select(paper => paper with { Lapsed = true })
+                issuedSince.Select(paper => kept.Include(paper) ? paper : paper with { Lapsed = true })
             ),
             Last = null,
         };
-        Emit(new CaseRewound(step, entry, reason, restored));
-        Run.Lapse(OwnPaperCodes(issuedSince), [], reason);
+        Emit(new CaseRewound(step, entry, reason, restored) { KeepsCorrections = true });
+        Run.Lapse(OwnPaperCodes(voided), [], reason);
     }
 
     /// <summary>
@@ -130,7 +133,13 @@ internal sealed class Undoing(Run run) : RunPart(run)
     /// <summary>Takes back members' rows and records. Posts and organisations stay: others may have acted through them.</summary>
     private void UndoRegister(int since)
     {
-        var effects = Run.EventsSince(since)
+        var kept = new KeptCorrections(Facts.History(), since);
+        var writing = Facts
+            .History()
+            .Where(entry => entry.Number >= since && entry.Events.OfType<RegisterChanged>().Any())
+            .ToLookup(entry => kept.Include(entry.Number));
+        var effects = writing[false]
+            .SelectMany(entry => entry.Events)
             .OfType<RegisterChanged>()
             .SelectMany(change => change.Effects)
             .Where(effect => effect is not TreeEffect)
@@ -148,7 +157,10 @@ internal sealed class Undoing(Run run) : RunPart(run)
                     .OfType<OrganisationId>()
                     .Distinct(),
             ]
-        );
+        )
+        {
+            Kept = writing.Contains(true) ? [.. writing[true].Select(entry => entry.Number)] : null,
+        };
         var causes = undone.Causes(State.Id, State.Version);
         foreach (
             var person in effects

@@ -89,6 +89,17 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
         Run.Rerouting.FollowHolders(State.WorkItems[item.Id], Reason);
     }
 
+    /// <summary>Whoever entered a sheet may take it back until it is confirmed. What a sitting has decided stays.</summary>
+    internal Accepted TakeBack(WorkItem item)
+    {
+        var isOfSitting =
+            item.Pending!.Sitting is not null || Definition.Step(item.Step) is Meeting { IsSitting: true };
+        RefuseUnless(item.Pending.EnteredBy == By.Person && !isOfSitting, Refusal.NothingToTakeBack);
+        SendBack(item, By.Name, "Người nhập lấy lại để sửa.");
+        Run.Rerouting.FollowHolders(State.WorkItems[item.Id], "Người giữ chức danh đã thay đổi.");
+        return Accept(Nothing);
+    }
+
     /// <summary>Nobody has disputed the figures, so the form starts with them again.</summary>
     private void SendBack(WorkItem item, string byName, string reason)
     {

@@ -11,7 +11,10 @@ internal sealed class CaseChecks(Office office, CaseChange change)
     public async Task RunAsync()
     {
         if (change.Before is { } before)
+        {
             CheckNothingVanishes(before);
+            CheckCorrectionsStay(before);
+        }
         CheckNewWorkIsInTime();
         await CheckVotersAsync();
         await CheckRegisterAsync();
@@ -46,6 +49,29 @@ internal sealed class CaseChecks(Office office, CaseChange change)
         }
 
         static int AnswersOf(WorkItem item) => item.InWriting?.Members.Count(member => member.Answer is not null) ?? 0;
+    }
+
+    /// <summary>Whatever is undone, a step or a paper that stays valid keeps its corrections.</summary>
+    private void CheckCorrectionsStay(CaseState before)
+    {
+        if (!change.Events.Any(@event => @event is TakenBack or CaseRewound or MigrationUndone or CaseReopened))
+            return;
+        foreach (var (step, was) in before.Visits)
+        {
+            var now = after.Visits.GetValueOrDefault(step);
+            if (now?.Number == was.Number && FormFields.Differing(was.Data, now.Data) is [var field, ..])
+                Report("a correction vanishes", $"{step}.{field}");
+        }
+
+        // a paper and its corrections have the same step and code
+        foreach (var ofStep in before.Papers.Where(paper => !paper.Lapsed).GroupBy(paper => (paper.Step, paper.Code)))
+        {
+            var visit = after.Visits.GetValueOrDefault(ofStep.Key.Step);
+            var staysValid =
+                visit is { Lapsed: false } && visit.Number == before.Visits.GetValueOrDefault(ofStep.Key.Step)?.Number;
+            if (staysValid && ofStep.Except(after.Papers).FirstOrDefault() is { } lost)
+                Report("a paper of a valid step lapses", $"{lost.Step} {lost.Number}");
+        }
     }
 
     private void CheckNewWorkIsInTime()

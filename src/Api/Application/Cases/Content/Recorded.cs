@@ -26,7 +26,10 @@ internal sealed record Round(CaseEntry Entry, int? WorkItem, string Step, JsonEl
     public bool IsAtSitting { get; init; }
 
     /// <summary>This round corrects the previous one.</summary>
-    public bool IsCorrection { get; init; }
+    public bool IsCorrection => Corrects is not null;
+
+    /// <summary>The entry that this round corrects; null if it is no correction.</summary>
+    public int? Corrects { get; init; }
     public VoteRecord? Vote { get; init; }
 
     /// <summary>What the step's kind computed in addition to the form.</summary>
@@ -121,7 +124,7 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
                                 ? $"Đính chính theo đề nghị của {name}: {corrected.Reason}"
                                 : $"Đính chính: {corrected.Reason}",
                             OnBehalf = false,
-                            IsCorrection = true,
+                            Corrects = corrected.Entry,
                             Vote = corrected.Vote,
                             Explanation = corrected.Vote is { } vote ? new(vote.Vi, vote.En) : corrected.Words,
                         }
@@ -133,6 +136,9 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
                 // rounds that were taken back are left out
                 case TakenBack taken:
                     rounds.RemoveAll(round => round.Entry.Number > taken.Before.Version);
+                    break;
+                case CaseRewound { KeepsCorrections: true } rewound:
+                    rounds.RemoveAll(round => (round.Corrects ?? round.Entry.Number) >= rewound.Entry);
                     break;
                 case CaseRewound rewound:
                     rounds.RemoveAll(round => round.Entry.Number >= rewound.Entry);
