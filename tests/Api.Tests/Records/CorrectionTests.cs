@@ -7,7 +7,7 @@ using static Procedures.Api.Tests.Records.TheRecords;
 namespace Procedures.Api.Tests.Records;
 
 /// <summary>Correcting what was sent. Each test has the January meeting of a cell of its own.</summary>
-public abstract class CorrectionTests(AHost host)
+public abstract partial class CorrectionTests(AHost host)
 {
     private static object Correction(object data) => new { data, reason = "Bấm nhầm tên" };
 
@@ -93,7 +93,6 @@ public abstract class CorrectionTests(AHost host)
         object[] deciding =
         [
             new { roll = Roll(members), rest = "present" },
-            new { meetingDate = "2026-01-02" },
             new { numbered = true, paper = "resolution" },
             new { proposal = "Đề nghị sửa đường" },
         ];

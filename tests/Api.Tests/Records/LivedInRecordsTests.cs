@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Designer;
@@ -73,6 +74,43 @@ public sealed class LivedInRecordsTests(LivedInHost host) : IClassFixture<LivedI
                 (await host.GetAsync(Province, $"/api{home}/reopen-from/{step}")).Texts("steps").ShouldNotBeEmpty();
         }
         seen.Count.ShouldBeGreaterThan(50);
+    }
+
+    /// <summary>
+    /// Its author changes each field that "Sửa" offers. The form may find the new value wrong, as the step itself would.
+    /// Otherwise there is a way to put it right, and for a name or a text that way is a correction.
+    /// </summary>
+    [Theory]
+    [InlineData("admission")]
+    [InlineData("branch-congress")]
+    [InlineData("member-rating")]
+    [InlineData("member-discipline")]
+    [InlineData("cell-meeting")]
+    public async Task Every_field_that_is_offered_for_correction_is_accepted(string procedure)
+    {
+        var offered = new OfferedFields(host);
+
+        await offered.TryAllAsync(procedure);
+
+        offered.Faults.ShouldBeEmpty();
+        offered.Accepted.ShouldBeGreaterThan(10);
+    }
+
+    [Fact]
+    public async Task A_miscount_that_elects_the_same_people_is_corrected_without_a_new_election()
+    {
+        var congresses = await host.GetAsync(Province, "/api/cases?procedure=branch-congress&state=finished");
+        var id = congresses.Items()[0].Text("id");
+        var ballot = (await host.CaseAsync(id)).GetProperty("data").GetProperty("elect-committee");
+        var counts = JsonNode.Parse(ballot.GetProperty("counts").GetRawText())!.AsArray();
+        var leader = counts.MaxBy(row => (int)row!["for"]!)!;
+        leader["for"] = (int)leader["for"]! - 1;
+
+        var page = await host.ScreenAsync(Province, $"/cases/{id}/correct/elect-committee?field=counts");
+        page.Type($"f.counts[{leader.GetElementIndex()}].for", $"{leader["for"]}").ShouldBeTrue();
+        await page.PressMainAsync();
+
+        page.ValueOf("way").ShouldBe("Correct");
     }
 
     private async IAsyncEnumerable<JsonElement> AllCasesAsync()

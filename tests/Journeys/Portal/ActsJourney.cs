@@ -128,18 +128,18 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.PressAsync("Điền mẫu");
         await page.GetByLabel("Ngày").First.FillAsync("04/01/2026");
         await official.SendAsync();
-        await page.GetByRole(AriaRole.Link, new() { Name = "Lấy lại việc vừa gửi" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Sửa bước vừa gửi" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "làm lại bước này" }).ClickAsync();
         await LookAsync(page);
-        await official.PressAsync("Lấy lại");
-        await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã lấy lại");
-        await official.OpenAsync(await official.ItemAsync(id));
+        await official.PressAsync("Mở lại để sửa");
+        await Assertions.Expect(page.GetByText("Bước này đã mở lại")).ToBeVisibleAsync();
         await Assertions
             .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Nhận đơn xin vào Đảng" }))
             .ToBeVisibleAsync();
         await Assertions.Expect(page.GetByLabel("Ngày").First).ToHaveValueAsync("04/01/2026");
         await page.GotoAsync($"/cases/{id}");
         await Assertions
-            .Expect(page.GetByRole(AriaRole.Link, new() { Name = "Lấy lại việc vừa gửi" }))
+            .Expect(page.GetByRole(AriaRole.Link, new() { Name = "Sửa: Nhận đơn xin vào Đảng" }))
             .ToHaveCountAsync(0);
     }
 

@@ -49,17 +49,17 @@ public sealed class MistakesJourney(Browser browser)
         await Expect(suggestion).ToBeVisibleAsync();
 
         await Page.GotoAsync($"/cases/{meeting}");
-        await FollowAsync("Đính chính nội dung đã gửi");
+        await FollowAsync("Sửa: ");
         await Page.GetByLabel("Điểm danh").CheckAsync();
         await PressAsync("Tiếp tục");
         var state = Page.GetByRole(AriaRole.Radiogroup, new() { Name = member.Name, Exact = true });
         await state.GetByLabel("Có mặt").CheckAsync();
-        // the reason is forgotten, and the roll stays as it was touched
         await PressAsync("Tiếp tục");
+        // the reason is deleted, and the roll stays as it was touched
+        await Page.GetByLabel("Vì sao phải sửa").FillAsync("");
+        await PressAsync("Gửi đề nghị");
         await Expect(Page.Locator(".errors")).ToContainTextAsync("lý do");
-        await Expect(state.GetByLabel("Có mặt")).ToBeCheckedAsync();
         await Page.GetByLabel("Vì sao phải sửa").FillAsync("Bấm nhầm hai tên gần giống nhau.");
-        await PressAsync("Tiếp tục");
         await Expect(Page.Locator(".changes li"))
             .ToHaveTextAsync(new Regex($"{member.Name}\\s+Vắng không lý do.*Có mặt", RegexOptions.Singleline));
         await Expect(Page.Locator("main")).ToContainTextAsync("Rút lại gợi ý");
@@ -71,7 +71,7 @@ public sealed class MistakesJourney(Browser browser)
         await Page.Locator("main a[href$='/answer']").ClickAsync();
         await LookAsync();
         await PressAsync("Đồng ý");
-        await Expect(Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã đính chính");
+        await Expect(Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã sửa");
 
         await official.SignInAsync(Secretary);
         await Page.GotoAsync("/work");
@@ -85,8 +85,8 @@ public sealed class MistakesJourney(Browser browser)
     {
         var merger = await onlooker.BeginAsync(Officer, "cell-merge", 2, null);
         await official.SignInAsync(Officer);
-        await Page.GotoAsync($"/cases/{merger}");
-        await FollowAsync("Hủy hồ sơ lập nhầm");
+        await Page.GotoAsync($"/cases/{merger}/correct");
+        await FollowAsync("Cả hồ sơ này lập nhầm");
         await PressAsync("Hủy hồ sơ");
         (await onlooker.CaseAsync(merger)).GetProperty("outcome").GetString().ShouldBe("discarded");
     }

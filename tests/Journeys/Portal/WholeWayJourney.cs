@@ -58,7 +58,7 @@ public sealed class WholeWayJourney(Browser browser, DemoApp app) : IClassFixtur
         page.Url.ShouldBe(step);
         await page.Context.SetOfflineAsync(false);
 
-        await page.GetByRole(AriaRole.Link, new() { Name = "sửa bước vừa gửi" }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Xem hồ sơ", Exact = true }).ClickAsync();
         await page.GetByRole(AriaRole.Link, new() { Name = "Nội dung đã khai" }).ClickAsync();
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Thôn gõ khi mất sóng");
         await page.GotoAsync(page.Url.Replace("tab=content", "tab=dossier", StringComparison.Ordinal));

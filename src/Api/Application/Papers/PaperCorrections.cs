@@ -38,13 +38,20 @@ public sealed class PaperCorrections(
         return [.. corrections.OrderBy(correction => correction.Paper.Date)];
     }
 
-    /// <summary>A step that prints nothing gets no correction sheet, though a later paper may state what was wrong.</summary>
+    /// <summary>
+    /// A step that prints nothing gets no correction sheet, though a later paper may state what was wrong.
+    /// Nor does a sheet correct a numbered paper, which waits for a correcting paper of its issuer.
+    /// </summary>
     public async Task<List<DateOnly>> DaysWithoutSheetAsync(PaperInCase corrected, Viewer reader)
     {
         var (paper, found, all) = corrected;
-        var withSheet = all.Select(other => other.Correction?.Step).ToHashSet();
+        var withSheet = paper.Number is null ? all.Select(other => other.Correction?.Step).ToHashSet() : [];
+        var amendments = all.Where(other =>
+            other.Correction is { Amendment: not null } amends && amends.Original.Id == paper.Id
+        );
+        var amendedIn = amendments.Select(amendment => amendment.Entry).DefaultIfEmpty().Max();
         var days = new List<DateOnly>();
-        foreach (var entry in found.Entries)
+        foreach (var entry in found.Entries.Where(entry => entry.Number > amendedIn))
         {
             foreach (var step in entry.Events.OfType<StepCorrected>().Where(step => !withSheet.Contains(step)))
                 if (await ChangesAsync(step, entry.Number, paper, found, reader))
@@ -55,14 +62,16 @@ public sealed class PaperCorrections(
 
     /// <summary>
     /// A corrected step gets one correction sheet, which names its first paper. The sheet also concerns any other paper that states what
-    /// was wrong. A numbered paper never does, because such a correction is refused.
+    /// was wrong. It never concerns a numbered paper.
     /// </summary>
     private async Task<bool> ConcernsAsync(CasePaper sheet, CasePaper paper, FoundCase found, Viewer reader)
     {
         var correction = sheet.Correction!;
         if (correction.Original.Id == paper.Id)
             return true;
-        return correction.Step is { } step && await ChangesAsync(step, sheet.Entry, paper, found, reader);
+        return paper.Number is null
+            && correction.Step is { } step
+            && await ChangesAsync(step, sheet.Entry, paper, found, reader);
     }
 
     /// <summary>Whether a paper would read differently if the step had been right from the start.</summary>
@@ -75,19 +84,18 @@ public sealed class PaperCorrections(
         Viewer reader
     )
     {
-        if (paper is not { Number: null, Correction: null, Drawn.List: false })
+        if (paper is not { Correction: null, Drawn.List: false })
             return false;
         if (paper.Entry < step.Entry || paper.Entry >= correctedIn)
             return false;
 
-        var made = found.Entries.First(entry => entry.Number == paper.Entry);
-        var corrected = found with
-        {
-            Entries = found.Entries.Replace(made, made with { Events = made.Events.Add(step) }),
-        };
-        var asMade = await printer.PrintAsync(paper, found, reader);
-        var asCorrected = await printer.PrintAsync(paper, corrected, reader);
-        return asMade.Html != asCorrected.Html;
+        var effects = found
+            .Entries.First(entry => entry.Number == correctedIn)
+            .Events.OfType<RegisterChanged>()
+            .SelectMany(change => change.Effects);
+        var then = PaperPrinter.AsOf(found.Entries, correctedIn - 1);
+        return then.Visits.ContainsKey(step.Step)
+            && await new CorrectedPrint(printer, found, reader).WrongTextAsync(paper, step, then, effects) is not null;
     }
 
     /// <summary>The cases of a list share one paper, but its correction is issued in only one of them.</summary>

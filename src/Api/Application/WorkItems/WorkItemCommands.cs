@@ -269,13 +269,22 @@ public sealed class WorkItemCommands(
             );
 
     /// <summary>Takes back the viewer's last completion. What was sent is restored to the form as a draft.</summary>
-    public async Task<ActResult> TakeBackAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null)
+    public Task<ActResult> TakeBackAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) =>
+        TakeBackWithAsync(viewer, key, corrected: null, idempotency);
+
+    /// <param name="corrected">the whole form that the draft starts with; null: what was sent</param>
+    internal async Task<ActResult> TakeBackWithAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        JsonElement? corrected,
+        Idempotency? idempotency = null
+    )
     {
         var found = await cases.FindAsync(viewer.ForReads(), key.Case);
         var sent = found
             ?.Entries.SelectMany(entry => entry.Events)
             .OfType<WorkItemCompleted>()
-            .LastOrDefault(done => done.WorkItem == key.Item);
+            .LastOrDefault(done => done.WorkItem == key.Item && !found.State.Waits(key.Item));
         var chosen =
             sent is not null
             && (found!.Drawing.Nodes.GetValueOrDefault(sent.Step) as HumanStep)?.Outcomes.Any(outcome =>
@@ -285,7 +294,10 @@ public sealed class WorkItemCommands(
                 : null;
         var result = await DoAsync(viewer, key, by => new TakeBack(key.Item) { By = by }, idempotency);
         if (result.IsDone && sent is not null)
-            await SaveDraftAsync(viewer, key, new DraftRequest(sent.Data, null, chosen, sent.ReturnTo, sent.Comment));
+        {
+            var draft = new DraftRequest(corrected ?? sent.Data, null, chosen, sent.ReturnTo, sent.Comment);
+            await SaveDraftAsync(viewer, key, draft);
+        }
         return result;
     }
 

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Sittings;
@@ -54,6 +55,11 @@ public sealed class WorkItemQueries(
             draft = (draft ?? new FormDraft(shown, null, null, null, 0, found.Item.Version)) with { Data = shown };
         var by = WorkItemCommands.Actor(viewer, found.State, found.Item, context);
         var offer = await dryRuns.OfferAsync(found.State, key.Item, by, draft?.Data);
+        if (draft is null && VoidedForms.Of(found, viewer) is { } voided)
+        {
+            var start = FormFields.Over(offer.Prefill, voided);
+            offer = await dryRuns.OfferAsync(found.State, key.Item, by, start) with { Prefill = start };
+        }
         if (demo.On)
             offer = offer with
             {

@@ -26,16 +26,20 @@ internal static class DoneWords
             "answered" => new("Đã ghi ý kiến.", "The answer is recorded."),
             "withdraw" => new("Đã rút hồ sơ.", "The case is withdrawn."),
             "corrected" => new(
-                "Đã đính chính. Bản cũ vẫn nằm trong lịch sử.",
+                "Đã sửa. Bản cũ vẫn nằm trong lịch sử.",
                 "It is corrected. The history keeps the old version."
             ),
             "proposed" => new(
-                "Đã gửi đề nghị. Đính chính có hiệu lực khi cán bộ cấp trên đồng ý.",
-                "It is proposed. The correction holds when the officer above agrees."
+                "Đã gửi đề nghị. Đồng chí được báo khi cán bộ cấp trên trả lời.",
+                "It is proposed. You are notified when the officer above answers."
             ),
             "correction-declined" => new(
                 "Đã từ chối. Người đề nghị được báo lý do.",
                 "It is declined. Its author is told why."
+            ),
+            "due-again" => new(
+                "Bước này đã mở lại. Đồng chí kiểm tra, sửa nếu cần rồi gửi lại.",
+                "This step is open again. Check it, change what is wrong, and send it again."
             ),
             "discard" => new("Đã hủy hồ sơ.", "The case is discarded."),
             "undo-closing" => new(

@@ -14,6 +14,7 @@ internal static class CorrectingActs
         new("correct", 14, CorrectAsync, HasSteps),
         new("answer-correction", 6, AnswerAsync, HasSteps),
         new("reopen-from", 6, ReopenFromAsync, HasSteps),
+        new("correct-then-reopen", 3, CorrectThenReopenAsync, @case => @case.Visits.Count > 1),
         new("discard", 2, turn => CaseActs.SteerAsync(turn, "discard", OfficerAbove(turn)), CaseActs.IsOpen),
     ];
 
@@ -30,9 +31,20 @@ internal static class CorrectingActs
         ];
 
     /// <summary>What the preview accepts, the correction accepts too.</summary>
-    public static async Task<Reply> CorrectAsync(Turn turn, PersonId by, string step, JsonObject data)
+    public static async Task<Reply> CorrectAsync(
+        Turn turn,
+        PersonId by,
+        string step,
+        JsonObject data,
+        bool reopens = false
+    )
     {
-        var body = new { data, reason = Turn.Reason };
+        var body = new
+        {
+            data,
+            reason = Turn.Reason,
+            reopens,
+        };
         var preview = await turn.PostAsync(by, $"{turn.CasePath}/correct/{step}/preview", body);
         var reply = await turn.PostAsync(by, $"{turn.CasePath}/correct/{step}", body);
         turn.Office.Findings.AddUnless(preview.IsDone == reply.IsDone, "a correction differs from its preview", () =>
@@ -54,7 +66,7 @@ internal static class CorrectingActs
         var data = new JsonObject();
         if (step is not null && turn.Dice.Pick(TextsOf(turn, step)) is { } text)
             data[text] = $"Nội dung đã sửa lần {turn.Dice.Between(1, 99)}";
-        var reply = await CorrectAsync(turn, by, step ?? "none", data);
+        var reply = await CorrectAsync(turn, by, step ?? "none", data, reopens: turn.Dice.Chance(20));
         if (step is not null && reply.Code is "cannot-correct" or "not-found")
             turn.ShouldAccept(reply, "correcting");
     }
@@ -72,6 +84,20 @@ internal static class CorrectingActs
         var reply = await about.PostAsync(officer, path, new { agrees, reason = Turn.Reason });
         if (asked is not null && !agrees)
             about.ShouldAccept(reply, "declining a correction");
+    }
+
+    /// <summary>By chance these two acts seldom meet in this order.</summary>
+    private static async Task CorrectThenReopenAsync(Turn turn)
+    {
+        var officer = turn.Staff.ProvincialOfficer;
+        var steps = turn.Case.Visits.OrderBy(visit => visit.Value.Number).Select(visit => visit.Key).ToArray();
+        var earlier = steps.FirstOrDefault("none");
+        var data = new JsonObject();
+        if (steps.Length > 0 && turn.Dice.Pick(TextsOf(turn, earlier)) is { } text)
+            data[text] = $"Nội dung đã sửa lần {turn.Dice.Between(1, 99)}";
+        await CorrectAsync(turn, officer, earlier, data);
+        var path = $"{turn.CasePath}/reopen-from/{steps.LastOrDefault("none")}";
+        await turn.PostAsync(officer, path, new { reason = Turn.Reason });
     }
 
     private static async Task ReopenFromAsync(Turn turn)

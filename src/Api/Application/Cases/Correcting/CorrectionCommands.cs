@@ -15,7 +15,7 @@ public sealed class CorrectionCommands(
     CaseDryRun dryRuns,
     CaseStore cases,
     CorrectionQueries queries,
-    PaperPrinter printer,
+    PaperFollowUps followUps,
     Suggesting suggesting,
     SigningStore signing,
     Views views
@@ -27,32 +27,57 @@ public sealed class CorrectionCommands(
     public async Task<(CorrectionPreview? Preview, Refusal? Refusal)> PreviewAsync(
         Viewer viewer,
         CaseId id,
-        string step,
-        JsonElement data,
-        string? reason,
+        StepCorrection correction,
         Language language
     )
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return (null, Refusal.NoSuchCase);
-        var (proposal, refusal) = await TryAsync(viewer, found, CommandOf(viewer, found, step, data, reason));
-        return proposal is null
-            ? (null, refusal)
-            : (await queries.PreviewAsync(proposal, found, views.Context(viewer, language)), null);
+        var (proposal, refusal) = await TryAsync(viewer, found, correction);
+        if ((refusal ?? await RefusalOfPapersAsync(proposal, found, viewer)) is { } refused)
+            return (null, refused);
+        return (await queries.PreviewAsync(proposal!, found, views.Context(viewer, language)), null);
     }
 
-    /// <summary>The answer's outcome is "corrected", or "proposed" when an officer above has to agree.</summary>
+    /// <summary>The answer's outcome is "corrected", "reopened", or "proposed" when an officer above has to agree.</summary>
     public async Task<RunResult> CorrectAsync(
         Viewer viewer,
         CaseId id,
-        string step,
-        JsonElement data,
-        string? reason,
+        StepCorrection correction,
         Idempotency? idempotency = null
-    ) =>
-        await cases.FindAsync(viewer.ForReads(), id) is { } found
-            ? await HandleAsync(viewer, found, CommandOf(viewer, found, step, data, reason), idempotency)
-            : new RunResult.NotFound();
+    )
+    {
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return new RunResult.NotFound();
+        var command = CommandOf(viewer, found, correction);
+        // the engine's refusals are left to the runner, which first checks whether it has already answered this request
+        var (proposal, _) = await TryAsync(viewer, found, command);
+        return await RefusalOfPapersAsync(proposal, found, viewer) is { } refusal
+            ? new RunResult.Refused(refusal)
+            : await WriteAsync(viewer, found, command, proposal, [], idempotency);
+    }
+
+    /// <summary>Corrects a step even if numbered papers state the wrong value. See <see cref="PaperFollowUps"/>.</summary>
+    internal Task<RunResult> CorrectWithPapersAsync(Viewer viewer, FoundCase found, StepCorrection correction) =>
+        HandleAsync(viewer, found, CommandOf(viewer, found, correction), idempotency: null);
+
+    /// <summary>Returns the correction that the viewer's consent would write; null if it would write none.</summary>
+    internal async Task<CorrectionProposed?> TryAgreeingAsync(Viewer viewer, FoundCase found, string step)
+    {
+        var agree = new AnswerCorrection(step, Agrees: true, Reason: null) { By = ActorOf(viewer, found) };
+        return (await TryAsync(viewer, found, agree)).Proposal;
+    }
+
+    /// <summary>Asks the engine what a correction would do. Papers are not looked at.</summary>
+    internal Task<(CorrectionProposed? Proposal, Refusal? Refusal)> TryAsync(
+        Viewer viewer,
+        FoundCase found,
+        StepCorrection correction
+    ) => TryAsync(viewer, found, CommandOf(viewer, found, correction));
+
+    /// <summary>Returns the change that the viewer asks for, whether or not it decides something.</summary>
+    internal Task<StepCorrected> WantedAsync(Viewer viewer, FoundCase found, StepCorrection correction) =>
+        WantedAsync(found, CommandOf(viewer, found, correction));
 
     public async Task<RunResult> AnswerAsync(
         Viewer viewer,
@@ -102,11 +127,33 @@ public sealed class CorrectionCommands(
 
     private async Task<RunResult> HandleAsync(Viewer viewer, FoundCase found, Command command, Idempotency? idempotency)
     {
-        var (proposal, refusal) = await TryAsync(viewer, found, command);
-        // other refusals are left to the runner, which first checks whether it has already answered this request
-        if (refusal?.Code == ChangesPaper)
-            return new RunResult.Refused(refusal);
-        var result = await runner.HandleAsync(found.State.Id, command, idempotency);
+        var (proposal, _) = await TryAsync(viewer, found, command);
+        if (proposal is not { Reopens: false, To.IsEmpty: true })
+            return await WriteAsync(viewer, found, command, proposal, [], idempotency);
+        var papers = await followUps.StatingAsync(proposal, found, viewer);
+        var context = views.Context(viewer, Language.Vietnamese);
+        var ofPapers = await followUps.OfAsync(papers, proposal.Correction, found, context);
+        var companions = ofPapers.Select(followUp => followUp.Command).OfType<Command>();
+        return await WriteAsync(viewer, found, command, proposal, companions, idempotency);
+    }
+
+    /// <param name="companions">further commands to the same case, in the same transaction</param>
+    private async Task<RunResult> WriteAsync(
+        Viewer viewer,
+        FoundCase found,
+        Command command,
+        CorrectionProposed? proposal,
+        IEnumerable<Command> companions,
+        Idempotency? idempotency
+    )
+    {
+        var id = found.State.Id;
+        var (result, _) = await runner.HandleWithAsync(
+            id,
+            command,
+            [.. companions.Select(next => (id, next))],
+            idempotency
+        );
         if (result is RunResult.Done && proposal is not null)
             await suggesting.DropGroundlessAsync(proposal.Effects, views.Context(viewer, Language.Vietnamese).Now);
         return result;
@@ -120,35 +167,44 @@ public sealed class CorrectionCommands(
     )
     {
         var decision = await dryRuns.TryAsync(found.State, command);
-        if (decision is not Accepted { Events: var events })
+        if (decision is not Accepted { Events: var events, State: var after })
             return (null, ((Refused)decision).Refusal);
-        var proposal = events.OfType<CorrectionProposed>().FirstOrDefault();
         if (events.OfType<StepCorrected>().FirstOrDefault() is { } corrected)
-            proposal = new(corrected, [.. events.OfType<RegisterChanged>().SelectMany(change => change.Effects)], []);
-        var refusal = proposal is null ? null : await RefusalOfPapersAsync(proposal.Correction, found, viewer);
-        return refusal is null ? (proposal, null) : (null, refusal);
+            return (
+                new(corrected, [.. events.OfType<RegisterChanged>().SelectMany(change => change.Effects)], []),
+                null
+            );
+        if (command is not CorrectStep correct)
+            return (null, null);
+        if (events.OfType<CaseRewound>().Any())
+        {
+            var refusal = await runner.RefusalOfReopeningAsync(found.State, after, found.Drawing);
+            return refusal is null
+                ? (new(await WantedAsync(found, correct), [], []) { Reopens = true }, null)
+                : (null, refusal);
+        }
+
+        // a proposal that already waits is not written again
+        var waiting = CorrectionQueries.RightsOf(found, views.Context(viewer, Language.Vietnamese)).Waiting;
+        var proposals = events.OfType<CorrectionProposed>().Concat(waiting.Select(asked => asked.Proposal));
+        return (proposals.First(proposal => proposal.Correction.Step == correct.Step), null);
     }
 
-    /// <summary>Refuses when an issued paper would have read differently with the corrected form.</summary>
-    private async Task<Refusal?> RefusalOfPapersAsync(StepCorrected correction, FoundCase found, Viewer viewer)
+    /// <summary>A command without new values gives a correction that changes nothing.</summary>
+    private async Task<StepCorrected> WantedAsync(FoundCase found, CorrectStep correct)
     {
-        var issuedSince = PapersOf(found, viewer)
-            .Where(paper =>
-                paper is { Number: not null, LapsedOn: null, Correction: null } && paper.Entry > correction.Entry
-            );
-        foreach (var paper in issuedSince)
-        {
-            var made = found.Entries.First(entry => entry.Number == paper.Entry);
-            var corrected = found with
-            {
-                Entries = found.Entries.Replace(made, made with { Events = made.Events.Add(correction) }),
-            };
-            var asIssued = await printer.PrintAsync(paper, found, viewer);
-            if (asIssued.Html != (await printer.PrintAsync(paper, corrected, viewer)).Html)
-                return SaidIn(paper);
-        }
-        return null;
+        var read = await dryRuns.TryAsync(found.State, correct with { Reopens = false, IsPreview = true });
+        if (read is Accepted accepted)
+            return accepted.Events.OfType<StepCorrected>().First();
+        var visit = found.State.Visits[correct.Step];
+        return new(correct.Step, visit.Number, visit.Data, visit.Data, "");
     }
+
+    /// <summary>Refuses while a numbered paper states the wrong value. A reopening voids such papers instead.</summary>
+    private async Task<Refusal?> RefusalOfPapersAsync(CorrectionProposed? proposal, FoundCase found, Viewer viewer) =>
+        proposal is { Reopens: false } && await followUps.StatingAsync(proposal, found, viewer) is [var first, ..]
+            ? SaidIn(first.Paper)
+            : null;
 
     private static Refusal SaidIn(CasePaper paper) =>
         new(
@@ -159,8 +215,9 @@ public sealed class CorrectionCommands(
                 + "Issue a correcting paper, or ask the level above to reopen the case from this step."
         );
 
-    private CorrectStep CommandOf(Viewer viewer, FoundCase found, string step, JsonElement data, string? reason)
+    private CorrectStep CommandOf(Viewer viewer, FoundCase found, StepCorrection correction)
     {
+        var (step, data, reason) = correction;
         var sent = CorrectionQueries.RightsOf(found, views.Context(viewer, Language.Vietnamese)).SentAt(step);
         var allowed = sent is null ? [] : CorrectionQueries.CorrectableFields(found, sent, viewer);
         var given =
@@ -168,7 +225,12 @@ public sealed class CorrectionCommands(
                 ? data.EnumerateObject().Where(field => allowed.Contains(field.Name))
                 : [];
         var fields = given.DistinctBy(field => field.Name).ToDictionary(field => field.Name, field => field.Value);
-        return new(step, JsonSerializer.SerializeToElement(fields), reason) { By = ActorOf(viewer, found) };
+        return new(step, JsonSerializer.SerializeToElement(fields), reason)
+        {
+            By = ActorOf(viewer, found),
+            Reopens = correction.Reopens,
+            NeedsConsent = correction.NeedsConsent,
+        };
     }
 
     private ImmutableList<CasePaper> PapersOf(FoundCase found, Viewer viewer) =>
@@ -176,6 +238,16 @@ public sealed class CorrectionCommands(
 
     private Actor ActorOf(Viewer viewer, FoundCase found) =>
         CaseCommands.Actor(viewer, found.State.Organisation, views.Context(viewer, Language.Vietnamese));
+}
+
+/// <param name="Data">the fields that were wrong, with their right values; null empties a field</param>
+public sealed record StepCorrection(string Step, JsonElement Data, string? Reason)
+{
+    /// <summary>As <see cref="CorrectStep.Reopens"/>.</summary>
+    public bool Reopens { get; init; }
+
+    /// <summary>As <see cref="CorrectStep.NeedsConsent"/>.</summary>
+    internal bool NeedsConsent { get; init; }
 }
 
 /// <param name="Wrong">the wrong words as printed on the paper</param>

@@ -40,6 +40,7 @@ public sealed class CorrectionQueries(
     CaseDryRun dryRuns,
     MemberStore members,
     Suggesting suggesting,
+    UndoCommands undoing,
     Views views
 )
 {
@@ -82,13 +83,21 @@ public sealed class CorrectionQueries(
             found.Drawing.SecretSteps(),
             context
         );
-        var correctable = CorrectableFields(found, sent, viewer);
-        return view with
-        {
-            Form = new([
-                .. view.Form.Fields.Where(field => correctable.Contains(field.Id) && field.Id != view.EventDate),
-            ]),
-        };
+        var correctable = OfferedFields(found, sent, viewer);
+        return view with { Form = new([.. view.Form.Fields.Where(field => correctable.Contains(field.Id))]) };
+    }
+
+    /// <summary>The ids of the fields that the viewer may correct, by step.</summary>
+    public async Task<ILookup<string, string>?> OfferedFieldsAsync(Viewer viewer, CaseId id)
+    {
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return null;
+        var rights = RightsOf(found, views.Context(viewer, Language.Vietnamese));
+        var offered =
+            from step in rights.Correctable
+            from field in OfferedFields(found, rights.SentAt(step)!, viewer)
+            select (Step: step, Field: field);
+        return offered.ToLookup(pair => pair.Step, pair => pair.Field);
     }
 
     /// <summary>The proposals that the viewer is asked to answer.</summary>
@@ -132,6 +141,60 @@ public sealed class CorrectionQueries(
     )
     {
         var correction = proposal.Correction;
+        var follows = proposal.Reopens
+            ? await VoidedAsync(correction.Step, found, context)
+            : await FollowingAsync(proposal, found, context);
+        return new(
+            await ChangesAsync(correction, found, context),
+            follows,
+            [.. proposal.To.Select(officer => officer.Name)]
+        );
+    }
+
+    internal async Task<IReadOnlyList<FormChange>> ChangesAsync(
+        StepCorrected correction,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        var names = await members.NamesAsync(FormChanges.Strangers(correction, found.Drawing, context));
+        var author = found.State.Visits.GetValueOrDefault(correction.Step)?.By;
+        var seesPrivate = PrivateFields.MaySee(context.Viewer.Person, author, found.State);
+        return FormChanges.Of(correction, found.Drawing, seesPrivate, context with { Members = names });
+    }
+
+    /// <summary>The changes without those of private fields, for words that somebody else will read.</summary>
+    internal async Task<IReadOnlyList<FormChange>> OpenChangesAsync(
+        StepCorrected correction,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        var names = await members.NamesAsync(FormChanges.Strangers(correction, found.Drawing, context));
+        return FormChanges.Of(correction, found.Drawing, seesPrivate: false, context with { Members = names });
+    }
+
+    /// <summary>Says what a reopening from the step voids, and what it leaves.</summary>
+    private async Task<List<string>> VoidedAsync(string step, FoundCase found, ViewContext context)
+    {
+        if (!found.State.Visits.ContainsKey(step))
+            return [];
+        var voided = await undoing.DescribeAsync(found, step, context);
+        var steps = string.Join("; ", voided.Steps);
+        return
+        [
+            context.Say($"Phải gửi lại: {steps}.", $"To be sent again: {steps}."),
+            .. voided.Papers.Select(paper => context.Say($"Hết hiệu lực: {paper}.", $"Loses its force: {paper}.")),
+            .. voided.Register.Select(line =>
+                context.Say($"Bỏ việc đã ghi sổ. {line}", $"Undone in the register. {line}")
+            ),
+            .. voided.Stays.Select(line => context.Say($"Giữ nguyên. {line}", $"Stays. {line}")),
+        ];
+    }
+
+    private async Task<List<string>> FollowingAsync(CorrectionProposed proposal, FoundCase found, ViewContext context)
+    {
+        var correction = proposal.Correction;
         var visit = found.State.Visits.GetValueOrDefault(correction.Step);
         context = context with
         {
@@ -154,13 +217,17 @@ public sealed class CorrectionQueries(
                     $"The suggestion is withdrawn: {suggestion.Words.En}"
                 )
             );
-
-        var seesPrivate = PrivateFields.MaySee(context.Viewer.Person, visit?.By, found.State);
-        return new(
-            FormChanges.Of(correction, found.Drawing, seesPrivate, context),
-            follows,
-            [.. proposal.To.Select(officer => officer.Name)]
-        );
+        var hasMinutes = CasePapers
+            .Of(found.Entries, found.Drawing, context)
+            .Exists(paper => paper.Entry == correction.Entry && !paper.Drawn.List);
+        if (hasMinutes)
+            follows.Add(
+                context.Say(
+                    "Văn bản đã lập ở bước này giữ nguyên và có thêm trang đính chính.",
+                    "The paper of this step stays as it is and gets a correction sheet."
+                )
+            );
+        return follows;
 
         static Text? ResultOf(VoteRecord? vote, Text? words) => vote is null ? words : new(vote.Vi, vote.En);
     }
@@ -176,6 +243,15 @@ public sealed class CorrectionQueries(
         return [.. fields.Where(IsSeen).Select(field => field.Id)];
 
         bool IsSeen(Field field) => (seesPrivate || !field.Private) && field.Fields.All(IsSeen);
+    }
+
+    /// <summary>"Everybody else" only fills the roll when it is sent. Afterwards the roll itself is corrected.</summary>
+    private static HashSet<string> OfferedFields(FoundCase found, SentForm sent, Viewer viewer)
+    {
+        var fields = CorrectableFields(found, sent, viewer);
+        if (fields.Contains(MeetingFields.Roll))
+            fields.Remove(MeetingFields.Rest);
+        return fields;
     }
 
     /// <summary>Returns the case as if the finished work were open again, so that the engine offers its choices. Nothing is stored.</summary>

@@ -13,11 +13,17 @@ namespace Procedures.Api.Host.Endpoints.Cases;
 internal static class CorrectionEndpoints
 {
     /// <param name="Data">the fields that were wrong, with their right values; null empties a field</param>
-    public sealed record StepCorrectionRequest(JsonElement Data, string? Reason);
+    public sealed record StepCorrectionRequest(JsonElement Data, string? Reason)
+    {
+        /// <summary>Reopens the case from the step with these values, or proposes that.</summary>
+        public bool Reopens { get; init; }
+
+        public StepCorrection At(string step) => new(step, Data, Reason) { Reopens = Reopens };
+    }
 
     public sealed record CorrectionAnswerRequest(bool Agrees, string? Reason);
 
-    /// <param name="State">corrected, or proposed when an officer above has to agree</param>
+    /// <param name="State">corrected, reopened, or proposed when an officer above has to agree</param>
     public sealed record StepCorrectionAnswer(string State);
 
     public static void MapCorrections(this RouteGroupBuilder cases)
@@ -71,9 +77,7 @@ internal static class CorrectionEndpoints
         var (preview, refusal) = await corrections.PreviewAsync(
             asking.Viewer,
             IdOf(id),
-            step,
-            body.Data,
-            body.Reason,
+            body.At(step),
             asking.Language
         );
         return refusal is null ? TypedResults.Ok(preview!) : asking.Refuse(refusal);
@@ -87,14 +91,7 @@ internal static class CorrectionEndpoints
         CorrectionCommands corrections
     )
     {
-        var result = await corrections.CorrectAsync(
-            asking.Viewer,
-            IdOf(id),
-            step,
-            body.Data,
-            body.Reason,
-            asking.Idempotency()
-        );
+        var result = await corrections.CorrectAsync(asking.Viewer, IdOf(id), body.At(step), asking.Idempotency());
         return result is RunResult.Done done
             ? TypedResults.Ok(new StepCorrectionAnswer(done.Answer.Outcome!))
             : asking.Refuse(CaseCommands.Result(result).Refusal!);

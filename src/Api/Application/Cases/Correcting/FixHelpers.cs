@@ -1,0 +1,165 @@
+using Procedures.Api.Application.Cases.Talks;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.History;
+using Procedures.Definitions;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Cases.Correcting;
+
+/// <summary>Names the people who can put right what the viewer cannot, and words the request to them.</summary>
+public sealed class FixHelpers(CaseStore cases, TalkQueries talks, Views views)
+{
+    private const int MostNamed = 3;
+
+    /// <summary>A question has a limit of length, and the history has the whole value.</summary>
+    private const int LongestValue = 400;
+
+    /// <summary>For a case that was opened by mistake. Null if the viewer may not see it.</summary>
+    public async Task<FixHelp?> ForDiscardingAsync(Viewer viewer, CaseId id, Language language)
+    {
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return null;
+        var context = views.Context(viewer, language);
+        var why = UndoCommands.RightsOf(found, context).IsDiscardable
+            ? context.Say(
+                "Hồ sơ này do cán bộ tổ chức phụ trách hủy.",
+                "The responsible officer has to discard this case."
+            )
+            : context.Say(
+                "Hồ sơ này không hủy được. Nếu hồ sơ còn mở, đề nghị rút hồ sơ hoặc kết thúc theo quy trình.",
+                "This case cannot be discarded. If it is still open, withdraw it or end it as its procedure says."
+            );
+        var request = context.Say(
+            "Hồ sơ này lập nhầm. Đề nghị đồng chí mở hồ sơ, bấm “Sửa” và hủy hồ sơ.",
+            "This case was opened by mistake. Please open it, click “Correct” and discard it."
+        );
+        return await HelpAsync(found, context, new(why, [], [], request), May, isSecret: false);
+
+        bool May(PersonId person) => UndoRightsOf(person, found, context).MayDiscard;
+    }
+
+    /// <summary>For wrong words on a numbered paper. Null if the viewer sees no such paper.</summary>
+    public async Task<FixHelp?> ForPaperAsync(Viewer viewer, CaseId id, string paperId, Language language)
+    {
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return null;
+        var context = views.Context(viewer, language);
+        var paper = CasePapers.Of(found.Entries, found.Drawing, context).Find(made => made.Id == paperId);
+        if (paper?.Number is null)
+            return null;
+        var help = await ForPapersAsync([new(paper, [])], paper.Step, found, context);
+        return help with { IsOwn = MayCorrect(viewer.Person, paper, found, context) };
+    }
+
+    /// <param name="papers">of one issuer</param>
+    /// <param name="step">where the wrong value was entered</param>
+    internal Task<FixHelp> ForPapersAsync(StatingPaper[] papers, string step, FoundCase found, ViewContext context)
+    {
+        var first = papers[0];
+        var names = string.Join(", ", papers.Select(stating => NameOf(stating.Paper, context)));
+        var why = context.Say($"{names} do nơi ban hành đính chính.", $"{names} is corrected by its issuer.");
+        var request = context.Say(
+            $"Đề nghị đồng chí mở {names}, bấm “Sửa” và ban hành đính chính.\nĐã ghi: {Cut(first.Wrong)}\nSửa thành: {Cut(first.Right)}",
+            $"Please open {names}, click “Correct” and issue a correction.\nIt says: {Cut(first.Wrong)}\nIt should say: {Cut(first.Right)}"
+        );
+        var isSecret = IsSecret(step, found) || papers.Any(stating => IsSecret(stating.Paper.Step, found));
+        return HelpAsync(found, context, new(why, [], [], request), May, isSecret);
+
+        bool May(PersonId person) => papers.All(stating => MayCorrect(person, stating.Paper, found, context));
+    }
+
+    /// <param name="may">whether a person can do what is needed</param>
+    internal Task<FixHelp> ForStepAsync(
+        StepCorrection correction,
+        IEnumerable<FormChange> changes,
+        string why,
+        Func<PersonId, bool> may,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        var name = Words.Step(correction.Step, found.Drawing, context).Name;
+        string[] lines =
+        [
+            context.Say(
+                $"Bước “{name}” có chỗ sai. Đề nghị đồng chí mở hồ sơ và bấm “Sửa” ở bước này.",
+                $"“{name}” has a mistake. Please open the case and click “Correct” at that step."
+            ),
+            .. changes.Select(change => $"{change.Label}: {Cut(change.Was)} → {Cut(change.Now)}"),
+        ];
+        return HelpAsync(
+            found,
+            context,
+            new(why, [], [], string.Join('\n', lines)),
+            may,
+            IsSecret(correction.Step, found)
+        );
+    }
+
+    internal static string NameOf(CasePaper paper, ViewContext context) =>
+        context.Say($"{paper.Drawn.Name.Vi} số {paper.Number}", $"{paper.Drawn.Name.En} no. {paper.Number}");
+
+    internal static bool MayCorrect(PersonId person, CasePaper paper, FoundCase found, ViewContext context) =>
+        found.State.Papers.FindLast(issued => issued.Code == paper.Drawn.Code && issued.Number == paper.Number)
+            is { } numbered
+        && CorrectionRightsOf(person, found, context).MayCorrect(numbered);
+
+    internal static CorrectionRights CorrectionRightsOf(PersonId person, FoundCase found, ViewContext context) =>
+        new(found.State, found.Entries, found.Drawing, context.Organisations, person, context.Today);
+
+    internal static UndoRights UndoRightsOf(PersonId person, FoundCase found, ViewContext context) =>
+        new(found.State, found.Entries, found.Drawing, context.Organisations, person, context.Today);
+
+    private static bool IsSecret(string step, FoundCase found) =>
+        found.Drawing.SecretStepsIn(found.State).Contains(step);
+
+    private static string Cut(string words) => words.Length > LongestValue ? words[..LongestValue] + "…" : words;
+
+    /// <summary>Adds the people to a help that has only its words.</summary>
+    /// <param name="isSecret">the request is about a secret step, which not every reader of the case may know</param>
+    private async Task<FixHelp> HelpAsync(
+        FoundCase found,
+        ViewContext context,
+        FixHelp help,
+        Func<PersonId, bool> may,
+        bool isSecret
+    )
+    {
+        var talk = isSecret ? null : await talks.FindAsync(context.Viewer, found.State.Id, context.Language);
+        var authors = found.Entries.Select(entry => entry.Person?.Value).ToHashSet();
+        var colleagues = (talk?.Colleagues ?? [])
+            .Where(colleague => may(new(colleague.Person)))
+            .OrderBy(colleague => colleague.AwayUntil is not null)
+            .ThenByDescending(colleague => authors.Contains(colleague.Person))
+            .Take(MostNamed)
+            .ToArray();
+        return colleagues.Length > 0
+            ? help with
+            {
+                Colleagues = colleagues,
+            }
+            : help with
+            {
+                Others = [.. OfficialsWho(may, found, context)],
+            };
+    }
+
+    /// <summary>Goes by posts alone, nearest first. So it does not tell who knows a restricted case.</summary>
+    private static IEnumerable<string> OfficialsWho(Func<PersonId, bool> may, FoundCase found, ViewContext context)
+    {
+        var directory = context.Organisations;
+        var own = found.State.Organisation;
+        return directory
+            .AncestorsAt(own, context.Today)
+            .Prepend(own)
+            .SelectMany(place => directory.AllPostsAt(place).OrderBy(post => post.Id))
+            .Where(post => post.Covers(context.Today) && post.Person != context.Viewer.Person && may(post.Person))
+            .DistinctBy(post => post.Person)
+            .Take(MostNamed)
+            .Select(post =>
+                $"{post.Name} ({context.Role(post.Role)}, {directory.NameOf(post.Organisation, context.English)})"
+            );
+    }
+}

@@ -1,0 +1,50 @@
+using Procedures.Api.Application.Cases.Correcting;
+
+namespace Procedures.Api.Portal.Cases.Correcting;
+
+/// <summary>What a page says of each way to put a mistake right.</summary>
+internal static class FixWords
+{
+    public static Text WhatHappens(FixWay way) =>
+        way switch
+        {
+            FixWay.Correct => new(
+                "Nội dung được sửa ngay, không phải làm lại bước nào. Lịch sử giữ bản cũ.",
+                "It is corrected at once, and no step is done again. The history keeps the old version."
+            ),
+            FixWay.Propose => new(
+                "Nội dung được sửa khi cán bộ cấp trên đồng ý, không phải làm lại bước nào.",
+                "It is corrected when an officer above agrees. No step is done again."
+            ),
+            FixWay.TakeBack => new(
+                "Chưa ai xử lý tiếp, nên bước này mở lại ngay với nội dung đã nhập. Đồng chí kiểm tra rồi gửi lại.",
+                "Nobody has acted since, so the step opens again with what you entered. Check it and send it again."
+            ),
+            FixWay.Reopen => new(
+                "Bước này mở lại với nội dung đã nhập và phải gửi lại. Các bước sau nó cũng phải làm lại.",
+                "The step opens again with what was entered, and must be sent again. So must the steps after it."
+            ),
+            _ => new(
+                "Phải làm lại bước này. Khi cán bộ cấp trên đồng ý, bước mở lại với nội dung đã nhập để gửi lại.",
+                "This step has to be done again. When an officer above agrees, it opens with what was entered."
+            ),
+        };
+
+    public static Text Button(FixWay way) =>
+        way switch
+        {
+            FixWay.Correct => new("Xác nhận sửa", "Correct it"),
+            FixWay.TakeBack or FixWay.Reopen => new("Mở lại để sửa", "Open it again"),
+            _ => new("Gửi đề nghị", "Propose it"),
+        };
+
+    /// <summary>The query of the case page that says what was done.</summary>
+    public static string QueryAfter(FixWay way) =>
+        way switch
+        {
+            FixWay.Correct => "tab=content&done=corrected",
+            FixWay.TakeBack => "done=take-back",
+            FixWay.Reopen => "done=reopen-from",
+            _ => "done=proposed",
+        };
+}
