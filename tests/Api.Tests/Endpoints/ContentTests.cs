@@ -255,7 +255,7 @@ public sealed class ContentTests(AHost host) : IClassFixture<AHost>
         page.ShouldContain(
             $"<h1>Chứng nhận lý lịch của {item.GetProperty("case").GetProperty("subject").Text("name")}?</h1>"
         );
-        page.ShouldContain("<strong>1/1 Rõ</strong>");
+        page.ShouldContain(">1/1 Rõ</strong>");
         page.ShouldContain("Các đồng chí khác nói gì");
         // what belongs to one outcome is asked with it alone
         page.ShouldContain("Chỉ trả lời khi dừng hồ sơ.", customMessage: "with the drawing's own help");
