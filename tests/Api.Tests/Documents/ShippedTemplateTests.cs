@@ -1,10 +1,11 @@
 using System.Net;
 using System.Text.RegularExpressions;
+using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using Procedures.Api.Application.Figures.Forms;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.OfficeFiles.Word;
-using Procedures.Own;
 using Procedures.Papers;
 using Procedures.Tests;
 
@@ -28,10 +29,10 @@ public sealed class ShippedTemplateTests
 
     private static readonly IReadOnlyDictionary<string, string> Texts = ToldPapers.Files.Shipped.Templates;
 
-    /// <summary>Prints the lines that a template leaves for handwriting as underscores, so that dots mean a missing value.</summary>
-    private static readonly PaperType Proofs = new PaperPress(
-        new Shipped(Texts.ToDictionary(text => $"templates/{text.Key}.html", text => text.Value.Replace('…', '_')))
-    ).On(OwnLayer.Empty, default);
+    /// <summary>The values that no case needs to have, so a check page may ask for them. A case must know every other merge field.</summary>
+    private static readonly Regex MayBeAsked = new(
+        @"[.:](place|time|begins|ends|taker|nativePlace|birthDate|minutesKeptAt)$"
+    );
 
     internal static readonly Lazy<ILookup<string, ToldPapers.Told>> Printed = new(PrintAll);
 
@@ -52,7 +53,7 @@ public sealed class ShippedTemplateTests
         var papers = ToldPapers.ToTheEnd(scenario).ToList();
         papers.ShouldNotBeEmpty();
 
-        var faults = papers.SelectMany(paper => FaultsIn(Proofs.Print(paper.Template, paper.Writer.Write())));
+        var faults = papers.SelectMany(paper => FaultsIn(FilledIn(paper)));
 
         faults.Distinct().ShouldBeEmpty();
     }
@@ -65,13 +66,14 @@ public sealed class ShippedTemplateTests
             "No scenario prints this template. Add one to its procedure, or to tests/Examples/papers."
         );
 
-        var faults = papers.SelectMany(paper => FaultsIn(Proofs.Print(template, paper.Writer.Write())));
+        var faults = papers.SelectMany(paper => FaultsIn(FilledIn(paper)));
 
         faults.Distinct().ShouldBeEmpty();
     }
 
     [Theory]
     [InlineData("<p>Nơi họp: ……</p>", "an empty merge field")]
+    [InlineData("<p class='pen'>Ngày nhận: ……</p><p>Người giao: ……</p>", "an empty merge field")]
     [InlineData("<p>Ban kiểm phiếu: .</p>", "an empty merge field")]
     [InlineData("<table><tbody> </tbody></table>", "a table or list without rows")]
     [InlineData("<p>Mức not-completed</p>", "a raw code")]
@@ -138,6 +140,19 @@ public sealed class ShippedTemplateTests
         return papers.ToLookup(paper => paper.Template);
     }
 
+    /// <summary>Prints a paper as it is after a clerk has filled in what its check page may ask for.</summary>
+    private static string FilledIn(ToldPapers.Told paper)
+    {
+        var printed = ToldPapers.Press.PrintMarked(paper.Template, paper.Writer.Write());
+        var asked = BlankMarks
+            .In(printed)
+            .Where(place => place.IsBlank && paper.HasCheckPage)
+            .Where(place => place.IsLiteral || MayBeAsked.IsMatch(place.Name));
+        foreach (var place in asked.Reverse())
+            printed = $"{printed[..place.Start]}lời điền thêm{printed[place.End..]}";
+        return BlankMarks.RemoveFrom(printed);
+    }
+
     private static IEnumerable<string> FaultsIn(string html)
     {
         const int Context = 30;
@@ -153,8 +168,21 @@ public sealed class ShippedTemplateTests
 
     private static string LinesOf(string html)
     {
-        var lines = Regex.Replace(html, "</(p|li|td|th|div|h1)>|<br>", "\n").Replace("<span class=\"gap\">", "_");
+        var lines = Regex
+            .Replace(WithPenLinesUnderscored(html), "</(p|li|td|th|div|h1)>|<br>", "\n")
+            .Replace("<span class=\"gap\">", "_");
         return WebUtility.HtmlDecode(Regex.Replace(lines, "<[^>]*>", ""));
+    }
+
+    /// <summary>Dots that are left in the text are a gap.</summary>
+    private static string WithPenLinesUnderscored(string html)
+    {
+        if (!html.Contains("pen", StringComparison.Ordinal))
+            return html;
+        var body = new HtmlParser().ParseDocument(html).Body!;
+        foreach (var text in body.QuerySelectorAll(".pen").SelectMany(forPen => forPen.Descendants<IText>()))
+            text.Data = text.Data.Replace('…', '_');
+        return body.InnerHtml;
     }
 
     private static void KeepToLookAt(List<string> papers, byte[] pdf)

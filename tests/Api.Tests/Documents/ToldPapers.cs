@@ -42,7 +42,11 @@ internal static class ToldPapers
         PaperWriter Writer,
         DateOnly Date,
         OrganisationDirectory Tree
-    );
+    )
+    {
+        /// <summary>False for the letter of an interrupt: nobody is asked for its blanks.</summary>
+        public bool HasCheckPage => All.First(drawing => drawing.Id == Procedure).Nodes.ContainsKey(Step);
+    }
 
     /// <summary>Every paper of every case of the story.</summary>
     public static IReadOnlyList<Told> Of(string procedure, string given, string steps) =>
