@@ -38,7 +38,10 @@ public sealed class BlankTests
     )]
     [InlineData("<p>Kết thúc lúc …… giờ ……. Hết.</p>", "Kết thúc lúc")]
     [InlineData("<p>Đơn vị công tác, chức vụ: ………</p>", "Đơn vị công tác, chức vụ")]
-    [InlineData("<table><thead><tr><th>TT</th><th>Tên</th><th>Nơi đến</th></tr></thead>{{#each rows}}<tr><td>1</td><td>{{name}}</td><td>{{to}}</td></tr>{{/each}}</table>", "Nơi đến: Ba|Nơi đến: Tư")]
+    [InlineData(
+        "<table><thead><tr><th>TT</th><th>Tên</th><th>Nơi đến</th></tr></thead>{{#each rows}}<tr><td>1</td><td>{{name}}</td><td>{{to}}</td></tr>{{/each}}</table>",
+        "Nơi đến: Ba|Nơi đến: Tư"
+    )]
     [InlineData("<p>Nơi nhận: ..........</p>", "Nơi nhận")]
     [InlineData("<p>Có …… tán thành, …… không tán thành.</p>", "Có … tán thành|… không tán thành")]
     [InlineData("<p><strong>4. Kết luận</strong></p>\n<p>…………</p>\n<p>…………</p>", "Kết luận")]

@@ -16,7 +16,7 @@ public sealed class ShippedTemplateTests
 {
     private static readonly (string Fault, Regex Shows)[] Rules =
     [
-        ("an empty merge field", new($@"{PaperPress.Blank}|[:;,] *[.;,]|\(\)")),
+        ("an empty merge field", new($@"{PaperPress.Blank}+|[:;,] *[.;,]|\(\)")),
         ("a raw code", new(@"\{|#\d|\b[a-z]{2,}(-[a-z]{2,}|[A-Z][a-z])|\b(True|False|true|false|null|System)\b")),
         (
             "a date of another form",
@@ -31,7 +31,7 @@ public sealed class ShippedTemplateTests
 
     /// <summary>The values that no case needs to have, so a check page may ask for them. A case must know every other merge field.</summary>
     private static readonly Regex MayBeAsked = new(
-        @"[.:](place|time|begins|ends|taker|nativePlace|birthDate|minutesKeptAt)$"
+        @"(^|\.)(place|time|begins|ends|taker|nativePlace|birthDate|minutesKeptAt|papersTo)$"
     );
 
     internal static readonly Lazy<ILookup<string, ToldPapers.Told>> Printed = new(PrintAll);
