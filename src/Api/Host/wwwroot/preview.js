@@ -43,6 +43,18 @@ function demote(title) {
   title.replaceWith(lower);
 }
 
+/**
+ * The form shows some of the paper's blanks as its own fields. They are not asked for twice.
+ * @param {HTMLFormElement} form
+ * @param {Element} papers
+ */
+function removeBlanksInSight(form, papers) {
+  for (const box of /** @type {NodeListOf<Box>} */ (papers.querySelectorAll('.blanks [name^="fill."]'))) {
+    if (fieldOf(form, box)?.closest('details:not([open])') === null) box.closest('.field')?.remove();
+  }
+  if (!papers.querySelector('.blanks .field')) papers.querySelector('.blanks')?.remove();
+}
+
 async function renew() {
   if (!pane || !form || !wide.matches) return;
   const request = ++asked;
@@ -63,6 +75,7 @@ async function renew() {
     const field = fieldOf(form, box);
     if (field) box.value = field.value.replace(/^……$/, '') || box.placeholder;
   }
+  removeBlanksInSight(form, papers);
   papers.querySelectorAll('h1').forEach(demote);
   pane.replaceChildren(...papers.children);
   pane.toggleAttribute('hidden', pane.childElementCount === 0);

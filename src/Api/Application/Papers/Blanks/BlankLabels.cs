@@ -42,16 +42,18 @@ internal static partial class BlankLabels
             return null;
         var heads = CellsOf(printed[table..row].Split("</tr>", 2)[0]);
         var cells = CellsOf(printed[row..start]);
-        var head = before[table..row].Contains("<thead", StringComparison.Ordinal) ? heads.ElementAtOrDefault(cells.Length - 1) : null;
+        var head = before[table..row].Contains("<thead", StringComparison.Ordinal)
+            ? heads.ElementAtOrDefault(cells.Length - 1)
+            : null;
         return head is null ? null : $"{head}: {cells.FirstOrDefault(HasLetters)}".TrimEnd(':', ' ');
     }
 
-    private static string[] CellsOf(string row) => [.. CellStart().Split(row).Skip(1).Select(cell => TextOf(cell).Trim())];
+    private static string[] CellsOf(string row) =>
+        [.. CellStart().Split(row).Skip(1).Select(cell => TextOf(cell).Trim())];
 
     public static bool HasLetters(string text) => text.Any(char.IsLetter);
 
-    private static string[] LinesOf(string html) =>
-        [.. LineEnd().Split(html).Select(TextOf)];
+    private static string[] LinesOf(string html) => [.. LineEnd().Split(html).Select(TextOf)];
 
     private static string TextOf(string html) => WebUtility.HtmlDecode(Tag().Replace(html, ""));
 
@@ -63,7 +65,8 @@ internal static partial class BlankLabels
 
     private static string[] WordsOf(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
-    private static string Capitalised(string words) => (char.ToUpperInvariant(words[0]) + words[1..]).TrimEnd(':', '.', ',', '…', ' ');
+    private static string Capitalised(string words) =>
+        (char.ToUpperInvariant(words[0]) + words[1..]).TrimEnd(':', '.', ',', '…', ' ');
 
     [GeneratedRegex(@"</?(p|div|li|td|th|h\d|br)\b[^<>]*>", RegexOptions.ExplicitCapture)]
     private static partial Regex LineEnd();
