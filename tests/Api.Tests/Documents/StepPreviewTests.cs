@@ -292,13 +292,20 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
     private async Task<(string Case, Screen Page, string Clerk)> CheckPageOfDecisionAsync(string applicant)
     {
         var id = (await host.OpenAdmissionAsync(applicant)).Text("id");
-        var decision = (await new Robot.Robot(host).DriveAsync(id, until: "decision")).Items("openWorkItems").Single();
-        var clerk = decision.Items("assignees")[0].Text("userName");
-        var page = await host.ScreenAsync(clerk, $"/work-items/{decision.Text("id")}");
+        await SendWithoutNativePlaceAsync(id, "cv");
+        var (page, clerk) = await SendWithoutNativePlaceAsync(id, "decision");
+        return (id, page, clerk);
+    }
+
+    private async Task<(Screen Page, string User)> SendWithoutNativePlaceAsync(string id, string step)
+    {
+        var item = (await new Robot.Robot(host).DriveAsync(id, until: step)).Items("openWorkItems").Single();
+        var user = item.Items("assignees")[0].Text("userName");
+        var page = await host.ScreenAsync(user, $"/work-items/{item.Text("id")}");
         await page.ActAsync("example");
         page.Type("f.nativePlace", "");
         await page.ActAsync("send");
-        return (id, page, clerk);
+        return (page, user);
     }
 
     private async Task<(string Case, string Item)> MeetingAsync(int cell)
