@@ -139,7 +139,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await Assertions.Expect(page.GetByLabel("Ngày").First).ToHaveValueAsync("04/01/2026");
         await page.GotoAsync($"/cases/{id}");
         await Assertions
-            .Expect(page.GetByRole(AriaRole.Link, new() { Name = "Sửa: Nhận đơn xin vào Đảng" }))
+            .Expect(page.GetByRole(AriaRole.Link, new() { Name = "Sửa Nhận đơn xin vào Đảng" }))
             .ToHaveCountAsync(0);
     }
 

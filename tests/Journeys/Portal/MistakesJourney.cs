@@ -49,7 +49,7 @@ public sealed class MistakesJourney(Browser browser)
         await Expect(suggestion).ToBeVisibleAsync();
 
         await Page.GotoAsync($"/cases/{meeting}");
-        await FollowAsync("Sửa: ");
+        await FollowAsync("Sửa Sinh hoạt");
         await Page.GetByLabel("Điểm danh").CheckAsync();
         await PressAsync("Tiếp tục");
         var state = Page.GetByRole(AriaRole.Radiogroup, new() { Name = member.Name, Exact = true });

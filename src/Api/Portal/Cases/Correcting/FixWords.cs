@@ -24,7 +24,7 @@ internal static class FixWords
                 "Bước này mở lại với nội dung đã nhập và phải gửi lại. Các bước sau nó cũng phải làm lại.",
                 "The step opens again with what was entered, and must be sent again. So must the steps after it."
             ),
-            _ => new(
+            FixWay.ProposeReopening or FixWay.Ask => new(
                 "Phải làm lại bước này. Khi cán bộ cấp trên đồng ý, bước mở lại với nội dung đã nhập để gửi lại.",
                 "This step has to be done again. When an officer above agrees, it opens with what was entered."
             ),
@@ -35,7 +35,7 @@ internal static class FixWords
         {
             FixWay.Correct => new("Xác nhận sửa", "Correct it"),
             FixWay.TakeBack or FixWay.Reopen => new("Mở lại để sửa", "Open it again"),
-            _ => new("Gửi đề nghị", "Propose it"),
+            FixWay.Propose or FixWay.ProposeReopening or FixWay.Ask => new("Gửi đề nghị", "Propose it"),
         };
 
     /// <summary>The query of the case page that says what was done.</summary>
@@ -45,6 +45,6 @@ internal static class FixWords
             FixWay.Correct => "tab=content&done=corrected",
             FixWay.TakeBack => "done=take-back",
             FixWay.Reopen => "done=reopen-from",
-            _ => "done=proposed",
+            FixWay.Propose or FixWay.ProposeReopening or FixWay.Ask => "done=proposed",
         };
 }
