@@ -26,7 +26,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     /// <summary>What was wrong with the form that was posted here last.</summary>
     private protected FormErrors PostErrors { get; private set; } = FormErrors.None;
 
-    private const string Again = "again";
+    internal const string Again = "again";
     private IFormCollection? refusedForm;
     private bool hasHandledPost;
     private bool begun,
