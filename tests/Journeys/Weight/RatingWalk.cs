@@ -115,6 +115,12 @@ internal sealed class RatingWalk(Official official, string pictures)
             await fill(thumb);
         await Page.ScreenshotAsync(new() { Path = Path.Combine(pictures, $"rating-{name}.png"), FullPage = true });
         await thumb.TryTapAsync("button[value=send]");
+        if (await Page.Locator(".errors a[href='#f-blanks']").CountAsync() > 0)
+        {
+            foreach (var blank in await Page.Locator(".blanks :is([type=text], textarea)").AllAsync())
+                await thumb.FillAsync(blank, "Lời điền thêm");
+            await thumb.TryTapAsync("button[value=send]");
+        }
         (await Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
         sheets.Add(new(name, weight, [.. thumb.Taps]));
     }
