@@ -3,13 +3,15 @@ using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases.Correcting;
 
 /// <summary>Names the people who can put right what the viewer cannot, and words the request to them.</summary>
-public sealed class FixHelpers(CaseStore cases, TalkQueries talks, Views views)
+public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dryRuns, Views views)
 {
     private const int MostNamed = 3;
 
@@ -135,19 +137,38 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, Views views)
             .ThenByDescending(colleague => authors.Contains(colleague.Person))
             .Take(MostNamed)
             .ToArray();
-        return colleagues.Length > 0
-            ? help with
-            {
-                Colleagues = colleagues,
-            }
-            : help with
-            {
-                Others = [.. OfficialsWho(may, found, context)],
-            };
+        if (colleagues.Length > 0)
+            return help with { Colleagues = colleagues };
+
+        var officials = OfficialsWho(may, found, context).ToList();
+        var isRestricted = found.State.Class.IsNeedToKnow();
+        if (isRestricted)
+            officials = await WhoMayAskToKnowAsync(officials, found.State);
+        return help with
+        {
+            Others = [.. officials.Take(MostNamed).Select(post => NameOf(post, context))],
+            IsRestricted = isRestricted,
+        };
     }
 
+    /// <summary>The others would not find the case.</summary>
+    private async Task<List<Position>> WhoMayAskToKnowAsync(List<Position> officials, CaseState @case)
+    {
+        var admitted = new List<Position>();
+        foreach (var post in officials)
+        {
+            var withoutReason = new AskToKnow(null) { By = new(post.Person, post.Name, post.Role, post.Organisation) };
+            if ((await dryRuns.RefusalOfAsync(@case, withoutReason))?.Code == Refusal.ReasonMissing.Code)
+                admitted.Add(post);
+        }
+        return admitted;
+    }
+
+    private static string NameOf(Position post, ViewContext context) =>
+        $"{post.Name} ({context.Role(post.Role)}, {context.Organisations.NameOf(post.Organisation, context.English)})";
+
     /// <summary>Goes by posts alone, nearest first. So it does not tell who knows a restricted case.</summary>
-    private static IEnumerable<string> OfficialsWho(Func<PersonId, bool> may, FoundCase found, ViewContext context)
+    private static IEnumerable<Position> OfficialsWho(Func<PersonId, bool> may, FoundCase found, ViewContext context)
     {
         var directory = context.Organisations;
         var own = found.State.Organisation;
@@ -156,10 +177,6 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, Views views)
             .Prepend(own)
             .SelectMany(place => directory.AllPostsAt(place).OrderBy(post => post.Id))
             .Where(post => post.Covers(context.Today) && post.Person != context.Viewer.Person && may(post.Person))
-            .DistinctBy(post => post.Person)
-            .Take(MostNamed)
-            .Select(post =>
-                $"{post.Name} ({context.Role(post.Role)}, {directory.NameOf(post.Organisation, context.English)})"
-            );
+            .DistinctBy(post => post.Person);
     }
 }

@@ -50,6 +50,9 @@ public sealed record FixHelp(
     string Request
 )
 {
+    /// <summary>The case is need-to-know, so the others must first ask for access.</summary>
+    public bool IsRestricted { get; init; }
+
     /// <summary>The viewer needs no help after all.</summary>
     public bool IsOwn { get; init; }
 }
