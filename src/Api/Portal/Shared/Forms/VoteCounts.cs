@@ -59,7 +59,8 @@ internal static class VoteCounts
                 data = FormEdits.Put(data, count, Word(before));
         }
         var isByCard = Word(Form) == MemberCard || fields.All(field => field.Id != Form);
-        if (isByCard && IsEmpty(NoOpinion) && Number(For) + Number(Against) == present)
+        // with too many votes, the error must be about their sum and not about this empty count
+        if (isByCard && IsEmpty(NoOpinion) && Number(For) + Number(Against) >= present)
             data = FormEdits.Put(data, NoOpinion, "0");
         return data;
 

@@ -11,7 +11,19 @@ namespace Procedures.Api.Portal.WorkItems.Steps;
 internal static class RollWords
 {
     public static IReadOnlyList<FieldView> In(WorkItemView item, Language language) =>
-        In(item.Form.Fields, item.Sheet, language);
+        In([.. item.Form.Fields.Select(WithTypedVotes)], item.Sheet, language);
+
+    /// <summary>A draft holds the votes of a ballot by grade, and not yet as rows.</summary>
+    private static FieldView WithTypedVotes(FieldView field)
+    {
+        if (field is not { Ballot: { } ballot, Value: { ValueKind: JsonValueKind.Object } votes })
+            return field;
+        var counted = ballot.Grades.Where(grade => Word(votes, grade.Id).Length > 0);
+        return field with
+        {
+            ValueWords = string.Join("; ", counted.Select(grade => $"{grade.Name}: {Word(votes, grade.Id)}")),
+        };
+    }
 
     public static IReadOnlyList<FieldView> In(IReadOnlyList<FieldView> fields, SheetView? sheet, Language language)
     {

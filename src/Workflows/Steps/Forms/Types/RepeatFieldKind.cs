@@ -7,7 +7,9 @@ internal sealed class RepeatFieldKind : FieldKind
     public override Text Name => new("Nhóm lặp lại", "Repeated group");
 
     public override string Print(Field field, JsonElement value, IFieldNames names) =>
-        value.ValueKind == JsonValueKind.Array ? string.Join("; ", value.EnumerateArray().Select(names.Row)) : "";
+        value.ValueKind == JsonValueKind.Array
+            ? string.Join("; ", value.EnumerateArray().Select(names.Row).Where(row => row.Length > 0))
+            : "";
 
     internal override JsonNode? Convert(SentValue sent)
     {
