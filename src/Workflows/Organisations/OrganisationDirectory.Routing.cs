@@ -47,6 +47,14 @@ public sealed partial class OrganisationDirectory
         IReadOnlySet<PersonId>? excluding = null
     ) => Route(role, organisation, on, excluding, restricted: false);
 
+    /// <summary>
+    /// Returns who signs for a post on a day: its holder, or else a deputy in the same organisation; null if nobody can. A substitute does
+    /// the work of an absent holder, but does not have the post, and so does not sign.
+    /// </summary>
+    public Holder? Signer(string role, OrganisationId organisation, DateOnly on) =>
+        Route(role, organisation, on, excluding: null, restricted: true)
+            .FirstOrDefault(holder => holder.How != Holder.OnBehalf && holder.Organisation == organisation);
+
     /// <param name="restricted">the work is need-to-know, so it goes to no substitute and to no administrator</param>
     internal ImmutableArray<Holder> Route(
         string role,

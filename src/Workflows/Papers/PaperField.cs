@@ -45,6 +45,10 @@ internal static class CommonFields
         new("paper.bodyName", new("Tập thể ban hành (Ban thường vụ …)", "The body that issues it"), Paper),
         new("paper.body", new("Ký thay mặt (T/M …)", "In whose name it is signed"), Paper),
         new("paper.post", new("Chức danh người ký", "Post of who signs"), Paper),
+        new("paper.automatic", new("Khi hệ thống tự lập văn bản", "If the system made it automatically"), Paper)
+        {
+            IsAsked = true,
+        },
         new("paper.signer", new("Họ và tên người ký", "Who signs"), Paper),
         new("case.number", new("Số hồ sơ", "Case number"), Case),
         new("case.name", new("Tên hồ sơ", "What the case is called"), Case),

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Papers;
+using Procedures.Running;
 
 namespace Procedures.Api.Tests.Documents;
 
@@ -142,6 +143,30 @@ public sealed class DisciplinePaperTests
 
         new PaperSigner(paper, @case.State, before).WasReplacedAfter(made).ShouldBeFalse();
         new PaperSigner(paper, @case.State, after).WasReplacedAfter(made).ShouldBeTrue();
+    }
+
+    [Fact]
+    public void The_correction_of_a_restricted_paper_is_marked_like_the_paper()
+    {
+        var province = ToldPapers.After("member-discipline/scenarios/10-expelled.json");
+        var (_, decision, writer) = SimulatedPapers
+            .Of(province, ToldPapers.Citations)
+            .Last(made => made.Paper.Drawn.Code == "KL-8");
+        var amendment = new PaperAmendment(decision.Number!, "200", "20", "Gõ nhầm");
+        var correction = decision with { Correction = new(decision, amendment.Reason, Step: null, amendment) };
+
+        Print(MergeFieldRevision.ByIssuer).ShouldContain("HẠN CHẾ");
+        Print(MergeFieldRevision.First).ShouldNotContain("HẠN CHẾ");
+
+        string Print(MergeFieldRevision revision) =>
+            CorrectionSheet.Print(
+                correction,
+                writer.Write(),
+                ToldPapers.Press,
+                definition: null!,
+                context: null!,
+                revision
+            );
     }
 
     [Theory]

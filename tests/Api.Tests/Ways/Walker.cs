@@ -333,6 +333,8 @@ internal sealed class Walker(WalkedOffice office, Log log)
     public async Task ReadCaseAsync(CaseId id)
     {
         var found = await office.ReadAsync(id);
+        // also those that the system made by itself
+        await ReadPapersAsync(found, since: 0);
         var reader = found.Entries.Last(entry => entry.Person is not null).Person!.Value;
         if ((await OpenAsync(reader, $"/cases/{id}?done=completed")).Find(".said.left") is not null)
             return;

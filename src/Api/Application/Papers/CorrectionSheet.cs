@@ -11,6 +11,8 @@ namespace Procedures.Api.Application.Papers;
 internal static class CorrectionSheet
 {
     private const string Name = "correction-sheet";
+    private const string Head = "{{> _head}}";
+    private const string RestrictedHead = "{{> _restricted}}";
     private const string Template = """
         {{> _head}}
         <h1>Đính chính</h1>
@@ -29,12 +31,14 @@ internal static class CorrectionSheet
         """;
 
     /// <param name="words">the merge fields that every paper of the case has</param>
+    /// <param name="revision">the first revision had no mark on the correction of a restricted paper</param>
     public static string Print(
         CasePaper paper,
         Dictionary<string, object?> words,
         PaperType type,
         Definition definition,
-        ViewContext context
+        ViewContext context,
+        MergeFieldRevision revision
     )
     {
         var (original, reason, step, amendment) = paper.Correction!;
@@ -54,6 +58,9 @@ internal static class CorrectionSheet
             })
             .ToList();
         words["reason"] = reason;
-        return type.With(Name, Template).Print(Name, words);
+        var isRestricted =
+            revision > MergeFieldRevision.First && type.Contains(original.Drawn.Template, RestrictedHead);
+        var text = isRestricted ? Template.Replace(Head, RestrictedHead, StringComparison.Ordinal) : Template;
+        return type.With(Name, text).Print(Name, words);
     }
 }

@@ -94,7 +94,10 @@ public sealed class PaperPrinter(
     {
         var (writer, words, type, context, edition, ownWords) = prepared;
         if (paper.Correction is not null)
-            return new(CorrectionSheet.Print(paper, words, type, found.Drawing, context), [], []) { Edition = edition };
+            return new(CorrectionSheet.Print(paper, words, type, found.Drawing, context, writer.Revision), [], [])
+            {
+                Edition = edition,
+            };
         var filled = new FilledPaper(type.PrintMarked(paper.Drawn.Template, words), paper, ownWords);
         return new(
             filled.Html,

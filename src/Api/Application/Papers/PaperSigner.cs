@@ -21,7 +21,10 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
     public bool IsOfFirstRevision { get; init; }
 
     /// <summary>Null: nobody held the post on the paper's day.</summary>
-    public Holder? Holder =>
+    public Holder? Holder => IsOfFirstRevision ? FirstHolder : organisations.Signer(Role, paper.Issuer, paper.Date);
+
+    /// <summary><see cref="Holder"/> in the first revision, where a substitute signed. Never change what it gives.</summary>
+    private Holder? FirstHolder =>
         organisations
             .Holders(Role, paper.Issuer, paper.Date)
             .FirstOrDefault(holder => holder.How != Holder.OnBehalf && holder.Organisation == paper.Issuer);

@@ -279,6 +279,7 @@ public sealed class PaperWriter(
             ("congress", signer.IsOfCongress ? $"Đại hội {Name(paper.Issuer)}".ToUpperInvariant() : null),
             ("issuerName", $"{organ} {committee}".Trim()),
             ("bodyName", $"{signer.Body} {committee}".Trim()),
+            ("automatic", entry.Person is null ? true : null),
             ("post", Signature.Post),
             ("signer", Signature.Name)
         );

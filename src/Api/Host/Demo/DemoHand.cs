@@ -129,6 +129,11 @@ internal sealed class DemoHand(
         JsonElement Finished(JsonObject data)
         {
             DemoBallots.Adjust(data, @case);
+            if (item.Part == Meeting.Convene)
+            {
+                data[MeetingFields.Time] = DemoWords.Hour;
+                data[MeetingFields.Place] = DemoWords.Hall;
+            }
             foreach (var (field, answer) in answers)
                 data[field] = answer?.DeepClone();
             return JsonSerializer.SerializeToElement(data);

@@ -18,6 +18,7 @@ internal static class DemoWords
     ];
 
     public const string Hall = "Nhà văn hóa thôn";
+    public const string Hour = "8 giờ";
 
     private const string SittingTopics =
         "Kế hoạch công tác quý I\nChăm lo Tết cho hộ khó khăn\nKết quả sinh hoạt chi bộ tháng 12";
