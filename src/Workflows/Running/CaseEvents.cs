@@ -366,6 +366,10 @@ public sealed record PaperIssued(IssuedPaper Paper, string Series, int Year) : C
     /// <summary>A lapsed paper of the case that another system had numbered, and that is entered again. This one takes its line in the book.</summary>
     public IssuedPaper? Replaces { get; init; }
 
+    /// <summary>Whether this is a correcting paper of that one.</summary>
+    public bool Corrects(IssuedPaper earlier) =>
+        Amends is { } amends && earlier.Is(Paper.Code, amends.Number, amends.Date);
+
     public override CaseState ApplyTo(CaseState @case) =>
         Amends is not null
             ? @case

@@ -449,7 +449,13 @@ public sealed record IssuedPaper(
     OrganisationId Issuer,
     string Step,
     bool Lapsed = false
-);
+)
+{
+    /// <summary>Whether this paper is meant. A book starts again each year or term, so a number alone may name two papers.</summary>
+    /// <param name="date">null matches any day</param>
+    public bool Is(string code, string number, DateOnly? date) =>
+        Code == code && Number == number && (date is null || Date == date);
+}
 
 /// <summary>A deadline of a step or of a span.</summary>
 public sealed record Deadline

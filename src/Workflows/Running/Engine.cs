@@ -55,6 +55,7 @@ public static class Engine
             AddComment comment => run.Assignment.Comment(comment),
             AskColleague ask => run.Talk.Ask(ask),
             AnswerQuestion answer => run.Talk.Answer(answer),
+            CloseRequest close => run.Talk.Close(close),
             WithdrawQuestion withdraw => run.Talk.Withdraw(withdraw),
             // a span that outlives the case (the time to complain) is recounted too
             RecountDeadlines recount => run.Deadlines.Recount(recount),

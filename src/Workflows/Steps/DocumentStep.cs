@@ -25,6 +25,10 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
     public override Text? Act => new("Ban hành văn bản", "Issue the paper");
     public override string? CompetentAs => Competent && Reroute is not null ? Places.Decider : null;
 
+    /// <summary>The book holds the paper's number and day. Each row of a step with many papers has its own.</summary>
+    internal override ImmutableArray<string> Uncorrectable =>
+        [.. new[] { Document.NumberField, Document.DateField, Document.Rows, EventDate }.OfType<string>()];
+
     public override IEnumerable<Use> Uses => [.. Use.Step("reroute", Reroute), .. Use.Decision("competent", Competent)];
 
     internal override IEnumerable<RecordPath> PaperWords =>

@@ -136,7 +136,7 @@ public abstract partial record HumanStep
     /// <summary>Returns the base of <see cref="Voters"/> when the case has a ballot of its own.</summary>
     internal virtual Votes.VoteBase BaseOfOwnBallot(StepContext context) => context.Base(Voters!);
 
-    /// <summary>Fields that other cases have taken over, and that no correction may change.</summary>
+    /// <summary>Fields that other cases or a book of papers have taken over, and that no correction may change.</summary>
     internal virtual ImmutableArray<string> Uncorrectable => [];
 
     /// <summary>The form starts with what the same body entered for the same day's meeting in another case.</summary>

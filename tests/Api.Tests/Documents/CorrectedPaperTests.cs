@@ -8,6 +8,7 @@ using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;
 using Procedures.Api.Tests.Signing;
+using Procedures.Api.Tests.Ways;
 using Procedures.Tests;
 using static Procedures.Api.Tests.Records.TheRecords;
 using static Procedures.Api.Tests.Signing.TheOffice;
@@ -43,6 +44,89 @@ public sealed class CorrectedPaperTests(SignedFileTests.AHostWithRoots host)
               { "source": { "activity": "raise", "port": "done" }, "target": { "activity": "second", "port": "In" } },
               { "source": { "activity": "second", "port": "done" }, "target": { "activity": "end", "port": "In" } } ] } }
         """;
+
+    /// <summary>Two counts make the same kind of minutes, and a resolution states the votes for in the second.</summary>
+    private const string TwoCounts = """
+        { "id": "two-counts-1", "definitionId": "two-counts", "name": "Hai lần bầu", "version": 1, "isLatest": true, "isPublished": true,
+          "customProperties": { "procedure": { "en": { "name": "Two counts" }, "prefix": "HAI", "subject": "applicant", "class": "B",
+            "start": { "who": [ { "role": "clerk", "of": "grassroots" } ] },
+            "papers": [ { "code": "A", "vi": "Biên bản kiểm phiếu", "en": "Minutes", "of": [ "first", "second" ], "series": "BB/ĐH",
+              "issuer": "grassroots", "template": "paper" } ] } },
+          "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1,
+            "activities": [
+              { "id": "start", "type": "Elsa.Start", "version": 1, "metadata": { "displayText": "Bắt đầu" } },
+              { "id": "first", "type": "Procedures.Task", "version": 1, "metadata": { "displayText": "Bầu cấp ủy" },
+                "who": [ { "role": "clerk", "of": "grassroots" } ], "eventDate": "on",
+                "fields": [ { "id": "on", "type": "date", "vi": "Ngày", "en": "Day" } ] },
+              { "id": "second", "type": "Procedures.Task", "version": 1, "metadata": { "displayText": "Bầu bí thư" },
+                "who": [ { "role": "clerk", "of": "grassroots" } ], "eventDate": "on",
+                "fields": [ { "id": "on", "type": "date", "vi": "Ngày", "en": "Day" },
+                  { "id": "counts", "type": "repeat", "vi": "Phiếu", "en": "Votes", "fields": [
+                    { "id": "member", "type": "member", "vi": "Họ và tên", "en": "Name" },
+                    { "id": "for", "type": "number", "vi": "Đồng ý", "en": "For" },
+                    { "id": "against", "type": "number", "vi": "Không đồng ý", "en": "Against" },
+                    { "id": "blank", "type": "number", "vi": "Phiếu trắng", "en": "Blank" } ] } ] },
+              { "id": "resolution", "type": "Procedures.Document", "version": 1, "metadata": { "displayText": "Nghị quyết" },
+                "who": [ { "role": "clerk", "of": "grassroots" } ],
+                "document": { "code": "NQ", "vi": "Nghị quyết", "en": "Resolution", "series": "NQ/ĐH", "issuer": "grassroots",
+                  "numberField": "number", "dateField": "signedOn", "template": "paper",
+                  "html": "{{> _head}}<h1>Nghị quyết</h1>{{#each second.counts}}<p>{{member}} được {{for}} phiếu.</p>{{/each}}" } },
+              { "id": "end", "type": "Elsa.Finish", "version": 1, "result": "done", "metadata": { "displayText": "Xong" } } ],
+            "connections": [
+              { "source": { "activity": "start", "port": "Done" }, "target": { "activity": "first", "port": "In" } },
+              { "source": { "activity": "first", "port": "done" }, "target": { "activity": "second", "port": "In" } },
+              { "source": { "activity": "second", "port": "done" }, "target": { "activity": "resolution", "port": "In" } },
+              { "source": { "activity": "resolution", "port": "issued" }, "target": { "activity": "end", "port": "In" } } ] } }
+        """;
+
+    [Fact]
+    public async Task Corrections_in_a_new_year_name_the_right_paper_its_step_and_the_changed_cells()
+    {
+        await host.SwitchSigningAsync(on: false);
+        var id = await OpenAsync("two-counts", TwoCounts);
+        var member = (await host.PlainMembersAsync(host.Cell))[0];
+        object[] Counts(int votes) =>
+            [
+                new
+                {
+                    member,
+                    @for = votes,
+                    against = 12 - votes,
+                    blank = 0,
+                },
+            ];
+        await host.SendAsync(id, new { on = "2025-12-31" }).JsonAsync();
+        await host.SendAsync(id, new { on = "2025-12-31", counts = Counts(11) }).JsonAsync();
+        await host.SendAsync(id, new { number = "01-NQ/ĐH", signedOn = "2025-12-31" }).JsonAsync();
+        await host.DoAsync(
+            Clerk,
+            $"/api/cases/{id}/papers/resolution-1/correct",
+            new
+            {
+                wrong = Wrong,
+                right = Right,
+                reason = "Ghi nhầm",
+            }
+        );
+
+        var page = await host.ScreenAsync(Clerk, $"/cases/{id}/correct/second?field=counts");
+        page.Type("f.counts[0].for", "10").ShouldBeTrue();
+        page.Type("f.counts[0].against", "2").ShouldBeTrue();
+        await page.PressMainAsync();
+        await page.PressMainAsync();
+
+        (await host.FrozenTextAsync(id, "resolution-2")).ShouldContain("Số 01-NQ/ĐH");
+        var second = await host.FrozenTextAsync(id, "resolution-3");
+        second.ShouldContain("đính chính Nghị quyết số 01-NQ/ĐH ngày 31/12/2025 như sau");
+        second.ShouldMatch("<td>Bầu bí thư – Phiếu: [^<]*, cột “Đồng ý”</td><td[^>]*>11</td><td[^>]*>10</td>");
+        second.ShouldNotContain("Không đồng ý");
+        var sheet = await host.FrozenTextAsync(id, "second-2");
+        sheet.ShouldContain("Biên bản kiểm phiếu số 03-BB/ĐH ngày 31/12/2025 (Bầu bí thư)");
+        sheet.ShouldContain("cột “Không đồng ý”");
+        sheet.ShouldNotContain("Phiếu trắng");
+        await page.OpenAsync($"/cases/{id}/papers/resolution-1");
+        Screen.Words(page.Main).ShouldNotContain("Nội dung đã được sửa trong hồ sơ");
+    }
 
     [Fact]
     public async Task Every_page_of_the_PDF_has_the_notice_and_the_correction_follows_the_unchanged_text()
@@ -178,8 +262,7 @@ public sealed class CorrectedPaperTests(SignedFileTests.AHostWithRoots host)
         WebUtility.HtmlDecode(await phone.GetAsync(scanned.Headers.Location!.OriginalString)).ShouldContain(Notice);
     }
 
-    /// <returns>the id of a case whose first step was corrected after its second</returns>
-    private async Task<string> CorrectedCaseAsync(string procedure, string drawing)
+    private async Task<string> OpenAsync(string procedure, string drawing)
     {
         await host.Get<DefinitionStore>().ImportAsync(drawing, publish: true);
         var subject = new
@@ -198,7 +281,13 @@ public sealed class CorrectedPaperTests(SignedFileTests.AHostWithRoots host)
                 subject,
             }
         );
-        var id = opened.Text("id");
+        return opened.Text("id");
+    }
+
+    /// <returns>the id of a case whose first step was corrected after its second</returns>
+    private async Task<string> CorrectedCaseAsync(string procedure, string drawing)
+    {
+        var id = await OpenAsync(procedure, drawing);
         await host.SendAsync(id, new { text = Wrong }).JsonAsync();
         await host.SendAsync(id, new { reply = "Đồng ý" }).JsonAsync();
 

@@ -42,7 +42,7 @@ public abstract partial class CorrectionTests
 
         officer.TextOf("h1").ShouldBe("Lò Thị Sớm");
         await page.OpenAsync($"/cases/{id}/talk");
-        Screen.Words(page.Main).ShouldContain("Sửa thành: Họ và tên: Lò Thị Sớm");
+        Screen.Words(page.Main).ShouldContain(" – Họ và tên: Lò Thị Sớm");
         await page.OpenAsync($"/cases/{id}/papers/cell-resolution-1");
         Screen.Words(page.Main).ShouldContain("Nội dung đã được sửa trong hồ sơ");
         await host.ShouldVerifyAsync();
@@ -65,6 +65,70 @@ public abstract partial class CorrectionTests
         Screen.Words(page.Main).ShouldNotContain("Nội dung đã được sửa trong hồ sơ");
         await host.ShouldVerifyAsync();
     }
+
+    [Fact]
+    public async Task A_value_of_a_step_that_issues_a_paper_is_corrected_with_its_correcting_paper()
+    {
+        var id = await AdmissionAsync("Lò Thị Quê", until: "decision");
+        var (clerk, _, _) = (await host.GoOnAsync(id, "decision"))!.Value;
+        await host.SendAsync(id, new { nativePlace = "xã Ia Sai" }).JsonAsync();
+        var choice = await host.ScreenAsync(clerk, $"/cases/{id}/correct/decision");
+        choice.Find("#wrong-number, #wrong-signedOn").ShouldBeNull();
+        Screen.Words(choice.Main).ShouldContain("chỗ trống trên văn bản");
+
+        // the last correction repeats the first
+        foreach (var place in new[] { "xã Ia Đúng", "xã Ia Sai", "xã Ia Đúng" })
+            await (await TypeAsync(clerk, id, "decision", "nativePlace", place)).PressMainAsync();
+
+        var @case = await host.CaseAsync(id);
+        @case.GetProperty("data").GetProperty("decision").Text("nativePlace").ShouldBe("xã Ia Đúng");
+        var papers = @case.Items("papers").Where(paper => paper.Text("step") == "decision");
+        papers.Select(paper => paper.Text("number")).Distinct().Count().ShouldBe(4);
+        (await host.FrozenTextAsync(id, "decision-1")).ShouldContain("xã Ia Sai");
+        (await host.FrozenTextAsync(id, "decision-4")).ShouldMatch("<td>Quê quán</td>.*xã Ia Sai.*xã Ia Đúng");
+        await host.TryAsync(clerk, $"/api/cases/{id}/correct/decision", Correction(new { number = "99-QĐ/ĐU" }))
+            .ProblemAsync(422, "nothing-changed");
+        await host.ShouldVerifyAsync();
+    }
+
+    [Fact]
+    public async Task A_request_leads_to_the_filled_form_and_is_answered_by_the_correcting_paper()
+    {
+        var id = await AdmissionAsync("Lò Thị Chờờ", until: "grassroots-vote");
+        await (await TypeAsync(Province, id, "open-dossier", "fullName", "Lò Thị Xong")).PressMainAsync();
+        var page = await host.ScreenAsync(host.Secretary, $"/cases/{id}/talk");
+
+        await page.FollowAsync("a[href*='/papers/cell-resolution-1/correct']");
+        page.TextOf("#f-wrong")!.ShouldEndWith("Họ và tên: Lò Thị Chờờ");
+        await page.PressMainAsync();
+
+        (await host.FrozenTextAsync(id, "cell-resolution-2")).ShouldContain("Lò Thị Xong");
+        (await StateOfRequestAsync(id, "cell-resolution-1")).ShouldBe("answered");
+        await host.ShouldVerifyAsync();
+    }
+
+    [Fact]
+    public async Task A_typed_request_fills_the_form_too()
+    {
+        var id = await AdmissionAsync("Lò Thị Nhờ", until: "grassroots-vote");
+        var asker = await host.ScreenAsync(Province, $"/cases/{id}/correct?paper=cell-resolution-1");
+        asker.Type("text", "Đề nghị sửa.\r\nĐã ghi: quý I\r\nSửa thành: quý II").ShouldBeTrue();
+        await asker.PressMainAsync();
+
+        var page = await host.ScreenAsync(host.Secretary, $"/cases/{id}/papers/cell-resolution-1/correct");
+        (page.TextOf("#f-wrong"), page.TextOf("#f-right")).ShouldBe(("quý I", "quý II"));
+        page.Type("right", "quý III");
+        page.Type("reason", "Gõ nhầm");
+        await page.PressMainAsync();
+
+        (await StateOfRequestAsync(id, "cell-resolution-1")).ShouldBe("answered");
+    }
+
+    private async Task<string> StateOfRequestAsync(string @case, string paper) =>
+        (await host.GetAsync(Province, $"/api/cases/{@case}/talk"))
+            .Items("questions")
+            .Single(question => question.Text("paper") == paper)
+            .Text("state");
 
     [Fact]
     public async Task Reopening_a_later_step_keeps_the_corrections_of_earlier_steps_and_papers()

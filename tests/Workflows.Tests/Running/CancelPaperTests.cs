@@ -24,6 +24,15 @@ public class CancelPaperTests
     }
 
     [Fact]
+    public void The_same_number_of_another_year_does_not_cancel_it()
+    {
+        var @case = Issued(
+            new Drawn().Document("decide", Decision).Task("send").Finish("done").Lines("decide > send, send > done")
+        );
+        @case.Refuses(Cancelling(@case) with { Date = @case.Today.AddYears(1) }, "already-done");
+    }
+
+    [Fact]
     public void It_takes_a_reason()
     {
         var @case = Issued(

@@ -23,6 +23,7 @@ internal static class CasesRegistration
             .AddSingleton<CorrectionCommands>()
             .AddSingleton<StatingPapers>()
             .AddSingleton<PaperFollowUps>()
+            .AddSingleton<PaperRequests>()
             .AddSingleton<FixHelpers>()
             .AddSingleton<FixPlanner>()
             .AddSingleton<FixCommands>()

@@ -33,8 +33,15 @@ public sealed record CasePaper(
     /// <summary>Its place in the run of numbers of a congress; null for other papers, and for one that the register numbers.</summary>
     public int? InCongress { get; init; }
 
+    /// <summary>A numbered paper is corrected by a paper with a number of its own instead.</summary>
+    internal bool TakesCorrectionSheet => Number is null && !Drawn.List;
+
     /// <summary>The entry that made the paper or, for a correction, the paper that it corrects.</summary>
     internal int FirstEntry => Correction?.Original.FirstEntry ?? Entry;
+
+    /// <summary>Whether this is that numbered paper, and not a correction with the same number from another book.</summary>
+    internal bool Is(IssuedPaper issued) =>
+        Correction is null && Number is not null && issued.Is(Drawn.Code, Number, Date);
 }
 
 /// <summary>What a correcting paper is about: a corrected step, or the wording of an issued paper.</summary>
@@ -95,18 +102,15 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                         );
                         break;
                     case PaperIssued { Amends: { } amendment, Paper: var issuedNow }:
-                        if (
-                            papers.LastOrDefault(paper =>
-                                paper.Drawn.Code == issuedNow.Code && paper.Number == amendment.Number
-                            ) is
-                            { } amended
-                        )
+                        if (AmendedPaper(issuedNow.Code, amendment) is { } amended)
                             AddCorrection(entry, issuedNow.Number, new(amended, amendment.Reason, null, amendment));
                         break;
                     case StepCorrected corrected:
                         if (
                             papers.FirstOrDefault(paper =>
-                                paper.Entry == corrected.Entry && paper.Step == corrected.Step && !paper.Drawn.List
+                                paper.Entry == corrected.Entry
+                                && paper.Step == corrected.Step
+                                && paper.TakesCorrectionSheet
                             ) is
                             { } minutes
                         )
@@ -208,6 +212,14 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
             );
         }
     }
+
+    /// <summary>An amendment without a day was printed as the correction of the latest paper with its number, and stays so.</summary>
+    private CasePaper? AmendedPaper(string code, PaperAmendment amendment) =>
+        papers
+            .Where(paper => paper.Drawn.Code == code && paper.Number == amendment.Number)
+            .LastOrDefault(paper =>
+                amendment.Date is null || (paper.Correction is null && paper.Date == amendment.Date)
+            );
 
     private void AddCorrection(CaseEntry entry, string? number, CorrectedPaper correction)
     {

@@ -29,6 +29,14 @@ internal static class CongressNumbers
                 last = Math.Max(last, PaperNumbers.SerialOf(number));
             else if (TakesNumber(paper))
                 numbered[index] = paper with { InCongress = ++last };
+            else if (paper.Correction is { } correction)
+                numbered[index] = paper with
+                {
+                    Correction = correction with
+                    {
+                        Original = numbered.First(made => made.Id == correction.Original.Id),
+                    },
+                };
         }
         return numbered.ToImmutable();
     }

@@ -8,10 +8,12 @@ namespace Procedures.Api.Application.Papers;
 /// <summary>Prints a paper with and without a correction, to find out whether it states what was wrong.</summary>
 internal sealed class CorrectedPrint(PaperPrinter printer, FoundCase found, Viewer reader)
 {
-    /// <summary>Returns the paper's text without the correction; null if the correction would not change it.</summary>
+    private static readonly string[] LineEnds = ["</p>", "</tr>", "</li>"];
+
+    /// <summary>Returns the lines of the paper that differ; null if the correction would not change it.</summary>
     /// <param name="before">the case before the correction</param>
     /// <param name="effects">what the correction changes in the register</param>
-    public async Task<string?> WrongTextAsync(
+    public async Task<CorrectedWords?> DifferenceAsync(
         CasePaper paper,
         StepCorrected correction,
         CaseState before,
@@ -32,8 +34,18 @@ internal sealed class CorrectedPrint(PaperPrinter printer, FoundCase found, View
         var subject = PaperPrinter.AsOf(found.Entries, paper.Entry).Subject;
         var wrong = await PrintAsync(paper, unchanged, subject);
         var right = await PrintAsync(paper, correction, SubjectCorrections.Apply(subject, effects));
-        return wrong == right ? null : wrong;
+        if (wrong == right)
+            return null;
+        var (wrongLines, rightLines) = (LinesOf(wrong), LinesOf(right));
+        return new(string.Join('\n', wrongLines.Except(rightLines)), string.Join('\n', rightLines.Except(wrongLines)));
     }
+
+    private static string[] LinesOf(string html) =>
+        [
+            .. html.Replace("</td>", " ", StringComparison.Ordinal)
+                .Split(LineEnds, StringSplitOptions.None)
+                .Select(FreePassages.PlainText),
+        ];
 
     private async Task<string> PrintAsync(CasePaper paper, StepCorrected correction, Subject subject)
     {

@@ -41,14 +41,10 @@ internal static class CorrectionSheet
         MergeFieldRevision revision
     )
     {
-        var (original, reason, step, amendment) = paper.Correction!;
-        var number = original.Number is null ? "" : $" số {original.Number}";
-        // everybody who reads the corrected paper also reads this one, so private fields are left out
-        var changes = amendment is null
-            ? FormChanges.Of(step!, definition, seesPrivate: false, context)
-            : [new FormChange("Nội dung", amendment.Wrong, amendment.Right)];
+        var (original, reason, _, _) = paper.Correction!;
+        var changes = ChangesOf(paper.Correction, definition, context, revision);
 
-        words["corrects"] = $"{original.Drawn.Name.Vi}{number} ngày {Written.Date(original.Date)}";
+        words["corrects"] = NameOf(original, definition, revision);
         words["changes"] = changes
             .Select(change => new
             {
@@ -63,4 +59,30 @@ internal static class CorrectionSheet
         var text = isRestricted ? Template.Replace(Head, RestrictedHead, StringComparison.Ordinal) : Template;
         return type.With(Name, text).Print(Name, words);
     }
+
+    /// <summary>A paper that several steps make, such as the minutes of each election, is named with its step.</summary>
+    private static string NameOf(CasePaper original, Definition definition, MergeFieldRevision revision)
+    {
+        var number = original.Number is null ? "" : $" số {original.Number}";
+        var name = $"{original.Drawn.Name.Vi}{number} ngày {Written.Date(original.Date)}";
+        var namesStep = revision > MergeFieldRevision.First && original.Drawn.Of.Length > 1;
+        return namesStep && definition.Nodes.GetValueOrDefault(original.Step) is { } step
+            ? $"{name} ({step.Label.Vi})"
+            : name;
+    }
+
+    /// <summary>Everybody who reads the corrected paper also reads this one, so private fields are left out.</summary>
+    private static IReadOnlyList<FormChange> ChangesOf(
+        CorrectedPaper correction,
+        Definition definition,
+        ViewContext context,
+        MergeFieldRevision revision
+    ) =>
+        (correction.Amendment, revision) switch
+        {
+            (null, MergeFieldRevision.First) => FormChanges.OfWholeRows(correction.Step!, definition, context),
+            (null, _) => FormChanges.Of(correction.Step!, definition, seesPrivate: false, context),
+            ({ } words, MergeFieldRevision.First) => [new(CorrectedWords.Unlabelled, words.Wrong, words.Right)],
+            ({ } words, _) => new CorrectedWords(words.Wrong, words.Right).Rows(),
+        };
 }

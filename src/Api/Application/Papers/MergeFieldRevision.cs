@@ -11,7 +11,9 @@ public enum MergeFieldRevision
     /// <summary>The editions without that file.</summary>
     First = 1,
 
-    /// <summary>Head and signature follow the issuer, a congress numbers its minutes, and a list needs no campaign.</summary>
+    /// <summary>
+    /// Head and signature follow the issuer, a congress numbers its minutes, a list needs no campaign, and a correction names each cell.
+    /// </summary>
     ByIssuer = 2,
 }
 

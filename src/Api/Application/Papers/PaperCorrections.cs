@@ -95,7 +95,7 @@ public sealed class PaperCorrections(
             .SelectMany(change => change.Effects);
         var then = PaperPrinter.AsOf(found.Entries, correctedIn - 1);
         return then.Visits.ContainsKey(step.Step)
-            && await new CorrectedPrint(printer, found, reader).WrongTextAsync(paper, step, then, effects) is not null;
+            && await new CorrectedPrint(printer, found, reader).DifferenceAsync(paper, step, then, effects) is not null;
     }
 
     /// <summary>The cases of a list share one paper, but its correction is issued in only one of them.</summary>

@@ -80,7 +80,20 @@ public sealed class PaperPrinter(
         FoundCase found,
         Viewer reader,
         PaperContent? stored = null
-    ) => Print(paper, found, await PrepareAsync(paper, found, reader, stored));
+    )
+    {
+        var prepared = await PrepareAsync(paper, found, reader, stored);
+        // a correction cites minutes by the number in their head, which no register holds
+        if (
+            paper.Correction is { Original: { Number: null } minutes } correction
+            && prepared.Writer.Revision > MergeFieldRevision.First
+        )
+        {
+            var number = (await PrepareAsync(minutes, found, reader, stored: null)).Writer.Number;
+            paper = paper with { Correction = correction with { Original = minutes with { Number = number } } };
+        }
+        return Print(paper, found, prepared);
+    }
 
     /// <summary>Prints a paper that lists exactly these cases, such as the rows of a sheet that is not sent yet.</summary>
     internal async Task<PaperContent> PrintListAsync(

@@ -112,13 +112,7 @@ public sealed class PaperQueries(
         var rights = CorrectionQueries.RightsOf(found, context);
         return await ReadAsync(new(otherPaper, found, papers), viewer, context) with
         {
-            MayCorrect =
-                otherPaper.Correction is null
-                && found.State.Papers.Any(issued =>
-                    issued.Code == otherPaper.Drawn.Code
-                    && issued.Number == otherPaper.Number
-                    && rights.MayCorrect(issued)
-                ),
+            MayCorrect = found.State.Papers.Any(issued => otherPaper.Is(issued) && rights.MayCorrect(issued)),
             Scans = ScannedPapers.In(found.Entries).On(new(otherPaper.Drawn.Code, otherPaper.Id)),
             MayScan = CaseActsViews.Of(found.State, definition, context).Scan,
         };

@@ -260,6 +260,9 @@ public sealed class PaperWriter(
         return new(signer.Post, signer.Holder is { } holder ? Name(holder.Person) : null);
     }
 
+    /// <summary>The number in the paper's head: from the register, typed at its step, or from the run of a congress.</summary>
+    internal string? Number => paper.Number ?? TypedNumber(Signer.Series) ?? NumberInCongress(Signer.Series);
+
     private Dictionary<string, object?> OfPaper()
     {
         var signer = Signer;
@@ -269,7 +272,7 @@ public sealed class PaperWriter(
         var words = Words(
             ("code", paper.Drawn.Code),
             ("name", paper.Drawn.Name.Vi),
-            ("number", paper.Number ?? TypedNumber(signer.Series) ?? NumberInCongress(signer.Series)),
+            ("number", Number),
             ("series", signer.Series),
             ("date", LongDay(paper.Date)),
             ("place", Head.Place),

@@ -40,7 +40,8 @@ public sealed record UnsummarisedPaper(
     int Serial,
     CaseId Case,
     string Code,
-    string Step
+    string Step,
+    DateOnly Date
 );
 
 /// <summary>Reads registers of papers for lists, in the order of their numbers.</summary>
@@ -56,7 +57,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
     );
     private static readonly Statement ReadUnsummarised = new(
         $"""
-        select p.number, p.case_id, p.code, p.step, p.serial from papers p join {CaseRows.ForSystem} c on c.id = p.case_id and c.{ByClass.Open}
+        select p.number, p.case_id, p.code, p.step, p.serial, p.paper_date from papers p join {CaseRows.ForSystem} c on c.id = p.case_id and c.{ByClass.Open}
         where p.issuer = $1:int and p.series = $2:text and p.book = $3:int and p.serial < $4:int and p.paper is null order by p.serial desc limit $5:int
         """
     );
@@ -108,7 +109,15 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
     ) =>
         await database.ListAsync(
             ReadUnsummarised.With(book.Issuer, book.Series, book.Begins, below, count),
-            row => new UnsummarisedPaper(book, row.Text(0), row.Int(4), row.Case(1), row.Text(2), row.Text(3)),
+            row => new UnsummarisedPaper(
+                book,
+                row.Text(0),
+                row.Int(4),
+                row.Case(1),
+                row.Text(2),
+                row.Text(3),
+                row.Day(5)
+            ),
             cancel
         );
 

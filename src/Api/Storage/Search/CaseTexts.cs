@@ -63,12 +63,7 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
         from issued in entry.Events.OfType<PaperIssued>()
         where frozen.Paper.StartsWith($"{issued.Paper.Code} ", StringComparison.Ordinal)
         where frozen.Paper.EndsWith($" {entry.Number}", StringComparison.Ordinal)
-        where
-            open.Papers.Any(paper =>
-                !paper.Lapsed
-                && paper.Code == issued.Paper.Code
-                && paper.Number == (issued.Amends?.Number ?? issued.Paper.Number)
-            )
+        where open.Papers.Any(paper => !paper.Lapsed && (paper == issued.Paper || issued.Corrects(paper)))
         select issued.Paper.Number;
 
     /// <summary>Whatever was ever entered into a field that any version of the drawing makes private.</summary>

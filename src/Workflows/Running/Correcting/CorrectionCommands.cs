@@ -38,6 +38,8 @@ public sealed record CorrectPaper(string Code, string Number, string? Wrong, str
     /// <summary>The number that another system has given to the correcting paper. Null: it takes the next one of its book.</summary>
     public string? GivenNumber { get; init; }
 
-    public override bool FitsIn(CaseState seen) =>
-        seen.Papers.Any(paper => paper.Code == Code && paper.Number == Number);
+    /// <summary>The paper's day. Null: the latest paper with this number is meant.</summary>
+    public DateOnly? Date { get; init; }
+
+    public override bool FitsIn(CaseState seen) => seen.Papers.Any(paper => paper.Is(Code, Number, Date));
 }

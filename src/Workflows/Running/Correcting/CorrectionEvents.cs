@@ -66,4 +66,8 @@ public sealed record CorrectionDeclined(string Step, string Reason) : CaseEvent
 
 /// <summary>What a correcting paper says of the paper that it corrects.</summary>
 /// <param name="Number">of the corrected paper</param>
-public sealed record PaperAmendment(string Number, string Wrong, string Right, string Reason);
+public sealed record PaperAmendment(string Number, string Wrong, string Right, string Reason)
+{
+    /// <summary>The day of the corrected paper. Null in the entries of earlier releases, which name it by its number alone.</summary>
+    public DateOnly? Date { get; init; }
+}

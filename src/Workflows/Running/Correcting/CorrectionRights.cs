@@ -216,7 +216,7 @@ public sealed class CorrectionRights(
     }
 
     /// <summary>
-    /// Whether the step's form can be corrected. A paper is corrected by another paper instead, and a launch by adjusting its scope.
+    /// Whether the step's form can be corrected. A list belongs to many cases, and a launch is corrected by adjusting its scope.
     /// </summary>
     private bool IsCorrectable(HumanStep step, SentForm sent)
     {
@@ -234,6 +234,6 @@ public sealed class CorrectionRights(
             && !wasRedrawn
             && !isDueAgain
             && sent.Entry.Number > 1
-            && step is { Issues: null, Campaign: null };
+            && step is { Issues: not { List: true }, Campaign: null };
     }
 }

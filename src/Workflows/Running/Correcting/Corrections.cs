@@ -152,9 +152,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
 
     internal Decision CorrectPaper(CorrectPaper correct)
     {
-        var paper = State.Papers.LastOrDefault(issued =>
-            issued.Code == correct.Code && issued.Number == correct.Number
-        );
+        var paper = State.Papers.LastOrDefault(issued => issued.Is(correct.Code, correct.Number, correct.Date));
         RefuseUnless(paper is not null && Rights.MayCorrect(paper), Refusal.NotAllowed);
         var errors = new Errors([]);
         if (TrimOrNull(correct.Wrong) is null)
@@ -185,22 +183,25 @@ internal sealed class Corrections(Run run) : RunPart(run)
             {
                 Term = book.IsOfTerm ? book.Begins : 0,
                 Held = given is not null && Facts.StandingOf(book, number) == NumberStanding.Held,
-                Amends = new(paper.Number, correct.Wrong!.Trim(), correct.Right!.Trim(), correct.Reason!.Trim()),
+                Amends = new(paper.Number, correct.Wrong!.Trim(), correct.Right!.Trim(), correct.Reason!.Trim())
+                {
+                    Date = paper.Date,
+                },
             }
         );
         return Accept(Nothing);
     }
 
-    /// <summary>The correcting paper that has already put these words right. Null: there is none.</summary>
+    /// <summary>The correcting paper that has already put these words right. Null: there is none, or a later one has changed them back.</summary>
     private IssuedPaper? SameCorrection(IssuedPaper paper, CorrectPaper correct)
     {
         var issuedSince = Run.EventsSince(1).OfType<PaperIssued>().Reverse().TakeWhile(issued => issued.Paper != paper);
-        var corrections =
-            from issued in issuedSince
-            where issued.Paper.Code == paper.Code && issued.Amends?.Number == paper.Number
-            where issued.Amends!.Wrong == TrimOrNull(correct.Wrong) && issued.Amends.Right == TrimOrNull(correct.Right)
-            select issued.Paper;
-        return corrections.FirstOrDefault();
+        var (wrong, right) = (TrimOrNull(correct.Wrong), TrimOrNull(correct.Right));
+        return issuedSince
+            .Where(issued => issued.Corrects(paper))
+            .TakeWhile(issued => issued.Amends!.Wrong != right)
+            .FirstOrDefault(issued => issued.Amends!.Wrong == wrong && issued.Amends.Right == right)
+            ?.Paper;
     }
 
     private static HashSet<PersonId> PeopleOf(ImmutableArray<RegisterEffect> effects) =>

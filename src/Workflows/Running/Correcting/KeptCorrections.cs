@@ -15,22 +15,19 @@ public sealed class KeptCorrections
         var earlierPapers = history
             .Where(entry => entry.Number < since)
             .SelectMany(entry => entry.Events.OfType<PaperIssued>())
-            .Select(issued => (issued.Paper.Code, issued.Paper.Number))
-            .ToHashSet();
+            .Select(issued => issued.Paper)
+            .ToList();
         foreach (var entry in history.Where(entry => entry.Number >= since))
         foreach (var @event in entry.Events)
             if (@event is StepCorrected corrected && corrected.Entry < since)
             {
                 entries.Add(entry);
             }
-            else if (
-                @event is PaperIssued { Amends: { } amends } issued
-                && earlierPapers.Contains((issued.Paper.Code, amends.Number))
-            )
+            else if (@event is PaperIssued issued && earlierPapers.Exists(issued.Corrects))
             {
                 papers.Add((entry, issued));
                 // a correcting paper may be corrected in turn
-                earlierPapers.Add((issued.Paper.Code, issued.Paper.Number));
+                earlierPapers.Add(issued.Paper);
             }
             else if (@event is CaseRewound { KeepsCorrections: false } rewound)
             {

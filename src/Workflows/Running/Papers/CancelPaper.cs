@@ -5,8 +5,10 @@ namespace Procedures.Running;
 /// <param name="Number">the paper's number, as stored in the case</param>
 public sealed record CancelPaper(string Code, string Number, string Reason) : Command
 {
-    public override bool FitsIn(CaseState seen) =>
-        seen.Papers.Any(paper => paper.Code == Code && paper.Number == Number);
+    /// <summary>The paper's day. Null: the latest paper with this number is meant.</summary>
+    public DateOnly? Date { get; init; }
+
+    public override bool FitsIn(CaseState seen) => seen.Papers.Any(paper => paper.Is(Code, Number, Date));
 }
 
 /// <summary>Whether an entry has changed nothing but its own case: a boolean.</summary>

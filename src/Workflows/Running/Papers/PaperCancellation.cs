@@ -20,9 +20,7 @@ internal sealed class PaperCancellation(Run run) : RunPart(run)
     internal Decision CancelPaper(CancelPaper cancel)
     {
         RequireReason(cancel.Reason);
-        var paper = State.Papers.LastOrDefault(otherPaper =>
-            otherPaper.Code == cancel.Code && otherPaper.Number == cancel.Number
-        );
+        var paper = State.Papers.LastOrDefault(numbered => numbered.Is(cancel.Code, cancel.Number, cancel.Date));
         RefuseUnless(paper is { Lapsed: false }, Refusal.AlreadyDone);
         RefuseUnless(
             !State.IsClosed

@@ -10,6 +10,9 @@ public sealed record Exchange(QuestionAsked Asked, Instant AskedAt)
 
     public Instant? AnsweredAt { get; init; }
 
+    /// <summary>The name of whoever has answered; null until somebody has.</summary>
+    public string? AnsweredBy { get; init; }
+
     public bool IsWithdrawn { get; init; }
 
     /// <summary>Whether it is neither answered nor withdrawn.</summary>
@@ -27,17 +30,18 @@ public sealed record Exchange(QuestionAsked Asked, Instant AskedAt)
             if (talk is QuestionAsked asked)
                 exchanges[id] = new(asked, entry.At);
             else if (exchanges.TryGetValue(id, out var exchange))
-                exchanges[id] = exchange.After(talk, entry.At);
+                exchanges[id] = exchange.After(talk, entry);
         }
         return [.. exchanges.Values];
     }
 
-    private Exchange After(TalkEvent talk, Instant at) =>
+    private Exchange After(TalkEvent talk, CaseEntry entry) =>
         talk is QuestionAnswered answered
             ? this with
             {
                 Answer = answered.Text,
-                AnsweredAt = at,
+                AnsweredAt = entry.At,
+                AnsweredBy = entry.PersonName,
             }
             : this with
             {

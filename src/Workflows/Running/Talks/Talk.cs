@@ -15,7 +15,7 @@ internal sealed class Talk(Run run) : RunPart(run)
         var text = Required(ask.Text, new("Đề nghị viết câu hỏi.", "Write the question."));
 
         var question = new CaseQuestion(ask.Id, asker, By.Name, ask.Colleague, ask.ColleagueName, ask.Step);
-        var asked = new QuestionAsked(question, text, State.IsClosed);
+        var asked = new QuestionAsked(question, text, State.IsClosed) { Request = ask.Request };
         var isRepeated = Exchange.In(Facts.History()).Any(earlier => Repeats(asked, earlier));
         return isRepeated ? Accept(Nothing) : Run.AcceptOnly(asked);
     }
@@ -30,6 +30,11 @@ internal sealed class Talk(Run run) : RunPart(run)
         RefuseUnless(!exchange.IsWithdrawn, TalkRefusals.Withdrawn);
         return Run.AcceptOnly(new QuestionAnswered(exchange.Question, text));
     }
+
+    internal Decision Close(CloseRequest close) =>
+        Find(close.Question, _ => true) is { IsOpen: true, Asked.Request: not null } exchange
+            ? Run.AcceptOnly(new QuestionAnswered(exchange.Question, "Đã ban hành văn bản đính chính."))
+            : Accept(Nothing);
 
     internal Decision Withdraw(WithdrawQuestion withdraw)
     {

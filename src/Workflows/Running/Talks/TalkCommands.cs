@@ -7,7 +7,17 @@ namespace Procedures.Running;
 /// <param name="Id">a new id, from the host</param>
 /// <param name="Step">the step that the asker holds, if any</param>
 public sealed record AskColleague(string Id, PersonId Colleague, string ColleagueName, string Text, string? Step)
-    : CaseCommand;
+    : CaseCommand
+{
+    /// <summary>As <see cref="QuestionAsked.Request"/>.</summary>
+    public PaperRequest? Request { get; init; }
+}
+
+/// <summary>
+/// Answers a request for a correcting paper, whoever was asked. The host gives it in the act that issues the paper. A request that is no
+/// longer open stays as it is.
+/// </summary>
+public sealed record CloseRequest(string Question) : CaseCommand;
 
 /// <summary>Answers a question once. For anybody but the colleague who was asked, the question does not exist.</summary>
 public sealed record AnswerQuestion(string Question, string Text) : CaseCommand;

@@ -24,9 +24,17 @@ public abstract record TalkEvent(CaseQuestion Question) : CaseEvent
 
 /// <summary>Somebody has asked a colleague about the case.</summary>
 /// <param name="AfterClosing">the case was already closed</param>
-public sealed record QuestionAsked(CaseQuestion Question, string Text, bool AfterClosing) : TalkEvent(Question);
+public sealed record QuestionAsked(CaseQuestion Question, string Text, bool AfterClosing) : TalkEvent(Question)
+{
+    /// <summary>Null unless the colleague is asked to issue a correcting paper.</summary>
+    public PaperRequest? Request { get; init; }
+}
 
-/// <summary>The colleague has answered.</summary>
+/// <summary>What a correcting paper should say. A text is empty if the asker has not given it.</summary>
+/// <param name="Paper">the host's id of the wrong paper</param>
+public sealed record PaperRequest(string Paper, string Wrong, string Right, string Reason);
+
+/// <summary>The colleague has answered, or somebody has issued the correcting paper that was asked for.</summary>
 public sealed record QuestionAnswered(CaseQuestion Question, string Text) : TalkEvent(Question);
 
 /// <summary>The asker needs no answer any more.</summary>

@@ -16,6 +16,7 @@ public sealed class CorrectionCommands(
     CaseStore cases,
     CorrectionQueries queries,
     PaperFollowUps followUps,
+    PaperRequests requests,
     Suggesting suggesting,
     SigningStore signing,
     Views views
@@ -97,26 +98,33 @@ public sealed class CorrectionCommands(
             : new RunResult.NotFound();
 
     /// <param name="paper">the paper's id in URLs</param>
+    /// <param name="question">the request to the viewer that this answers; null: the oldest one for this paper</param>
     public async Task<RunResult> CorrectPaperAsync(
         Viewer viewer,
         CaseId id,
         string paper,
         PaperCorrectionRequest request,
-        Idempotency? idempotency = null
+        Idempotency? idempotency = null,
+        string? question = null
     )
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return new RunResult.NotFound();
         if (PapersOf(found, viewer).FirstOrDefault(issued => issued.Id == paper) is not { Number: { } number } original)
             return new RunResult.Refused(Refusals.NotFound);
+        if (original.Correction is not null)
+            return new RunResult.Refused(Refusal.NotAllowed);
         var command = new CorrectPaper(original.Drawn.Code, number, request.Wrong, request.Right, request.Reason)
         {
             By = ActorOf(viewer, found),
+            Date = original.Date,
             GivenNumber = await signing.IssuesNationallyAsync(original.Issuer)
                 ? Spelling.Figures(request.Number)
                 : null,
         };
-        return await runner.HandleAsync(id, command, idempotency);
+        var shown = await requests.ToViewerAsync(viewer, id, paper, question);
+        var closing = await requests.ClosingAsync(id, paper, command, shown);
+        return await WriteAsync(viewer, found, command, proposal: null, closing, idempotency);
     }
 
     /// <summary>Whether a correction of this paper needs a number from the book of the national system.</summary>
@@ -133,7 +141,7 @@ public sealed class CorrectionCommands(
         var papers = await followUps.StatingAsync(proposal, found, viewer);
         var context = views.Context(viewer, Language.Vietnamese);
         var ofPapers = await followUps.OfAsync(papers, proposal.Correction, found, context);
-        var companions = ofPapers.Select(followUp => followUp.Command).OfType<Command>();
+        var companions = ofPapers.SelectMany(followUp => followUp.Commands);
         return await WriteAsync(viewer, found, command, proposal, companions, idempotency);
     }
 

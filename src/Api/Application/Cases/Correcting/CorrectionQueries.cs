@@ -219,7 +219,7 @@ public sealed class CorrectionQueries(
             );
         var hasMinutes = CasePapers
             .Of(found.Entries, found.Drawing, context)
-            .Exists(paper => paper.Entry == correction.Entry && !paper.Drawn.List);
+            .Exists(paper => paper.Entry == correction.Entry && paper.TakesCorrectionSheet);
         if (hasMinutes)
             follows.Add(
                 context.Say(

@@ -51,25 +51,23 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dr
         var paper = CasePapers.Of(found.Entries, found.Drawing, context).Find(made => made.Id == paperId);
         if (paper?.Number is null)
             return null;
-        var help = await ForPapersAsync([new(paper, [])], paper.Step, found, context);
+        var help = await ForPaperAsync(new StatingPaper(paper, []), paper.Step, found, context);
         return help with { IsOwn = MayCorrect(viewer.Person, paper, found, context) };
     }
 
-    /// <param name="papers">of one issuer</param>
     /// <param name="step">where the wrong value was entered</param>
-    internal Task<FixHelp> ForPapersAsync(StatingPaper[] papers, string step, FoundCase found, ViewContext context)
+    internal Task<FixHelp> ForPaperAsync(StatingPaper stating, string step, FoundCase found, ViewContext context)
     {
-        var first = papers[0];
-        var names = string.Join(", ", papers.Select(stating => NameOf(stating.Paper, context)));
-        var why = context.Say($"{names} do nơi ban hành đính chính.", $"{names} is corrected by its issuer.");
+        var name = NameOf(stating.Paper, context);
+        var why = context.Say($"{name} do nơi ban hành đính chính.", $"{name} is corrected by its issuer.");
         var request = context.Say(
-            $"Đề nghị đồng chí mở {names}, bấm “Sửa” và ban hành đính chính.\nĐã ghi: {Cut(first.Wrong)}\nSửa thành: {Cut(first.Right)}",
-            $"Please open {names}, click “Correct” and issue a correction.\nIt says: {Cut(first.Wrong)}\nIt should say: {Cut(first.Right)}"
+            $"Đề nghị đồng chí ban hành đính chính cho {name}.\nĐã ghi: {Cut(stating.Wrong)}\nSửa thành: {Cut(stating.Right)}",
+            $"Please issue a correction of {name}.\nIt says: {Cut(stating.Wrong)}\nIt should say: {Cut(stating.Right)}"
         );
-        var isSecret = IsSecret(step, found) || papers.Any(stating => IsSecret(stating.Paper.Step, found));
+        var isSecret = IsSecret(step, found) || IsSecret(stating.Paper.Step, found);
         return HelpAsync(found, context, new(why, [], [], request), May, isSecret);
 
-        bool May(PersonId person) => papers.All(stating => MayCorrect(person, stating.Paper, found, context));
+        bool May(PersonId person) => MayCorrect(person, stating.Paper, found, context);
     }
 
     /// <param name="may">whether a person can do what is needed</param>
@@ -104,8 +102,7 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dr
         context.Say($"{paper.Drawn.Name.Vi} số {paper.Number}", $"{paper.Drawn.Name.En} no. {paper.Number}");
 
     internal static bool MayCorrect(PersonId person, CasePaper paper, FoundCase found, ViewContext context) =>
-        found.State.Papers.FindLast(issued => issued.Code == paper.Drawn.Code && issued.Number == paper.Number)
-            is { } numbered
+        found.State.Papers.FindLast(paper.Is) is { } numbered
         && CorrectionRightsOf(person, found, context).MayCorrect(numbered);
 
     internal static CorrectionRights CorrectionRightsOf(PersonId person, FoundCase found, ViewContext context) =>

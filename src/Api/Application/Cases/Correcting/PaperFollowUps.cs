@@ -6,21 +6,26 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases.Correcting;
 
 /// <summary>What happens to a numbered paper when a value that it states is corrected.</summary>
-/// <param name="Command">issues the correcting paper, or asks its issuer to; null if that must be done in person</param>
+/// <param name="Commands">issue the correcting paper, or ask its issuer to; none if that must be done in person</param>
 /// <param name="Words">says so to the viewer</param>
-internal sealed record PaperFollowUp(Command? Command, string Words)
+internal sealed record PaperFollowUp(IReadOnlyList<Command> Commands, string Words)
 {
     /// <summary>Somebody else has to correct the paper.</summary>
     public bool IsOfOthers { get; init; }
 }
 
 /// <summary>Sees to it that no numbered paper is left to disagree with its case unnoticed.</summary>
-public sealed class PaperFollowUps(StatingPapers statingPapers, FixHelpers helpers, SigningStore signing)
+public sealed class PaperFollowUps(
+    StatingPapers statingPapers,
+    FixHelpers helpers,
+    PaperRequests requests,
+    SigningStore signing
+)
 {
     internal Task<List<StatingPaper>> StatingAsync(CorrectionProposed proposal, FoundCase found, Viewer viewer) =>
         statingPapers.OfAsync(proposal, found, viewer);
 
-    /// <summary>The viewer's own papers get their correcting papers. Each other issuer gets one request.</summary>
+    /// <summary>The viewer's own papers get their correcting papers. For each other paper its issuer gets a request.</summary>
     internal async Task<List<PaperFollowUp>> OfAsync(
         IReadOnlyList<StatingPaper> papers,
         StepCorrected correction,
@@ -34,27 +39,38 @@ public sealed class PaperFollowUps(StatingPapers statingPapers, FixHelpers helpe
         );
         var followUps = new List<PaperFollowUp>();
         foreach (var stating in byOwner[true])
-            followUps.Add(await IssueAsync(stating, correction.Reason, by, context));
-        foreach (var ofIssuer in byOwner[false].GroupBy(stating => stating.Paper.Issuer))
-            followUps.Add(await RequestAsync([.. ofIssuer], correction.Step, by, found, context));
+            followUps.Add(await IssueAsync(stating, correction.Reason, by, found, context));
+        foreach (var stating in byOwner[false])
+            followUps.Add(await RequestAsync(stating, correction, by, found, context));
         return followUps;
     }
 
-    private async Task<PaperFollowUp> IssueAsync(StatingPaper stating, string reason, Actor by, ViewContext context)
+    private async Task<PaperFollowUp> IssueAsync(
+        StatingPaper stating,
+        string reason,
+        Actor by,
+        FoundCase found,
+        ViewContext context
+    )
     {
         var paper = stating.Paper;
         var name = FixHelpers.NameOf(paper, context);
         // the national system gives the number, and a private value is worded by hand
         if (stating.Changes.Count == 0 || await signing.IssuesNationallyAsync(paper.Issuer))
             return new(
-                null,
+                [],
                 context.Say(
                     $"{name} đã ghi nội dung này. Sau khi sửa, đồng chí mở văn bản đó và bấm “Sửa” để đính chính.",
                     $"{name} states this. Afterwards, open that paper and click “Correct” to issue its correction."
                 )
             );
+        var correct = new CorrectPaper(paper.Drawn.Code, paper.Number!, stating.Wrong, stating.Right, reason)
+        {
+            By = by,
+            Date = paper.Date,
+        };
         return new(
-            new CorrectPaper(paper.Drawn.Code, paper.Number!, stating.Wrong, stating.Right, reason) { By = by },
+            [correct, .. await requests.ClosingAsync(found.State.Id, paper.Id, correct, shown: null)],
             context.Say(
                 $"Ban hành ngay văn bản đính chính cho {name}, lấy số tiếp theo trong sổ. Đề nghị in và ký.",
                 $"A correction of {name} is issued now, with the next number of the book. Print and sign it."
@@ -63,34 +79,38 @@ public sealed class PaperFollowUps(StatingPapers statingPapers, FixHelpers helpe
     }
 
     private async Task<PaperFollowUp> RequestAsync(
-        StatingPaper[] papers,
-        string step,
+        StatingPaper stating,
+        StepCorrected correction,
         Actor by,
         FoundCase found,
         ViewContext context
     )
     {
-        var names = string.Join(", ", papers.Select(stating => FixHelpers.NameOf(stating.Paper, context)));
-        var help = await helpers.ForPapersAsync(papers, step, found, context);
+        var name = FixHelpers.NameOf(stating.Paper, context);
+        var help = await helpers.ForPaperAsync(stating, correction.Step, found, context);
         if (help.Colleagues is not [var issuer, ..])
         {
             var people = string.Join(
                 ", ",
-                help.Others.DefaultIfEmpty(context.Organisations.NameOf(papers[0].Paper.Issuer))
+                help.Others.DefaultIfEmpty(context.Organisations.NameOf(stating.Paper.Issuer))
             );
             var inPerson = context.Say(
-                $"{names} đã ghi nội dung này. Đề nghị báo trực tiếp để đính chính: {people}.",
-                $"{names} states this. Ask for its correction in person: {people}."
+                $"{name} đã ghi nội dung này. Đề nghị báo trực tiếp để đính chính: {people}.",
+                $"{name} states this. Ask for its correction in person: {people}."
             );
-            return new(null, inPerson) { IsOfOthers = true };
+            return new([], inPerson) { IsOfOthers = true };
         }
 
         var question = Guid.CreateVersion7().ToString("N");
-        var ask = new AskColleague(question, new(issuer.Person), issuer.Name, help.Request, Step: null) { By = by };
+        var ask = new AskColleague(question, new(issuer.Person), issuer.Name, help.Request, Step: null)
+        {
+            By = by,
+            Request = new(stating.Paper.Id, stating.Wrong, stating.Right, correction.Reason),
+        };
         var words = context.Say(
-            $"{names} đã ghi nội dung này. Đồng chí {issuer.Name} sẽ nhận được đề nghị ban hành đính chính.",
-            $"{names} states this. {issuer.Name} will be asked to issue its correction."
+            $"{name} đã ghi nội dung này. Đồng chí {issuer.Name} sẽ nhận được đề nghị ban hành đính chính.",
+            $"{name} states this. {issuer.Name} will be asked to issue its correction."
         );
-        return new(ask, words) { IsOfOthers = true };
+        return new([ask], words) { IsOfOthers = true };
     }
 }

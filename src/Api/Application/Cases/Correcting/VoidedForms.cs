@@ -22,10 +22,8 @@ internal static class VoidedForms
 
         var step = open.Case.Drawing.Step(item.Step);
         var readable = CorrectionQueries.CorrectableFields(open.Case, sent, viewer);
-        // a new paper has its own day
         var typed = step
             .Fields.Where(field => readable.Contains(field.Id) && IsOwnInput(field))
-            .Where(field => step.Issues is null || field.Id != step.EventDate)
             .Select(field => field.Id)
             .ToHashSet();
         var values = sent.Data.EnumerateObject().Where(field => typed.Contains(field.Name));

@@ -10,12 +10,14 @@ namespace Procedures.Api.Application.Cases.Talks;
 public sealed class TalkCommands(TalkQueries talks, WaitingQuestionStore waiting, CaseRunner runner, Views views)
 {
     /// <param name="to">one of the colleagues that the viewer's talk offers</param>
+    /// <param name="request">the correcting paper that the question asks for</param>
     public async Task<Refusal?> AskAsync(
         Viewer viewer,
         CaseId id,
         PersonId? to,
         string? text,
-        Idempotency? idempotency = null
+        Idempotency? idempotency = null,
+        PaperRequest? request = null
     )
     {
         if (await talks.FindAsync(viewer, id, Language.Vietnamese) is not { } talk)
@@ -27,6 +29,7 @@ public sealed class TalkCommands(TalkQueries talks, WaitingQuestionStore waiting
         var ask = new AskColleague(question, new(colleague.Person), colleague.Name, text ?? "", step)
         {
             By = ActorIn(talk, viewer),
+            Request = request,
         };
         return await RunAsync(id, ask, idempotency);
     }

@@ -118,6 +118,8 @@ public sealed class TalkQueries(CaseStore cases, WaitingQuestionStore waiting, A
         {
             Answer = exchange.Answer,
             AnsweredAt = exchange.AnsweredAt?.InVietnam,
+            AnsweredBy = exchange.AnsweredBy == question.ColleagueName ? null : exchange.AnsweredBy,
+            Paper = exchange.Asked.Request?.Paper,
             MayAnswer = exchange.IsOpen && !isMine && isPartnerThere,
             MayWithdraw = exchange.IsOpen && isMine,
         };

@@ -29,6 +29,12 @@ public sealed record QuestionView(
 {
     public string? Answer { get; init; }
     public DateTimeOffset? AnsweredAt { get; init; }
+
+    /// <summary>The name of a third person who has answered a request by issuing its correcting paper.</summary>
+    public string? AnsweredBy { get; init; }
+
+    /// <summary>The id of the paper whose correction is requested; null for an ordinary question.</summary>
+    public string? Paper { get; init; }
     public bool MayAnswer { get; init; }
     public bool MayWithdraw { get; init; }
 }

@@ -205,7 +205,7 @@ public sealed partial class PaperCommands(
                 await cases.DoAsync(
                     viewer,
                     @case,
-                    by => new CancelPaper(issued.Code, issued.Number, reason) { By = by },
+                    by => new CancelPaper(issued.Code, issued.Number, reason) { By = by, Date = issued.PaperDate },
                     _ => true
                 )
             ).Refusal
@@ -232,7 +232,7 @@ public sealed partial class PaperCommands(
         || await cases.CheckAsync(
             viewer,
             @case,
-            by => new CancelPaper(issued.Code, issued.Number, "–") { By = by },
+            by => new CancelPaper(issued.Code, issued.Number, "–") { By = by, Date = issued.PaperDate },
             _ => true
         )
             is null;

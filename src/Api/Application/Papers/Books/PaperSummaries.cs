@@ -67,6 +67,7 @@ public sealed class PaperSummaries(
                 paper.Number == otherPaper.Number
                 && paper.Drawn.Code == otherPaper.Code
                 && paper.Step == otherPaper.Step
+                && paper.Date == otherPaper.Date
             );
         if (
             drawn is null
