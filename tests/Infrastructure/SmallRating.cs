@@ -61,7 +61,7 @@ public static class SmallRating
                   "together": { "sheet": "small-papers", "name": { "vi": "Hồ sơ", "en": "Papers" }, "columns": [ "tasks", "points", "grade" ], "order": "subject.name",
                     "same": [ { "vi": "Tất cả xong đúng hạn", "en": "All in time", "set": { "tasks": { "value": "all" } } } ] },
                   "outcomes": [ { "id": "sent", "vi": "Nộp", "en": "Sent" } ] },
-                { "id": "cell-vote", "type": "Procedures.GradedVote", "metadata": { "displayText": "Bỏ phiếu xếp loại" }, "en": { "displayText": "Ballot" }, "who": {{Secretary}}, {{Body}},
+                { "id": "cell-vote", "type": "Procedures.GradedVote", "metadata": { "displayText": "Bỏ phiếu xếp loại" }, "en": { "displayText": "Ballot" }, "who": {{Secretary}}, {{Body}}, "proposed": "review.grade",
                   "together": { "sheet": "small-sitting", "name": { "vi": "Hội nghị", "en": "Meeting" }, "header": {{Head}}, "order": "subject.name" } },
                 { "id": "decide", "type": "Procedures.GradedVote", "metadata": { "displayText": "Quyết định danh sách" }, "en": { "displayText": "Decide the list" }, "who": {{Secretary}}, {{Body}}, "proposed": "cell-vote.grade",
                   "quota": { "rule": "small.quota", "grade": "excellent", "group": { "value": "thôn" }, "points": "review.points", "votes": "cell-vote" },

@@ -74,6 +74,7 @@ public sealed class GradedSheetTests : IAsyncLifetime
         page.ShouldContain("title=\"còn nhiệm vụ chậm hạn\"");
         var (head, came) = await HeadAsync("cell-vote");
         (string, string)[] votes = [.. await VotesAsync(0, came - 1, 1, 0), .. await VotesAsync(1, null, 1, came - 2)];
+        await OneTapGivesAllVotesAsync(secretary, head, came);
         var withoutTellers = head.Where(input => !input.Item1.StartsWith("f.tellers", StringComparison.Ordinal));
 
         var refused = await SendAsync(secretary, "sitting", [.. withoutTellers, .. votes]);
@@ -173,6 +174,34 @@ public sealed class GradedSheetTests : IAsyncLifetime
         var told = await Task.WhenAll(cases.Select(one => client.GetStringAsync($"/api/cases/{one}/events")));
         told.Select(events => events.Contains("\"quota\"", StringComparison.Ordinal))
             .ShouldBe([true, true, true, true, false]);
+    }
+
+    /// <summary>The button refuses more present than count. It puts a unanimous row right, and leaves a split one.</summary>
+    private async Task OneTapGivesAllVotesAsync(PortalSession secretary, (string, string)[] head, int came)
+    {
+        (string, string)[] rows = [.. await VotesAsync(0, came + 1, 0, 0), .. await VotesAsync(1, null, 2, 1)];
+        var tooMany = head.Select(input => input.Item1 == "f.present" ? (input.Item1, $"{came + 1}") : input);
+        var page = await secretary.GetAsync(Address("sitting"));
+
+        var refused = await secretary.PostAsync(
+            Address("sitting"),
+            page,
+            "together",
+            [("act", "usual-votes"), .. tooMany, .. rows]
+        );
+        var filled = await FollowAsync(
+            secretary,
+            Address("sitting"),
+            await secretary.GetAsync(Address("sitting")),
+            [("act", "usual-votes"), .. head, .. rows]
+        );
+
+        WebUtility
+            .HtmlDecode(await refused.Content.ReadAsStringAsync())
+            .ShouldContain($"Chỉ {came} đồng chí được tính");
+        var sheet = new AngleSharp.Html.Parser.HtmlParser().ParseDocument(filled);
+        sheet.QuerySelector($"[name='f.{items[0]}.votes.excellent']")!.GetAttribute("value").ShouldBe($"{came}");
+        sheet.QuerySelector($"[name='f.{items[1]}.votes.good']")!.GetAttribute("value").ShouldBe("2");
     }
 
     private readonly List<string> items = [];

@@ -26,6 +26,19 @@ function validOf(row) {
   return counts.find((count) => count !== null) ?? null;
 }
 
+/**
+ * Whether the row's ballots can be shared out: their number is known, and no more than those who count.
+ * @param {Element} row
+ */
+function hasPossibleCount(row) {
+  const valid = validOf(row);
+  const base = row.querySelector('[data-base]')?.getAttribute('data-base');
+  return valid !== null && valid <= Number(base ?? valid);
+}
+
+/** @param {Element} row */
+const isSplit = (row) => boxesOf(row).some((box) => box !== usualBoxOf(row) && !/^0?$/.test(box.value.trim()));
+
 /** The boxes in which the user has typed. They no longer follow the other boxes of their row. */
 const typedByHand = new WeakSet();
 
@@ -53,11 +66,11 @@ function followBallots(table) {
     const button = event.target instanceof Element && event.target.closest('[data-usual], [data-usual-votes]');
     if (!button) return;
     const own = button.closest('tr');
-    const empty = (own ? [own] : rows).filter((row) => !isCounted(row));
-    // without the number present the form is posted, and the server asks for that number
-    if (empty.some((row) => validOf(row) === null)) return;
+    const unanimous = (own ? [own] : rows).filter((row) => !isSplit(row));
+    // without a possible number the form is posted, and the server says what is wrong
+    if (!unanimous.every(hasPossibleCount)) return;
     event.preventDefault();
-    empty.forEach(giveRestToUsualGrade);
+    unanimous.forEach(giveRestToUsualGrade);
     table.dispatchEvent(new Event('input', { bubbles: true }));
   });
   table.addEventListener('input', ({ target }) => {

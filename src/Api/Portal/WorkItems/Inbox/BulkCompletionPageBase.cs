@@ -405,7 +405,7 @@ public abstract class BulkCompletionPageBase : PortalPage
             typed = typed.Answered(same);
         if (act is ["day", var field, var day])
             typed = typed.With([(field, day)]);
-        if (act is ["usual-votes", ..])
+        if (act is ["usual-votes", ..] && UsualRows.WrongCount(Sheet!, typed) is null)
             typed = typed.With(UsualRows.Votes(Sheet!, typed, only: act.ElementAtOrDefault(1)));
         if (points.Length == 0)
             return typed;
@@ -443,12 +443,9 @@ public abstract class BulkCompletionPageBase : PortalPage
             Go($"/work-items/{id}");
             return true;
         }
-        if (act is ["usual-votes", ..] && typed.Shared(VoteSheetFields.Present) is null)
+        if (act is ["usual-votes", ..] && UsualRows.WrongCount(Sheet!, typed) is var (count, why))
         {
-            Errors = FormErrors.At(
-                VoteSheetFields.Present,
-                T("Đồng chí ghi số có mặt trước.", "Enter the number present first.")
-            );
+            Errors = FormErrors.At(count, why.In(Language));
             Sheet = typed.Filled();
             return true;
         }

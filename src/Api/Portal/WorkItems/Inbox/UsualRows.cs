@@ -40,7 +40,7 @@ internal static class UsualRows
         where line.Field(column.Id) is not null && typed.Given(line, column.Id) is null
         select (line, column, points);
 
-    /// <summary>The inputs that give all valid votes of a row to its usual grade. Empty while nobody has typed who was present.</summary>
+    /// <summary>The inputs that give all valid votes of a row to its usual grade. A row with votes for another grade stays as it is.</summary>
     /// <param name="only">the key of one line; null: all lines</param>
     public static IEnumerable<(string Path, string Votes)> Votes(
         BulkCompletionView sheet,
@@ -53,16 +53,39 @@ internal static class UsualRows
             if (GradeOf(line) is not { } usual)
                 continue;
             var grades = line.Field(GradedFields.Votes)!.Ballot!.Grades;
-            var isCounted = grades.Any(grade => typed.Given(line, VotesFor(grade)) is not null);
+            var isSplit = grades.Any(grade =>
+                grade.Id != usual.Id && typed.Given(line, VotesFor(grade)) is not (null or "0")
+            );
             var valid = BallotCounts
                 .Select(count => typed.Given(line, count) ?? typed.Shared(count))
                 .OfType<string>()
                 .FirstOrDefault();
-            if (!isCounted && valid is not null)
+            if (!isSplit && valid is not null)
                 yield return (SheetForm.Path(line, VotesFor(usual)), valid);
         }
 
         static string VotesFor(BallotGradeView grade) => FieldPath.Under(GradedFields.Votes, grade.Id);
+    }
+
+    /// <summary>Says which count at the head of the sheet cannot give the rows their votes, and why; null if all can.</summary>
+    public static (string Field, Text Why)? WrongCount(BulkCompletionView sheet, SheetForm typed)
+    {
+        if (typed.Shared(VoteSheetFields.Present) is null)
+            return (VoteSheetFields.Present, new("Đồng chí ghi số có mặt trước.", "Enter the number present first."));
+        var most = OpenLines(sheet).Max(line => line.Field(GradedFields.Votes)?.Ballot?.Base);
+        var wrong = BallotCounts.LastOrDefault(count => typed.Shared(count) is { } number && !IsPossible(number));
+        if (wrong is null || most is null)
+            return null;
+        return (
+            wrong,
+            new(
+                $"Chỉ {most} đồng chí được tính để bỏ phiếu. Đồng chí ghi một số không quá {most}.",
+                $"Only {most} members count for this vote. Enter a number up to {most}."
+            )
+        );
+
+        bool IsPossible(string number) =>
+            int.TryParse(number, CultureInfo.InvariantCulture, out var count) && count >= 0 && count <= most;
     }
 
     private static IEnumerable<FieldView> PointColumns(BulkCompletionView sheet) =>
