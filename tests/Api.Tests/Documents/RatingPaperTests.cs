@@ -111,6 +111,7 @@ public sealed class RatingPaperTests
             .Of("member-rating/scenarios/07-disciplined-in-the-year.json")
             .First(paper => paper.Code == "PXL");
         ballot.Html.ShouldContain("""<td class="shut"></td><td class="shut"></td><td class="shut"></td><td></td>""");
+        ballot.Html.ShouldContain("Không được xếp mức Hoàn thành xuất sắc nhiệm vụ, vì ");
         ballot.Html.ShouldContain("chưa đủ điều kiện theo quy định");
         ballot.Html.ShouldNotContain("kỷ luật");
     }
