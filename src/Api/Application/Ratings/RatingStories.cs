@@ -45,7 +45,7 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
             {
                 // The votes of earlier years can be read in their cases.
                 var votes =
-                    row.Year == noted[0].Year && IsDecided(row, before)
+                    row.Year == noted[0].Year && IsDecided(row, before) && !IsRedone(row, all)
                         ? await VotesAsync(viewer, page, row, language)
                         : [];
                 sentences.AddRange(Describe(row, before, all.Length == 1, votes, context));
@@ -75,6 +75,14 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
         && await cases.CaseAsync(viewer, new CaseId(Guid.Parse(known.Id)), language) is { } @case
             ? [.. @case.Votes.Where(vote => !vote.Lapsed)]
             : [];
+
+    /// <summary>Whether the row's case was reopened afterwards. Its votes of today then belong to a later decision.</summary>
+    private static bool IsRedone(NotedRating row, NotedRating[] all) =>
+        all.SkipWhile(earlier => earlier != row)
+            .Where(later => later.Cause.Split('/')[0] == row.Cause.Split('/')[0])
+            .Any(later =>
+                later.State is not (null or RegisterRecord.UnderReview) || later.DecisionNo != row.DecisionNo
+            );
 
     /// <summary>Whether the row records a new grade. Otherwise it only records the progress of a review.</summary>
     private static bool IsDecided(NotedRating row, NotedRating? before) =>
