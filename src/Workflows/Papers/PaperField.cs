@@ -37,6 +37,11 @@ internal static class CommonFields
         new("paper.name", new("Tên văn bản", "Name"), Paper),
         new("paper.code", new("Mã mẫu trong hồ sơ", "Code in the dossier"), Paper),
         new("paper.series", new("Ký hiệu sau số", "Letters after the number"), Paper),
+        new(
+            "paper.amends",
+            new("Số, ngày của danh sách được sửa đổi", "Number and date of the list that it amends"),
+            Paper
+        ),
         new("paper.issuerName", new("Cơ quan ban hành", "Issued by"), Paper),
         new("paper.issuer", new("Cơ quan ban hành, chữ hoa", "Issued by, in capitals"), Paper),
         new("paper.congress", new("Đại hội ban hành, chữ hoa", "The congress that issues it, in capitals"), Paper),

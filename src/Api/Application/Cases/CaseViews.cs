@@ -193,7 +193,10 @@ internal static class CaseViews
             paper.Step,
             paper.LapsedOn is not null,
             paper.LapsedOn
-        );
+        )
+        {
+            IsList = paper.Drawn.List,
+        };
 
     private static SortedDictionary<string, DateOnly> Dates(CaseState @case, Definition definition)
     {

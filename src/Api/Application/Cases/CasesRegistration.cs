@@ -25,6 +25,7 @@ internal static class CasesRegistration
             .AddSingleton<PaperFollowUps>()
             .AddSingleton<PaperRequests>()
             .AddSingleton<FixHelpers>()
+            .AddSingleton<MeetingCorrections>()
             .AddSingleton<FixPlanner>()
             .AddSingleton<FixCommands>()
             .AddSingleton<TalkQueries>()

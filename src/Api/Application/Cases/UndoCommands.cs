@@ -90,7 +90,7 @@ public sealed class UndoCommands(
         return new UndoPreview(
             NeedsReason: step is not null || RightsOf(found, context).NeedsReason,
             Steps: [.. steps.Select(visit => Words.Step(visit.Key, found.Drawing, context).Name)],
-            Papers: [.. papers.Select(paper => $"{context.Say(paper.Drawn.Name)} {paper.Number}".Trim())],
+            Papers: [.. papers.Select(paper => VoidedPart(paper, context))],
             Register:
             [
                 .. effects
@@ -118,6 +118,14 @@ public sealed class UndoCommands(
     {
         var by = CaseCommands.Actor(context.Viewer, found.State.Organisation, context);
         return step is null ? new Discard(reason) { By = by } : new ReopenFrom(step, reason) { By = by };
+    }
+
+    private static string VoidedPart(CasePaper paper, ViewContext context)
+    {
+        var name = $"{context.Say(paper.Drawn.Name)} {paper.Number}".Trim();
+        return paper.Drawn.List
+            ? context.Say($"{name} (chỉ phần của hồ sơ này)", $"{name} (only this case's row)")
+            : name;
     }
 
     private static IEnumerable<string> Staying(CaseEvent[] voided, ViewContext context)

@@ -106,6 +106,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                             AddCorrection(entry, issuedNow.Number, new(amended, amendment.Reason, null, amendment));
                         break;
                     case StepCorrected corrected:
+                        FollowDay(corrected);
                         if (
                             papers.FirstOrDefault(paper =>
                                 paper.Entry == corrected.Entry
@@ -220,6 +221,16 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
             .LastOrDefault(paper =>
                 amendment.Date is null || (paper.Correction is null && paper.Date == amendment.Date)
             );
+
+    /// <summary>Counting minutes find their rows by their day, so they move with a day that is corrected.</summary>
+    private void FollowDay(StepCorrected corrected)
+    {
+        if (corrected.On is not { } day)
+            return;
+        papers = papers.ConvertAll(paper =>
+            ListMinutes.Are(paper, definition) && paper.Entry == corrected.Entry ? paper with { Date = day } : paper
+        );
+    }
 
     private void AddCorrection(CaseEntry entry, string? number, CorrectedPaper correction)
     {

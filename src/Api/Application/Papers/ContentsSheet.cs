@@ -27,7 +27,11 @@ internal static class ContentsSheet
     private static string Row(int place, PrintedPaperView printed, int page)
     {
         var paper = printed.Paper;
-        var name = paper.Lapsed ? $"{paper.Name} (hết hiệu lực)" : paper.Name;
+        var name = paper.Name;
+        if (printed.PartlyVoid is not null)
+            name += " (hết hiệu lực một phần)";
+        else if (paper.Lapsed)
+            name += " (hết hiệu lực)";
         if (printed.Corrections.Count > 0)
             name += " (đã được đính chính)";
         string?[] cells = [$"{place}", paper.Number, Written.Date(paper.Date), name, paper.Issuer, $"{page}"];

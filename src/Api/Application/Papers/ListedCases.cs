@@ -60,27 +60,37 @@ public sealed class ListedCases(
     }
 
     /// <param name="of">the case in which the paper is printed, as it was at that time</param>
-    /// <param name="unsent">other cases as they will be once a sheet is sent; they replace the stored ones</param>
     public async Task<ImmutableArray<ListedCase>> OnAsync(
         CasePaper paper,
         CaseState of,
         SeenDrawings drawings,
         Viewer viewer,
-        ViewContext context,
-        IReadOnlyCollection<CaseState>? unsent = null
+        ViewContext context
     )
     {
-        var known = (unsent ?? []).Prepend(of).DistinctBy(state => state.Id).ToList();
-        var ids = await CandidatesAsync(paper, of, drawings, context.Organisations);
-        var others = await cases.StatesAsync(viewer.ForReads(), [.. ids.Except(known.Select(state => state.Id))]);
+        var others = await OthersAsync(paper, of, drawings, viewer, context);
         var rows = others
-            .Values.Concat(known)
+            .Append(of)
             .SelectMany(state =>
                 drawings.Find(state.DefinitionVersion) is { } drawing
                     ? StepsOn(paper, state, drawing).Select(step => new ListedCase(state, drawing, step))
                     : []
             );
         return InOrder(rows, paper.Date, context.Organisations);
+    }
+
+    /// <summary>Returns the other cases that may be on the paper, or may have been on it.</summary>
+    internal async Task<IEnumerable<CaseState>> OthersAsync(
+        CasePaper paper,
+        CaseState of,
+        SeenDrawings drawings,
+        Viewer viewer,
+        ViewContext context
+    )
+    {
+        var ids = await CandidatesAsync(paper, of, drawings, context.Organisations);
+        var others = await cases.StatesAsync(viewer.ForReads(), [.. ids.Except([of.Id])]);
+        return others.Values;
     }
 
     private async Task<List<CaseId>> CandidatesAsync(

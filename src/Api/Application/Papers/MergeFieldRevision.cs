@@ -13,6 +13,7 @@ public enum MergeFieldRevision
 
     /// <summary>
     /// Head and signature follow the issuer, a congress numbers its minutes, a list needs no campaign, and a correction names each cell.
+    /// Counting minutes take their head from all their rows.
     /// </summary>
     ByIssuer = 2,
 }

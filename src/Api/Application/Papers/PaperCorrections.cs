@@ -121,7 +121,7 @@ public sealed class PaperCorrections(
         return others;
     }
 
-    private static bool IsSameList(CasePaper first, CasePaper second) =>
+    internal static bool IsSameList(CasePaper first, CasePaper second) =>
         first.Drawn.Code == second.Drawn.Code
         && first.Issuer == second.Issuer
         && first.Number == second.Number

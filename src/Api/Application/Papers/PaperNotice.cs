@@ -10,7 +10,9 @@ namespace Procedures.Api.Application.Papers;
 internal sealed record PaperFate(
     string? RevokedBy,
     IReadOnlyList<PaperView> Corrections,
-    IReadOnlyList<DateOnly> CorrectedOn
+    IReadOnlyList<DateOnly> CorrectedOn,
+    IReadOnlyList<VoidRow> VoidRows,
+    IReadOnlyList<MinutesChange> Changes
 );
 
 /// <summary>
@@ -44,7 +46,9 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
     /// <summary>Returns every notice of a paper. A new kind of notice is added here.</summary>
     internal static IEnumerable<PaperNotice> On(CasePaper paper, PaperContent content, PaperFate fate)
     {
-        if (paper.LapsedOn is { } day)
+        if (fate.VoidRows.Count > 0)
+            yield return PartlyVoid(fate.VoidRows);
+        else if (paper.LapsedOn is { } day)
             yield return new(
                 new Text($"Hết hiệu lực từ ngày {Written.Date(day)}", $"Not in force since {Written.Date(day)}")
             );
@@ -56,7 +60,47 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
             yield return Corrected(fate.Corrections);
         if (fate.CorrectedOn.Count > 0)
             yield return Outdated(fate.CorrectedOn);
+        if (fate.Changes.Count > 0)
+            yield return Changed(fate.Changes);
     }
+
+    internal static PaperNotice PartlyVoid(IReadOnlyList<VoidRow> rows) =>
+        new(
+            new("Hết hiệu lực một phần", "Partly no longer in force"),
+            Joined([.. rows.Select(SentenceOf), new("Các phần khác vẫn có hiệu lực.", "The rest stays in force.")])
+        );
+
+    private static Text SentenceOf(VoidRow row)
+    {
+        var since = Written.Date(row.Since);
+        var instead = row.ReplacedBy is { } paper
+            ? new Text(
+                $", được thay bằng văn bản số {paper.Number} ngày {Written.Date(paper.Date)}",
+                $"; no. {paper.Number} of {Written.Date(paper.Date)} replaces it"
+            )
+            : new Text("", "");
+        return new(
+            $"Phần về {row.Name} hết hiệu lực từ ngày {since}{instead.Vi}.",
+            $"The row of {row.Name} has not been in force since {since}{instead.En}."
+        );
+    }
+
+    private static PaperNotice Changed(IReadOnlyList<MinutesChange> changes) =>
+        new(new("Biên bản đã được sửa", "These minutes were corrected"), Joined([.. changes.Select(SentenceOf)]));
+
+    private static Text SentenceOf(MinutesChange corrected)
+    {
+        var (label, was, now) = corrected.Change;
+        var what = corrected.Row is null ? label : $"{label} ({corrected.Row})";
+        var day = Written.Date(corrected.On);
+        return new($"{what}: “{was}” sửa thành “{now}” ngày {day}.", $"{what}: “{was}” became “{now}” on {day}.");
+    }
+
+    private static Text Joined(Text[] sentences) =>
+        new(
+            string.Join(' ', sentences.Select(sentence => sentence.Vi)),
+            string.Join(' ', sentences.Select(sentence => sentence.En))
+        );
 
     private static PaperNotice Outdated(IReadOnlyList<DateOnly> correctedOn)
     {

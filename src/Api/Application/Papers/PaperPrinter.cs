@@ -200,9 +200,21 @@ public sealed class PaperPrinter(
             Members = people,
         };
 
+        var areMinutes = ListMinutes.Are(paper, definition);
+        // the other rows of such minutes have their corrections, so the own row gets them too
+        if (areMinutes)
+            state = MinutesCorrections
+                .In(found, paper.Step, paper.Entry)
+                .Aggregate(state, (corrected, later) => later.Correction.ApplyTo(corrected));
         var rows = paper.Drawn.List
             ? draftRows ?? await listed.OnAsync(paper, state, found.Drawings, reader, context)
             : [];
+        if (areMinutes)
+        {
+            var named = rows.SelectMany(row => PaperWriter.PeopleIn(paper, row.State, row.Drawing, then.Directory));
+            people = await members.NamesAsync([.. named.Union(people.Keys)], made.At);
+            context = context with { Members = people };
+        }
         var printsQuotas = paper.Drawn.List && type.Contains(paper.Drawn.Template, "{{#each quotas}}");
         // today's engine may need rule values that an earlier edition lacks
         var forEngine = entered with { Competence = then.Competence };
@@ -211,6 +223,9 @@ public sealed class PaperPrinter(
             Comments = PaperWriter.CommentsIn(found.Entries, paper.Entry),
             Askings = WrittenAsking.In(found.Entries, paper.Entry),
             Revision = await editions.RevisionOfAsync(number),
+            Amended = paper.Drawn.List
+                ? VoidRows.AmendedBy(paper, CasePapers.Of(found.Entries, definition, context), rows)
+                : null,
             Competence = await dryRuns.CompetenceOfPaperAsync(state, paper.Date, forEngine),
             List = [.. rows.Select(RowOf)],
             Missing = paper.Drawn.List ? await listed.WithoutAsync(paper, state, found.Drawings, reader, context) : [],

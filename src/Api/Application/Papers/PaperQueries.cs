@@ -1,12 +1,11 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Pdf;
 using Procedures.Api.OfficeFiles.Word;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Projecting;
 using Procedures.Definitions;
 using Procedures.Papers;
@@ -43,6 +42,10 @@ public sealed record PrintedPaperView(
 
     public IReadOnlyList<PaperNotice> Notices { get; init; } = [];
 
+    /// <summary>The notice of a list that stays in force except for some rows; null for any other paper.</summary>
+    [JsonIgnore]
+    public PaperNotice? PartlyVoid { get; init; }
+
     /// <summary>The signs that a PDF cannot print. Only a preview has them, because they can be replaced only before the issue.</summary>
     public IReadOnlyList<MissingSign> MissingSigns { get; init; } = [];
 
@@ -70,11 +73,11 @@ public sealed record GroundView(string Words, string? Rule, bool Cited);
 /// </summary>
 public sealed class PaperQueries(
     CaseStore cases,
-    IDatabase database,
     Views views,
     PaperPrinter printer,
     FrozenPapers frozen,
     PaperCorrections corrections,
+    PaperFates fates,
     PaperCodes codes
 )
 {
@@ -138,22 +141,14 @@ public sealed class PaperQueries(
         foreach (var correction in await corrections.OfAsync(wanted, viewer, context))
             sheets.Add(await ReadAsync(correction, viewer, context));
         var content = await frozen.ReadAsync(paper, found, viewer);
-        var fate = new PaperFate(
-            RevokedBy: await RevokedByAsync(paper),
-            Corrections: [.. sheets.Select(sheet => sheet.Paper)],
-            CorrectedOn: await corrections.DaysWithoutSheetAsync(wanted, viewer)
-        );
+        var fate = await fates.OfAsync(wanted, [.. sheets.Select(sheet => sheet.Paper)], context);
         return View(paper, content, found, context) with
         {
             Corrections = sheets,
             Notices = [.. PaperNotice.On(paper, content, fate)],
+            PartlyVoid = fate.VoidRows.Count > 0 ? PaperNotice.PartlyVoid(fate.VoidRows) : null,
         };
     }
-
-    private async Task<string?> RevokedByAsync(CasePaper paper) =>
-        paper.Number is { } number
-            ? await PaperLedgerStore.RevokedByAsync(database, paper.Issuer, paper.Drawn.Code, number, paper.Date)
-            : null;
 
     internal PrintedPaperView View(CasePaper paper, PaperContent content, FoundCase found, ViewContext context)
     {

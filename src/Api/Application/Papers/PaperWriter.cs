@@ -43,6 +43,9 @@ public sealed class PaperWriter(
     /// <summary>The rows of a paper that lists many cases.</summary>
     public IReadOnlyList<Dictionary<string, object?>> List { get; init; } = [];
 
+    /// <summary>The earlier list whose void rows this one replaces.</summary>
+    public CasePaper? Amended { get; init; }
+
     /// <summary>The subjects that have no row on the paper, with the reasons.</summary>
     public IReadOnlyList<(string Name, string Reason)> Missing { get; init; } = [];
 
@@ -79,6 +82,8 @@ public sealed class PaperWriter(
             root[step] = words;
         }
         var own = root.GetValueOrDefault(paper.Step) as Dictionary<string, object?> ?? [];
+        if (List.Count > 0 && Revision != MergeFieldRevision.First && ListMinutes.Are(paper, definition))
+            own = new ListMinutes(List).Head();
         if (
             entry.Events.OfType<WorkItemCompleted>().FirstOrDefault(done => done.Step == paper.Step) is
             { Comment: { Length: > 0 } comment }
@@ -274,6 +279,7 @@ public sealed class PaperWriter(
             ("name", paper.Drawn.Name.Vi),
             ("number", Number),
             ("series", signer.Series),
+            ("amends", Amended is null ? null : $"số {Amended.Number}, ngày {Day(Amended.Date)}"),
             ("date", LongDay(paper.Date)),
             ("place", Head.Place),
             ("above", (organ is null ? above : committee)?.ToUpperInvariant()),

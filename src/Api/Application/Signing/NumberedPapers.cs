@@ -51,7 +51,7 @@ public sealed class NumberedPapers(
 
         var wholeCase = (await cases.FindAsync(ReadScope.ForSystem, id))!;
         var readsAll = printed.Html == (await frozen.ReadAsync(paper, wholeCase, views.ProvinceReader())).Html;
-        var ended = await EndedAsync(paper);
+        var ended = await EndedAsync(paper, printed.PartlyVoid);
         // a file from the national system is the original, and gets no further signature
         var nationalKey = NationalFiles.KeyOf(digests, paper.Issuer, paper.Drawn.Code, paper.Number!, paper.Date);
         var isNational = await SignedFileStore.AnyAsync(database, nationalKey);
@@ -80,13 +80,14 @@ public sealed class NumberedPapers(
             .Of(seen.Entries, seen.Drawing, views.Context(viewer, Language.Vietnamese))
             .Find(paper => paper.Number is not null && (paper.Id == paperId || paper.Earlier == paperId));
 
-    private async Task<Text?> EndedAsync(CasePaper paper)
+    private async Task<Text?> EndedAsync(CasePaper paper, PaperNotice? partlyVoid)
     {
         if (paper.LapsedOn is { } day)
-            return new(
-                $"Văn bản hết hiệu lực từ ngày {Written.Date(day)}.",
-                $"The paper has not been in force since {Written.Date(day)}."
-            );
+            return partlyVoid?.Detail
+                ?? new(
+                    $"Văn bản hết hiệu lực từ ngày {Written.Date(day)}.",
+                    $"The paper has not been in force since {Written.Date(day)}."
+                );
         if (
             await PaperLedgerStore.RevokedByAsync(
                 database,

@@ -115,6 +115,10 @@ public sealed record PaperView(
     DateOnly? LapsedOn = null
 )
 {
+    /// <summary>It may list other cases too, for which it can stay in force.</summary>
+    [JsonIgnore]
+    public bool IsList { get; init; }
+
     /// <summary>Photos and scans of it, as it was signed; null: there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ScanView>? Scans { get; init; }

@@ -168,7 +168,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
 
     /// <summary>The votes of a grade are read by its id; the rule says which there are.</summary>
     internal override IEnumerable<RecordPath> PaperWords =>
-        [.. base.PaperWords, MinutesPaths.Tally, MinutesPaths.Removal];
+        [.. base.PaperWords, MinutesPaths.Tally, MinutesPaths.Removal, .. MinutesPaths.OfList];
 
     public override ImmutableArray<RecordPath> Paths =>
         [.. Found, new("votes.*", RecordPath.Number, new("Số phiếu của một mức", "Votes of a grade"))];

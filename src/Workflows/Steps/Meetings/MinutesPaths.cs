@@ -33,6 +33,27 @@ internal static class MinutesPaths
         new("Khi hình thức đạt phiếu là cách chức", "If the ballot gave removal from post")
     );
 
+    /// <summary>Only minutes that list many cases fill them.</summary>
+    public static readonly ImmutableArray<RecordPath> OfList =
+    [
+        new("minutes.exceptions", RecordPath.Rows, new("Các dòng có người làm thay", "Rows with a stand-in"))
+        {
+            Columns =
+            [
+                new("name", RecordPath.Text, new("Người được xét", "Whose row")),
+                new("words", RecordPath.Text, new("Điều khác với cả cuộc họp", "What differs from the meeting")),
+            ],
+        },
+        new("minutes.signers", RecordPath.Rows, new("Người ký ngoài chủ trì, thư ký", "Who else signs the minutes"))
+        {
+            Columns =
+            [
+                new("duty", RecordPath.Text, new("Nhiệm vụ", "Duty")),
+                new("name", RecordPath.Text, new("Họ và tên", "Name")),
+            ],
+        },
+    ];
+
     public static readonly ImmutableArray<RecordPath> OfElection =
     [
         new("minutes.chair", RecordPath.Text, new("Người chủ trì buổi bầu cử", "Chair of the meeting that elects")),

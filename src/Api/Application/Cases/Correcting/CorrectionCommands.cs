@@ -37,7 +37,19 @@ public sealed class CorrectionCommands(
         var (proposal, refusal) = await TryAsync(viewer, found, correction);
         if ((refusal ?? await RefusalOfPapersAsync(proposal, found, viewer)) is { } refused)
             return (null, refused);
-        return (await queries.PreviewAsync(proposal!, found, views.Context(viewer, language)), null);
+        return (await PreviewAsync(proposal!, found, views.Context(viewer, language)), null);
+    }
+
+    /// <summary>Says what follows in the case, and in the other cases of its meeting.</summary>
+    internal async Task<CorrectionPreview> PreviewAsync(
+        CorrectionProposed proposal,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        var preview = await queries.PreviewAsync(proposal, found, context);
+        var ofMeeting = await followUps.OfMeetingAsync(proposal, found, context);
+        return preview with { Follows = [.. preview.Follows, .. ofMeeting.Words] };
     }
 
     /// <summary>The answer's outcome is "corrected", "reopened", or "proposed" when an officer above has to agree.</summary>
@@ -156,14 +168,18 @@ public sealed class CorrectionCommands(
     )
     {
         var id = found.State.Id;
+        var context = views.Context(viewer, Language.Vietnamese);
+        var ofMeeting = proposal is { To.IsEmpty: true }
+            ? await followUps.OfMeetingAsync(proposal, found, context)
+            : null;
         var (result, _) = await runner.HandleWithAsync(
             id,
             command,
-            [.. companions.Select(next => (id, next))],
+            [.. companions.Select(next => (id, next)), .. ofMeeting?.Commands ?? []],
             idempotency
         );
         if (result is RunResult.Done && proposal is not null)
-            await suggesting.DropGroundlessAsync(proposal.Effects, views.Context(viewer, Language.Vietnamese).Now);
+            await suggesting.DropGroundlessAsync(proposal.Effects, context.Now);
         return result;
     }
 

@@ -33,7 +33,7 @@ public sealed class FixPlanner(
             ? await PlanAsync(correction, found, views.Context(viewer, language))
             : (null, Refusal.NoSuchCase);
 
-    /// <summary>Says what happens to numbered papers if the viewer agrees to the proposal that waits at a step.</summary>
+    /// <summary>Says what happens to minutes and numbered papers if the viewer agrees to the proposal that waits at a step.</summary>
     public async Task<IReadOnlyList<string>> PapersOnAgreeingAsync(
         Viewer viewer,
         CaseId id,
@@ -48,7 +48,8 @@ public sealed class FixPlanner(
             return [];
         var papers = await followUps.StatingAsync(agreed, found, viewer);
         var ofPapers = await followUps.OfAsync(papers, agreed.Correction, found, context);
-        return [.. ofPapers.Select(followUp => followUp.Words)];
+        var ofMeeting = await followUps.OfMeetingAsync(agreed, found, context);
+        return [.. ofMeeting.Words, .. ofPapers.Select(followUp => followUp.Words)];
     }
 
     internal async Task<(FixPlan? Plan, Refusal? Refusal)> PlanAsync(
@@ -92,7 +93,7 @@ public sealed class FixPlanner(
         ViewContext context
     )
     {
-        var preview = await queries.PreviewAsync(proposal, found, context);
+        var preview = await corrections.PreviewAsync(proposal, found, context);
         var papers = await followUps.StatingAsync(proposal, found, context.Viewer);
         if (!proposal.To.IsEmpty)
         {

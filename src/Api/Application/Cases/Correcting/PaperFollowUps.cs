@@ -14,9 +14,10 @@ internal sealed record PaperFollowUp(IReadOnlyList<Command> Commands, string Wor
     public bool IsOfOthers { get; init; }
 }
 
-/// <summary>Sees to it that no numbered paper is left to disagree with its case unnoticed.</summary>
+/// <summary>Sees to it that no numbered paper, and no minutes of many cases, are left to disagree with a case unnoticed.</summary>
 public sealed class PaperFollowUps(
     StatingPapers statingPapers,
+    MeetingCorrections meetings,
     FixHelpers helpers,
     PaperRequests requests,
     SigningStore signing
@@ -24,6 +25,9 @@ public sealed class PaperFollowUps(
 {
     internal Task<List<StatingPaper>> StatingAsync(CorrectionProposed proposal, FoundCase found, Viewer viewer) =>
         statingPapers.OfAsync(proposal, found, viewer);
+
+    internal Task<MeetingFollowUp> OfMeetingAsync(CorrectionProposed proposal, FoundCase found, ViewContext context) =>
+        meetings.OfAsync(proposal, found, context);
 
     /// <summary>The viewer's own papers get their correcting papers. For each other paper its issuer gets a request.</summary>
     internal async Task<List<PaperFollowUp>> OfAsync(

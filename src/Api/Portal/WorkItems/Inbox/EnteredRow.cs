@@ -19,14 +19,29 @@ internal static class EnteredRow
                     .Where(words => !string.IsNullOrEmpty(words))
             );
 
-    public static IReadOnlyList<FieldView> Head(WorkItemView item) =>
-        [
-            .. (item.ToConfirm?.Sheet ?? []).Where(field =>
-                !string.IsNullOrEmpty(field.ValueWords)
-                && item.Together is { } row
-                && (row.Header.Contains(field.Id) || row.List && !IsOwn(item, field))
-            ),
-        ];
+    /// <summary>Each field as most rows have it. The chair's own row names his stand-in, and a teller's row lacks that teller.</summary>
+    public static IReadOnlyList<FieldView> Head(IEnumerable<WorkItemView> items)
+    {
+        var fields = items.SelectMany(HeadOf).ToLookup(field => field.Id);
+        var standIns = fields[GradedFields.StandIn].Select(field => field.ValueWords).ToHashSet();
+        return [.. fields.Select(Usual)];
+
+        FieldView Usual(IEnumerable<FieldView> ofRows) =>
+            ofRows
+                .GroupBy(field => field.ValueWords!)
+                .OrderByDescending(same => same.Count())
+                .ThenBy(same => standIns.Contains(same.Key))
+                .ThenByDescending(same => same.Key.Length)
+                .First()
+                .First();
+    }
+
+    private static IEnumerable<FieldView> HeadOf(WorkItemView item) =>
+        (item.ToConfirm?.Sheet ?? []).Where(field =>
+            !string.IsNullOrEmpty(field.ValueWords)
+            && item.Together is { } row
+            && (row.Header.Contains(field.Id) || row.List && !IsOwn(item, field))
+        );
 
     private static bool IsOwn(WorkItemView item, FieldView field) =>
         item.Together is { } row && (row.Own.Contains(field.Id) || row.Columns.Contains(field.Id));

@@ -1,0 +1,139 @@
+using System.Net;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Tests.Endpoints;
+using static Procedures.Api.Tests.Records.TheRecords;
+
+namespace Procedures.Api.Tests.Records;
+
+/// <summary>Papers that list many cases. A grassroots cell rates its members, and decides by itself.</summary>
+public abstract partial class CorrectionTests
+{
+    private const int RatingCell = 18;
+    private const string Minutes = "cell-vote-1";
+
+    [Fact]
+    public async Task One_meeting_has_one_set_of_minutes_and_one_correction_puts_its_place_right()
+    {
+        var members = await host.PlainMembersAsync(RatingCell);
+        var (chair, taker, teller) = (members[0], members[1], members[2]);
+        var meeting = new
+        {
+            meetingDate = "2026-01-04",
+            place = "Nhà văn hóa thôn 77",
+            chair,
+            minutesTaker = taker,
+            standIn = members[3],
+            tellers = new[] { new { member = teller }, new { member = members[4] } },
+        };
+        string[] cases = [await RatingAsync(chair), await RatingAsync(taker), await RatingAsync(teller)];
+        foreach (var id in cases)
+            await RateUntilAsync(id, "cell-report", meeting);
+
+        var minutes = await OnlyMinutesAsync(cases);
+        minutes.ShouldContain($"Chủ trì: {await NameAsync(chair)}; thư ký ghi biên bản: {await NameAsync(taker)}.");
+        minutes.ShouldContain($"chủ trì: {await NameAsync(members[3])}.");
+        minutes.ShouldContain($"ghi biên bản: {await NameAsync(members[3])}.");
+        minutes.ShouldContain($"kiểm phiếu: {await NameAsync(members[4])}.");
+        minutes.Split("NGƯỜI KIỂM PHIẾU").Length.ShouldBe(3, "both tellers sign");
+
+        var address = $"/api/cases/{cases[2]}/correct/cell-vote";
+        var correction = Correction(new { place = "Nhà văn hóa thôn 7" });
+        var preview = await host.DoAsync(SecretaryOf(RatingCell), $"{address}/preview", correction);
+        preview.Texts("follows").ShouldContain("Sửa luôn cho 2 hồ sơ khác của cùng cuộc họp.");
+        (await host.DoAsync(SecretaryOf(RatingCell), address, correction)).Text("state").ShouldBe("proposed");
+        await host.DoAsync(Province, $"{address}/answer", new { agrees = true });
+
+        foreach (var id in cases)
+        {
+            var vote = (await host.CaseAsync(id)).GetProperty("data").GetProperty("cell-vote");
+            vote.Text("place").ShouldBe("Nhà văn hóa thôn 7");
+        }
+        minutes = await OnlyMinutesAsync(cases);
+        minutes.ShouldContain("Địa điểm: Nhà văn hóa thôn 7.");
+        minutes.Split("“Nhà văn hóa thôn 77” sửa thành “Nhà văn hóa thôn 7”").Length.ShouldBe(2, "it is said once");
+        await host.ShouldVerifyAsync();
+    }
+
+    [Fact]
+    public async Task A_decision_stays_in_force_except_for_the_row_that_was_reopened()
+    {
+        var members = (await host.PlainMembersAsync(RatingCell))[^2..];
+        var (kept, redone) = (await RatingAsync(members[0]), await RatingAsync(members[1]));
+        var meeting = new { meetingDate = "2026-01-05" };
+        await RateUntilAsync(kept, "notify", meeting, number: "71");
+        await RateUntilAsync(redone, "notify", meeting, number: "71");
+        await host.Get<FrozenPapers>().FreezeWaitingAsync(TestContext.Current.CancellationToken);
+
+        await host.DoAsync(Province, $"/api/cases/{redone}/reopen-from/cell-vote", new { reason = "Đếm nhầm phiếu" });
+        await RateUntilAsync(redone, "notify", meeting, number: "72");
+
+        foreach (var id in (string[])[kept, redone])
+        {
+            var notice = (await PaperAsync(id, "decision-1")).Notices.ShouldHaveSingleItem().In(Language.Vietnamese);
+            notice.ShouldStartWith($"Hết hiệu lực một phần. Phần về {await NameAsync(members[1])}");
+            notice.ShouldEndWith("bằng văn bản số 72 ngày 05/01/2026. Các phần khác vẫn có hiệu lực.");
+        }
+        var otherMember = new Viewer("", new PersonId(members[0]), "", "", [], false, new(2026, 1, 5));
+        (await PaperAsync(kept, "decision-1", otherMember)).Sheet.ShouldNotContain("một phần");
+
+        var amending = (await PaperAsync(redone, "decision-2")).Html;
+        amending.ShouldContain("sửa đổi Quyết định số 71, ngày 05/01/2026");
+        amending.ShouldNotContain("100");
+        (await PaperAsync(redone, "cell-report-2")).Html.ShouldContain("sửa đổi Báo cáo số 71,");
+
+        var page = await host.GetAsync(Province, $"/api/members/{members[1]}");
+        var story = page.Items("ratings")[0].Texts("story").ToList();
+        var vote = story.FindIndex(line => line.Contains("phiếu", StringComparison.Ordinal));
+        var voided = story.FindIndex(line => line.Contains("quyết định 71", StringComparison.Ordinal));
+        vote.ShouldBeGreaterThan(voided, string.Join('\n', story));
+    }
+
+    private async Task<string> RatingAsync(int member)
+    {
+        var opening = new
+        {
+            procedure = "member-rating",
+            organisation = RatingCell,
+            subject = new { kind = "member", id = member },
+            period = "2025",
+            data = new { },
+        };
+        return (await host.DoAsync(SecretaryOf(RatingCell), "/api/cases", opening)).Text("id");
+    }
+
+    /// <summary>Sends each step with its examples, until a step waits.</summary>
+    /// <param name="number">of the report and of the decision</param>
+    private async Task RateUntilAsync(string id, string until, object meeting, string? number = null)
+    {
+        while (
+            (await host.CaseAsync(id)).Items("openWorkItems")[0].GetProperty("step").Text("id") is var step
+            && step != until
+        )
+        {
+            var typed = step switch
+            {
+                "cell-vote" => meeting,
+                "cell-report" or "decision" => new { number },
+                _ => null,
+            };
+            await host.SendAsync(id, typed).JsonAsync();
+        }
+    }
+
+    private async Task<string> NameAsync(int member) => (await host.MemberAsync(member)).Text("name");
+
+    private async Task<PrintedPaperView> PaperAsync(string id, string paper, Viewer? reader = null)
+    {
+        reader ??= host.Get<Views>().ProvinceReader();
+        return (await host.Get<PaperQueries>().OneAsync(reader, new(Guid.Parse(id)), paper, Language.Vietnamese))!;
+    }
+
+    private async Task<string> OnlyMinutesAsync(string[] cases)
+    {
+        var copies = new HashSet<string>();
+        foreach (var id in cases)
+            copies.Add(WebUtility.HtmlDecode((await PaperAsync(id, Minutes)).Sheet));
+        return copies.ShouldHaveSingleItem();
+    }
+}
