@@ -16,7 +16,6 @@ public sealed class CorrectionCommands(
     CaseStore cases,
     CorrectionQueries queries,
     PaperFollowUps followUps,
-    PaperRequests requests,
     Suggesting suggesting,
     SigningStore signing,
     Views views
@@ -134,8 +133,7 @@ public sealed class CorrectionCommands(
                 ? Spelling.Figures(request.Number)
                 : null,
         };
-        var shown = await requests.ToViewerAsync(viewer, id, paper, question);
-        var closing = await requests.ClosingAsync(id, paper, command, shown);
+        var closing = await followUps.ClosingRequestsAsync(viewer, id, paper, command, question);
         return await WriteAsync(viewer, found, command, proposal: null, closing, idempotency);
     }
 

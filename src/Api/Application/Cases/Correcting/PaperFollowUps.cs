@@ -29,6 +29,19 @@ public sealed class PaperFollowUps(
     internal Task<MeetingFollowUp> OfMeetingAsync(CorrectionProposed proposal, FoundCase found, ViewContext context) =>
         meetings.OfAsync(proposal, found, context);
 
+    /// <summary>Returns the commands that close the requests which a correcting paper answers.</summary>
+    internal async Task<List<Command>> ClosingRequestsAsync(
+        Viewer viewer,
+        CaseId id,
+        string paper,
+        CorrectPaper correct,
+        string? question
+    )
+    {
+        var shown = await requests.ToViewerAsync(viewer, id, paper, question);
+        return await requests.ClosingAsync(id, paper, correct, shown);
+    }
+
     /// <summary>The viewer's own papers get their correcting papers. For each other paper its issuer gets a request.</summary>
     internal async Task<List<PaperFollowUp>> OfAsync(
         IReadOnlyList<StatingPaper> papers,
