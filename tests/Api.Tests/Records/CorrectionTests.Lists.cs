@@ -1,6 +1,8 @@
 using System.Net;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Endpoints;
 using static Procedures.Api.Tests.Records.TheRecords;
 
@@ -75,12 +77,12 @@ public abstract partial class CorrectionTests
             notice.ShouldEndWith("bằng văn bản số 72 ngày 05/01/2026. Các phần khác vẫn có hiệu lực.");
         }
         var otherMember = new Viewer("", new PersonId(members[0]), "", "", [], false, new(2026, 1, 5));
-        (await PaperAsync(kept, "decision-1", otherMember)).Sheet.ShouldNotContain("một phần");
+        (await VoidRowsAsync(kept, otherMember)).ShouldBeEmpty("he may not know the reopened case");
 
         var amending = (await PaperAsync(redone, "decision-2")).Html;
         amending.ShouldContain("sửa đổi Quyết định số 71, ngày 05/01/2026");
         amending.ShouldNotContain("100");
-        (await PaperAsync(redone, "cell-report-2")).Html.ShouldContain("sửa đổi Báo cáo số 71,");
+        (await PaperAsync(redone, "cell-report-4")).Html.ShouldContain("sửa đổi Báo cáo số 71,");
 
         var page = await host.GetAsync(Province, $"/api/members/{members[1]}");
         var story = page.Items("ratings")[0].Texts("story").ToList();
@@ -123,10 +125,19 @@ public abstract partial class CorrectionTests
 
     private async Task<string> NameAsync(int member) => (await host.MemberAsync(member)).Text("name");
 
-    private async Task<PrintedPaperView> PaperAsync(string id, string paper, Viewer? reader = null)
+    private async Task<PrintedPaperView> PaperAsync(string id, string paper)
     {
-        reader ??= host.Get<Views>().ProvinceReader();
+        var reader = host.Get<Views>().ProvinceReader();
         return (await host.Get<PaperQueries>().OneAsync(reader, new(Guid.Parse(id)), paper, Language.Vietnamese))!;
+    }
+
+    private async Task<List<VoidRow>> VoidRowsAsync(string id, Viewer reader)
+    {
+        var found = (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, new(Guid.Parse(id))))!;
+        var context = host.Get<Views>().Context(reader, Language.Vietnamese);
+        var papers = CasePapers.Of(found.Entries, found.Drawing, context);
+        var decision = papers.Single(paper => paper.Step == "decision");
+        return await host.Get<VoidRows>().OfAsync(new(decision, found, papers), context);
     }
 
     private async Task<string> OnlyMinutesAsync(string[] cases)
