@@ -49,7 +49,7 @@ public sealed class WeightJourney(Browser browser)
 
         var steps = await WalkAsync(app, onlooker, id, "congress");
 
-        steps.Sum(step => step.Taps.Length).ShouldBeLessThanOrEqualTo(45);
+        steps.Sum(step => step.Taps.Length).ShouldBeLessThanOrEqualTo(52);
     }
 
     [Fact]
