@@ -30,17 +30,22 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
     /// Returns the competence row for a paper of that day, after the ballots so far. The subject's category is that of
     /// the day before, because the paper itself may end the subject's post.
     /// </summary>
-    internal Competence? OfPaper(DateOnly on) =>
-        Facts
+    internal Competence? OfPaper(DateOnly on)
+    {
+        // on the register's first day, it may not know the day before
+        var dayBefore = on.AddDays(-1);
+        var categoryDay = TargetOn(dayBefore) is null ? on : dayBefore;
+        return Facts
             .Competence.Find(
                 Definition.Matter,
                 PlaceOfMatter(),
                 on,
                 Facts.Organisations,
-                target => IsTarget(target, on.AddDays(-1)),
+                target => IsTarget(target, categoryDay),
                 TermOf
             )
             ?.After(LastVoted);
+    }
 
     /// <summary>Returns the subject's category in the register on a day: one of <see cref="CompetenceTargets"/>.</summary>
     internal string? TargetOn(DateOnly on) =>
