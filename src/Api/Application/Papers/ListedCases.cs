@@ -76,7 +76,7 @@ public sealed class ListedCases(
                     ? StepsOn(paper, state, drawing).Select(step => new ListedCase(state, drawing, step))
                     : []
             );
-        return InOrder(rows, paper.Date, context.Organisations);
+        return InOrder(rows, paper.Date, context);
     }
 
     /// <summary>Returns the other cases that may be on the paper, or may have been on it.</summary>
@@ -124,15 +124,16 @@ public sealed class ListedCases(
         && await editions.RevisionOfAsync(editions.At(made.At)) == MergeFieldRevision.First;
 
     /// <summary>By organisation, then by post, then by name.</summary>
-    internal static ImmutableArray<ListedCase> InOrder(
-        IEnumerable<ListedCase> rows,
-        DateOnly on,
-        OrganisationDirectory organisations
-    ) =>
+    /// <param name="made">at the time of the paper, so that a later change of a name does not move its rows</param>
+    internal static ImmutableArray<ListedCase> InOrder(IEnumerable<ListedCase> rows, DateOnly on, ViewContext made) =>
         [
-            .. rows.OrderBy(row => organisations.NameOf(row.State.Organisation), StringComparer.Ordinal)
-                .ThenBy(row => Rank(row.State, on, organisations))
-                .ThenBy(row => NameOrder.Of(row.State.Subject.Name), StringComparer.Ordinal),
+            .. rows.OrderBy(
+                    row => made.Organisations.Find(row.State.Organisation)?.Named(made.Now).Name,
+                    StringComparer.Ordinal
+                )
+                .ThenBy(row => Rank(row.State, on, made.Organisations))
+                .ThenBy(row => NameOrder.Of(row.State.Subject.Name), StringComparer.Ordinal)
+                .ThenBy(row => row.State.Number, StringComparer.Ordinal),
         ];
 
     /// <summary>

@@ -29,11 +29,7 @@ public sealed class RowPreviews(StepPreviews previews, Views views)
         )
         {
             var first = list.FirstOrDefault(row => !row.Step.IsSketch, list.First());
-            var listed = ListedCases.InOrder(
-                list.Select(row => row.AsListed()),
-                first.Paper.Date,
-                context.Organisations
-            );
+            var listed = ListedCases.InOrder(list.Select(row => row.AsListed()), first.Paper.Date, context);
             previewed.Add(await previews.PrintAsync(first.Step, first.Paper, context, listed));
         }
         foreach (var row in made.Where(row => !row.Paper.Drawn.List))

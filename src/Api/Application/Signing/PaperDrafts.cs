@@ -56,13 +56,13 @@ public sealed class PaperDrafts(
     /// <param name="drafts">one draft, or the drafts of all cases of a list</param>
     public Task<List<string>> PrintAsync(Viewer viewer, IReadOnlyList<PaperDraft> drafts)
     {
-        var organisations = views.Context(viewer, Language.Vietnamese).Organisations;
+        var context = views.Context(viewer, Language.Vietnamese);
         var rows = drafts.Select(draft => RowOf(draft.Case, draft.Papers[0]));
         return PrintAsync(
             viewer,
             drafts[0].Case,
             drafts[0].Papers,
-            ListedCases.InOrder(rows, drafts[0].Papers[0].Date, organisations)
+            ListedCases.InOrder(rows, drafts[0].Papers[0].Date, context)
         );
     }
 
@@ -84,12 +84,7 @@ public sealed class PaperDrafts(
         var issued = ofCases.Select(ready => AsIssued(ready, context)).ToList();
         var rows = issued.Select(row => RowOf(row.After, row.Papers[0]));
         var (after, papers) = issued[0];
-        return printer.PrintDraftAsync(
-            papers[0],
-            after,
-            viewer,
-            ListedCases.InOrder(rows, papers[0].Date, context.Organisations)
-        );
+        return printer.PrintDraftAsync(papers[0], after, viewer, ListedCases.InOrder(rows, papers[0].Date, context));
     }
 
     /// <summary>Who answers for the signer: he himself if he can do so in the system, or else the viewer.</summary>
