@@ -7,7 +7,6 @@ using Procedures.Api.Tests.Own;
 using Procedures.Api.Tests.Records;
 using Procedures.Api.Tests.Signing;
 using Procedures.Api.Tests.Ways;
-using Procedures.Organisations;
 using static Procedures.Api.Tests.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Documents;
@@ -288,21 +287,6 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
         ).JsonAsync();
 
         answer.Items("gaps").Select(gap => gap.Text("id")).ShouldBe(blanks[2..]);
-    }
-
-    [Fact]
-    public void A_substitute_from_another_cell_does_not_sign_as_the_secretary()
-    {
-        var today = new DateOnly(2026, 1, 5);
-        var directory = host.Get<ReferenceDataCache>().Current.Directory;
-        var substitute = directory
-            .All.SelectMany(cell => directory.Holders(Roles.CellSecretary, cell.Id, today))
-            .First(holder => holder.How == Holder.AsSubstitute);
-
-        var signer = directory.Signer(Roles.CellSecretary, substitute.Organisation, today).ShouldNotBeNull();
-
-        signer.Role.ShouldBe(Roles.CellDeputy);
-        signer.Person.ShouldNotBe(substitute.Person);
     }
 
     private async Task<(string Case, Screen Page, string Clerk)> CheckPageOfDecisionAsync(string applicant)

@@ -2,9 +2,11 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Seeds;
+using Procedures.Organisations;
 using static Procedures.Api.Tests.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Records;
@@ -33,6 +35,21 @@ public sealed class LivedInRecordsTests(LivedInHost host) : IClassFixture<LivedI
         (await host.CountAsync("select count(*) from papers_to_freeze")).ShouldBe(0);
         (await host.PrintAllAsync(stored: true)).ShouldBeAs(before);
         await host.ShouldVerifyAsync();
+    }
+
+    [Fact]
+    public void A_substitute_from_another_cell_does_not_sign_as_the_secretary()
+    {
+        var today = new DateOnly(2026, 1, 5);
+        var directory = host.Get<ReferenceDataCache>().Current.Directory;
+        var substitute = directory
+            .All.SelectMany(cell => directory.Holders(Roles.CellSecretary, cell.Id, today))
+            .First(holder => holder.How == Holder.AsSubstitute);
+
+        var signer = directory.Signer(Roles.CellSecretary, substitute.Organisation, today).ShouldNotBeNull();
+
+        signer.Role.ShouldBe(Roles.CellDeputy);
+        signer.Person.ShouldNotBe(substitute.Person);
     }
 
     /// <summary>Finds the next kind of step whose form cannot be read again, or shown again.</summary>

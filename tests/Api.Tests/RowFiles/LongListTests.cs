@@ -134,6 +134,8 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
 
         await CorrectAsync("Tên Đúng");
         (await page.ActAsync("confirm")).ShouldBeTrue(page.Errors);
+        // nobody has acted since, so the step was taken back with the right name
+        await SendAsync(page, "admitted");
         await OpenAsync("round-two");
         (await office.ReadAsync(id))
             .State.Visits["round-one"]
@@ -142,7 +144,7 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
             .GetString()
             .ShouldBe("Tên Đúng");
         await CorrectAsync("Tên Khác");
-        page.Errors!.ShouldContain("mở lại hồ sơ");
+        page.TextOf(".note.soon").ShouldNotBeNull(page.Errors).ShouldMatch("làm lại");
 
         async Task CorrectAsync(string name)
         {
