@@ -32,7 +32,7 @@ public sealed class Roles
     public const string Administrator = "administrator";
 
     /// <summary>The second person whom a form names to confirm it. This is no post: a teller or a secretary can be that person.</summary>
-    public const string Confirmer = "confirmer";
+    internal const string Confirmer = "confirmer";
 
     private const string StandInPrefix = "for:";
 
@@ -73,6 +73,9 @@ public sealed class Roles
     public PostKind? Find(string role) => known.GetValueOrDefault(role);
 
     public bool IsKnown(string role) => known.ContainsKey(role);
+
+    /// <summary>Whether somebody acted as the second person of a form, which is no post.</summary>
+    public static bool IsConfirmer(string role) => role == Confirmer;
 
     /// <summary>Checks whether a post has a right. An unknown post has no rights.</summary>
     public bool May(string role, PostRight right) => Find(role)?.May.Contains(right) == true;
