@@ -38,7 +38,8 @@ internal sealed class Log
     {
         var results = Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "tests"));
         File.AppendAllLines(Path.Combine(results.FullName, $"{table}.tsv"), [line]);
-        File.AppendAllLines(Path.Combine(results.FullName, $"{table}-blanks.tsv"), Blanks);
+        if (Blanks.Count > 0)
+            File.AppendAllLines(Path.Combine(results.FullName, $"{table}-blanks.tsv"), Blanks);
         if (faults.Count > 0)
             Assert.Fail(string.Join('\n', Faults.Select(fault => $"* {fault}")));
     }

@@ -9,7 +9,7 @@ public sealed class MeetingJourney(Browser browser, ITestOutputHelper log)
     private int taps;
 
     [Fact]
-    public async Task All_came_and_the_meeting_is_entered_with_seven_taps()
+    public async Task All_came_and_the_meeting_is_entered_with_eight_taps()
     {
         await using var demo = await DemoApp.StartAsync();
         var page = await AtTheMeetingAsync(demo.Url);
@@ -25,7 +25,7 @@ public sealed class MeetingJourney(Browser browser, ITestOutputHelper log)
         await page.PictureAsync("meeting-agenda", width: 360, height: 740);
         await SendAsync(page, "Có mặt");
         log.WriteLine($"{taps} taps when all came");
-        taps.ShouldBeLessThanOrEqualTo(7);
+        taps.ShouldBeLessThanOrEqualTo(8);
     }
 
     [Fact]
@@ -50,9 +50,9 @@ public sealed class MeetingJourney(Browser browser, ITestOutputHelper log)
         taps.ShouldBeLessThanOrEqualTo(12);
     }
 
-    /// <summary>136 seconds: 3 for each tap, 60 to speak the conclusion, 40 to read.</summary>
+    /// <summary>139 seconds: 3 for each tap, 60 to speak the conclusion, 40 to read.</summary>
     [Fact]
-    public async Task Scenario_26_two_absent_and_one_task_undone_take_twelve_taps()
+    public async Task Scenario_26_two_absent_and_one_task_undone_take_thirteen_taps()
     {
         await using var demo = await DemoApp.StartAsync();
         await HoldJanuaryAsync(demo.Url, "Dọn đường thôn", "Rà soát hộ nghèo");
@@ -72,7 +72,7 @@ public sealed class MeetingJourney(Browser browser, ITestOutputHelper log)
         await CheckAsync(page);
         await page.PictureAsync("meeting-tasks", width: 360, height: 740);
         await SendAsync(page, "Có mặt");
-        taps.ShouldBe(12);
+        taps.ShouldBe(13);
     }
 
     /// <summary>January is entered with tasks for the next month, and it is February, a day after its meeting.</summary>
@@ -99,6 +99,8 @@ public sealed class MeetingJourney(Browser browser, ITestOutputHelper log)
         (await page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync(said);
         await CheckAsync(page);
+        // the rest of the minutes is written by hand
+        await TapAsync(page.GetByLabel("Để trống chỗ chưa điền"));
         await page.LeaveAsync(() => TapAsync(page.Locator("main form button.main")));
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã ghi nhận");
     }

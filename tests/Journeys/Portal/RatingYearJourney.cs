@@ -195,6 +195,7 @@ public sealed class RatingYearJourney(Browser browser)
     {
         await official.UnfoldAsync();
         await TypeAsync(Page.Locator("[name='f.meetingDate']"), Sunday);
+        await TypeAsync(Page.Locator("[name='f.place']"), "Nhà văn hóa");
         foreach (
             var (at, part) in (
                 (string[])["chair", "minutesTaker", "standIn", "tellers[0].member", "tellers[1].member"]

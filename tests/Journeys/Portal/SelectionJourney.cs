@@ -75,6 +75,7 @@ public sealed class SelectionJourney(Browser browser)
         await page.GetByLabel("Lý do chọn").FillAsync("Có kinh nghiệm hơn");
         await page.Locator("button[value=send]").Last.ClickAsync();
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync(result);
+        await page.LeaveBlanksAsync();
         await page.Locator("main button.main").Last.ClickAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã ghi");
     }

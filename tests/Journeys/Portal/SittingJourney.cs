@@ -34,6 +34,7 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
         await ChooseSecretaryAsync(deputy, prepare);
         await TapAsync(deputy.GetByLabel("tất cả tán thành"));
         await TapAsync(Send(deputy));
+        await TapAsync(deputy.GetByLabel("Để trống chỗ chưa điền"));
         await TapAsync(Button(deputy, "Gửi kết quả"));
 
         var second = await InboxAsync(demo, Secretary, width);
@@ -90,6 +91,7 @@ public sealed class SittingJourney(Browser browser, ITestOutputHelper output)
                 "Thông qua, 6/9 tán thành",
                 "Hoãn đến ngày 19/01/2026: Chờ ý kiến nơi cư trú",
             ]);
+        await page.GetByLabel("bắt đầu lúc").FillAsync("8 giờ");
         await TapAsync(Button(page, "Gửi kết quả"));
         await Assertions.Expect(page.Locator(".sitting-agenda")).ToContainTextAsync("Tán thành: 6; Không tán thành: 2");
     }
