@@ -1,9 +1,13 @@
 using System.Net;
+using System.Text.Json;
+using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Tests.Documents;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Running;
 using static Procedures.Api.Tests.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Records;
@@ -43,6 +47,9 @@ public abstract partial class CorrectionTests
         var correction = Correction(new { place = "Nhà văn hóa thôn 7" });
         var preview = await host.DoAsync(SecretaryOf(RatingCell), $"{address}/preview", correction);
         preview.Texts("follows").ShouldContain("Sửa luôn cho 2 hồ sơ khác của cùng cuộc họp.");
+        (await FollowsOfReopeningAsync(cases[2], new { place = "Nhà văn hóa thôn 7" })).ShouldContain(line =>
+            line.Contains("chỉ đổi trong hồ sơ này", StringComparison.Ordinal)
+        );
         (await host.DoAsync(SecretaryOf(RatingCell), address, correction)).Text("state").ShouldBe("proposed");
         await host.DoAsync(Province, $"{address}/answer", new { agrees = true });
 
@@ -89,6 +96,35 @@ public abstract partial class CorrectionTests
         var vote = story.FindIndex(line => line.Contains("phiếu", StringComparison.Ordinal));
         var voided = story.FindIndex(line => line.Contains("quyết định 71", StringComparison.Ordinal));
         vote.ShouldBeGreaterThan(voided, string.Join('\n', story));
+    }
+
+    [Fact]
+    public void A_corrected_count_is_named_by_its_grade()
+    {
+        var views = host.Get<Views>();
+        var context = views.Context(views.ProvinceReader(), Language.Vietnamese);
+        var discipline = ToldPapers.All.Single(drawing => drawing.Id == "member-discipline");
+        var correction = new StepCorrected("cell-vote", Entry: 1, Votes(12), Votes(11), "Đếm nhầm");
+
+        var change = FormChanges.Of(correction, discipline, seesPrivate: true, context).ShouldHaveSingleItem();
+
+        change.Label.ShouldContain("khiển trách", Case.Insensitive);
+
+        static JsonElement Votes(int count) =>
+            JsonSerializer.SerializeToElement(new { votes = new[] { new { grade = "reprimand", count } } });
+    }
+
+    private async Task<IReadOnlyList<string>> FollowsOfReopeningAsync(string id, object values)
+    {
+        var me = await host.GetAsync(Province, "/api/me");
+        var officer = host.Get<Views>().ProvinceReader() with { Person = new(me.Id("person")) };
+        var reopening = new StepCorrection("cell-vote", JsonSerializer.SerializeToElement(values), "Đếm nhầm")
+        {
+            Reopens = true,
+        };
+        var (plan, refusal) = await host.Get<FixPlanner>()
+            .PlanAsync(officer, new CaseId(Guid.Parse(id)), reopening, Language.Vietnamese);
+        return plan.ShouldNotBeNull(refusal?.Code).Preview.Follows;
     }
 
     private async Task<string> RatingAsync(int member)

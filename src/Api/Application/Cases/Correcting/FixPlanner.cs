@@ -129,7 +129,7 @@ public sealed class FixPlanner(
         if (proposal is not null)
         {
             var way = proposal.To.IsEmpty ? FixWay.Reopen : FixWay.ProposeReopening;
-            return (new(way, await queries.PreviewAsync(proposal, found, context)), null);
+            return (new(way, await corrections.PreviewAsync(proposal, found, context)), null);
         }
         if (refusal!.Errors.ContainsKey("reason"))
             return (null, refusal);

@@ -77,9 +77,20 @@ internal static class FormChanges
         if (field.Type != FieldType.Repeat || was.Length != now.Length)
             return [new(label, Words([field], before, context), Words([field], after, context))];
         return from index in Enumerable.Range(0, was.Length)
-            let row = context.Say($"{label}, dòng {index + 1}", $"{label}, row {index + 1}")
+            let row = NameOfRow(index)
             from column in field.Fields
             select OfCell(InColumn(row, column, context), column, was[index], now[index], context);
+
+        // a row that begins with a choice, such as a grade, is known by it
+        string NameOfRow(int index)
+        {
+            var first = field.Fields[0];
+            var name = Words([first], was[index], context);
+            var isKnown = first.Type == FieldType.Choice && name == Words([first], now[index], context);
+            return isKnown
+                ? $"{label}: {name}"
+                : context.Say($"{label}, dòng {index + 1}", $"{label}, row {index + 1}");
+        }
     }
 
     private static IEnumerable<FormChange> OfMembers(

@@ -32,11 +32,14 @@ public sealed class MeetingCorrections(
         var minutes = CasePapers
             .Of(found.Entries, found.Drawing, context)
             .Find(paper => paper.Entry == correction.Entry && ListMinutes.Are(paper, found.Drawing));
-        if (proposal.Reopens || minutes is null)
+        if (minutes is null)
             return new([], []);
 
         var header = found.Drawing.Step(correction.Step).Together?.Header ?? [];
         var changed = FormFields.Differing(correction.Before, correction.Data).Intersect(header).ToArray();
+        if (proposal.Reopens)
+            return new([], changed.Length == 0 ? [] : [OnlyInOwnCase(context)]);
+
         var rows = await listed.OnAsync(minutes, found.State, found.Drawings, context.Viewer, context);
         var commands = new List<(CaseId Case, Command Command)>();
         var left = new List<string>();
@@ -93,6 +96,12 @@ public sealed class MeetingCorrections(
                 field => field,
                 field => form.TryGetProperty(field, out var value) ? value : (JsonElement?)null
             )
+        );
+
+    private static string OnlyInOwnCase(ViewContext context) =>
+        context.Say(
+            "Khi làm lại bước, thông tin chung của cuộc họp chỉ đổi trong hồ sơ này. Muốn sửa cho cả cuộc họp, đồng chí quay lại và sửa riêng mục đó trước.",
+            "Doing the step again changes the meeting's details in this case only. To correct them for the whole meeting, go back and correct them alone first."
         );
 
     private static IEnumerable<string> Describe(int following, List<string> left, ViewContext context)
