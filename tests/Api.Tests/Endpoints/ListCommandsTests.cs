@@ -111,16 +111,22 @@ public sealed class ListCommandsTests(ACountedHost host) : IClassFixture<ACounte
     public async Task A_page_of_cases()
     {
         var province = host.Holding(Roles.ProvincialOrganisationOfficer, DemoProvince.Province);
-        Task<(Page<CaseRowView> Page, int Commands)> ReadAsync(int size) =>
+        await host.OpenAsync(20);
+        Task<(Page<CaseRowView> Page, int Commands)> ReadAsync(int size, string? procedure) =>
             host.Counted.OfAsync(() =>
                 host
                     .Host.Get<CaseQueries>()
-                    .ListAsync(province, new CaseQuery(Size: size, State: "running"), Language.Vietnamese)
+                    .ListAsync(province, new CaseQuery(procedure, Size: size, State: "running"), Language.Vietnamese)
             );
-        var (one, many) = (await ReadAsync(1), await ReadAsync(50));
+        var one = await ReadAsync(1, "gifts");
+        var many = await ReadAsync(20, "gifts");
+        var mixed = await ReadAsync(100, procedure: null);
         one.Page.Items.Count.ShouldBe(1);
-        many.Page.Items.Count.ShouldBe(50);
+        many.Page.Items.Count.ShouldBe(20);
         many.Commands.ShouldBe(one.Commands);
+        // one more command reads the limits over several steps, for all rows whose procedure has such limits
+        mixed.Page.Items.Count.ShouldBeGreaterThan(50);
+        mixed.Commands.ShouldBeInRange(one.Commands, one.Commands + 1);
     }
 
     [Fact]
