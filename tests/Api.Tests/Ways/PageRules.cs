@@ -72,8 +72,12 @@ internal static partial class PageRules
             where input.Closest("[hidden], .ending") is null
             let words = input is IHtmlTextAreaElement text ? text.Value : ((IHtmlInputElement)input).Value
             where !string.IsNullOrWhiteSpace(words)
-            select (name, words),
+            select (name, AsPagesWrite(words)),
         ];
+
+    /// <summary>A scenario types its days as programs write them.</summary>
+    private static string AsPagesWrite(string typed) =>
+        DateOnly.TryParseExact(typed, "O", out var day) ? PageDays.Write(day) : typed;
 
     public static void OnCheckPage(Screen page, IEnumerable<(string Name, string Words)> typed, Log log)
     {
