@@ -11,7 +11,19 @@ namespace Procedures.Api.Portal.WorkItems.Steps;
 internal static class RollWords
 {
     public static IReadOnlyList<FieldView> In(WorkItemView item, Language language) =>
-        In([.. item.Form.Fields.Select(WithTypedVotes)], item.Sheet, language);
+        In([.. item.Form.Fields.Select(WithTypedVotes).Select(WithTypedPoints)], item.Sheet, language);
+
+    /// <summary>A draft holds the points of each line, and not yet their sum.</summary>
+    private static FieldView WithTypedPoints(FieldView field)
+    {
+        if (field is not { Scores: { } scores, Value: { } points, ValueWords: null or "" })
+            return field;
+        var typed = scores.Lines.Select(line => (line.Label, Points: ScoreWords.Typed(points, line)));
+        var lines = typed
+            .Where(line => !string.IsNullOrEmpty(line.Points))
+            .Select(line => $"{line.Label}: {line.Points}");
+        return field with { ValueWords = string.Join("; ", lines) };
+    }
 
     /// <summary>A draft holds the votes of a ballot by grade, and not yet as rows.</summary>
     private static FieldView WithTypedVotes(FieldView field)
