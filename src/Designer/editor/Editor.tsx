@@ -23,7 +23,7 @@ import { commandsOf } from './editorCommands';
 import { FirstStep } from './FirstStep';
 import { Palette } from './Palette';
 import { InspectorWidth, PaletteWidth, isNarrow, properties, standOn } from './panes';
-import { Problems, problemCount } from './Problems';
+import { ProblemList, problemCount } from './ProblemList';
 import { Questions } from './Questions';
 import { SaveWords } from './SaveWords';
 import { Tool } from './Tool';
@@ -350,7 +350,7 @@ export function Editor({
           </button>
           <div className="diagram-tools" ref={setFooter} />
         </div>
-        {problems && <Problems found={found} show={() => setPanel(true)} />}
+        {problems && <ProblemList found={found} show={() => setPanel(true)} />}
       </section>
       <p className="unseen" aria-live="polite">
         {said}

@@ -12,7 +12,7 @@ import { byCheck } from './problems';
 const MostOfOneCheck = 3;
 
 /** Lists the problems. Each one links to its step and field. */
-export function Problems({ found, show }: { readonly found: Found; readonly show: () => void }) {
+export function ProblemList({ found, show }: { readonly found: Found; readonly show: () => void }) {
   const session = useSession();
   const workflow = useWorkflow();
   const open = (problem: Problem) => {
