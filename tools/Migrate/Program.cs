@@ -6,6 +6,7 @@ using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.EntityFrameworkCore.Migrations.Design;
 using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage.Schema;
+using Procedures.Migrate;
 
 // dotnet run --project tools/Migrate -- NAME      adds a migration for each database, as SQL, and renews the model snapshots
 if (args is not [var name] || !name.All(char.IsAsciiLetterOrDigit))
@@ -17,8 +18,8 @@ var root = new DirectoryInfo(AppContext.BaseDirectory);
 while (!File.Exists(Path.Combine(root.FullName, "Procedures.sln")))
     root = root.Parent ?? throw new InvalidOperationException("Run it inside the repository.");
 
-using var sqlite = new SqliteDb(new DbContextOptionsBuilder<SqliteDb>().UseSqlite("Data Source=:memory:").Options);
-using var postgres = new PostgresDb(new DbContextOptionsBuilder<PostgresDb>().UseNpgsql("Host=none").Options);
+using var sqlite = ModelsWithSnapshots.Sqlite();
+using var postgres = ModelsWithSnapshots.Postgres();
 var id = sqlite.GetService<IMigrationsIdGenerator>().GenerateId(name);
 if (string.CompareOrdinal(id, SqlMigrations.Sqlite.Ids[^1]) <= 0)
 {
@@ -45,7 +46,7 @@ void Write(string database, DbContext db, string designServices)
     var snapshot = db.GetService<IMigrationsAssembly>().ModelSnapshot!;
     File.WriteAllText(migration, Sql(db, snapshot, model));
     File.WriteAllText(
-        Path.Combine(folder, $"{snapshot.GetType().Name}.cs"),
+        Path.Combine(root.FullName, "tools", "Migrate", "Snapshots", $"{snapshot.GetType().Name}.cs"),
         SnapshotCode(db, snapshot.GetType(), model, designServices)
     );
     Console.WriteLine($"{database}: {Path.GetRelativePath(root.FullName, migration)}");

@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema;
+using Procedures.Migrate;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Formats;
@@ -51,6 +52,16 @@ public sealed class SchemaTests(PostgresServer postgres) : IDisposable
         await using var upgraded = new PostgresStore(database);
         await using var fresh = new PostgresStore(await postgres.NewDatabaseAsync());
         await ShouldAgreeAsync(upgraded, fresh, OfPostgres);
+    }
+
+    [Fact]
+    public void No_change_of_the_model_is_without_its_migration()
+    {
+        using var onSqlite = ModelsWithSnapshots.Sqlite();
+        using var onPostgres = ModelsWithSnapshots.Postgres();
+
+        onSqlite.Database.HasPendingModelChanges().ShouldBeFalse();
+        onPostgres.Database.HasPendingModelChanges().ShouldBeFalse();
     }
 
     [Fact]

@@ -1211,13 +1211,6 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         (await accounts.FindAsync("https://issuer", "abc" + demo.UserName))!.Person.ShouldBe(demo.Person);
         (await accounts.UserNamesAsync([demo.Person]))[demo.Person].ShouldNotBeEmpty();
     }
-
-    [Fact]
-    public async Task No_change_of_the_model_is_without_its_migration()
-    {
-        await using var db = store.Store.Open();
-        db.Database.HasPendingModelChanges().ShouldBeFalse();
-    }
 }
 
 public sealed class SqliteCaseStoreTests(SqliteUnderTest store) : CaseStoreTests(store), IClassFixture<SqliteUnderTest>;
