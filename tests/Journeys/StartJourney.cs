@@ -1,3 +1,5 @@
+using Microsoft.Playwright;
+
 namespace Procedures.Journeys;
 
 [Trait("needs", "browser")]
@@ -11,6 +13,31 @@ public sealed class StartJourney(Browser browser)
         await page.GotoAsync("/health/live");
         (await page.InnerTextAsync("body")).ShouldBe("ok");
         await page.ShouldFitItsWidthAsync();
+    }
+
+    [Fact, Trait("part", "operation")]
+    public async Task A_demo_shows_its_progress_while_it_is_created_and_then_opens_by_itself()
+    {
+        using var folder = new TemporaryFolder();
+        var port = Repository.FreePort();
+        var page = await browser.NewPageAsync($"http://localhost:{port}", width: 360, locale: "en-GB");
+        string[] command = ["demo", "--port", $"{port}", "--data", folder.Path];
+        await using var demo = ChildProcess.StartGuarded(
+            "dotnet",
+            [AppProcess.Program, .. command],
+            Path.Combine(Repository.Root, "src", "Api", "Host")
+        );
+        await demo.LinesAsync(line => line.Contains("Preparing", StringComparison.Ordinal));
+
+        var answer = await page.GotoAsync("/");
+
+        answer!.Status.ShouldBe(503);
+        await page.ShouldSuitBothWidthsAsync();
+        await demo.LinesAsync(line => line.EndsWith("50 %", StringComparison.Ordinal));
+        await Assertions.Expect(page.GetByRole(AriaRole.Progressbar)).Not.ToHaveAttributeAsync("value", "0");
+        await demo.LinesAsync(line => line.Contains("Open this address", StringComparison.Ordinal));
+        await Assertions.Expect(page.GetByText("Open the designer")).ToBeVisibleAsync();
+        demo.Lines[^2].ShouldEndWith($"http://localhost:{port}");
     }
 
     [Fact]

@@ -40,12 +40,12 @@ CultureInfo.DefaultThreadCurrentCulture = CultureInfo.CurrentCulture = CultureIn
 try
 {
     using var line = CommandLine.Read(args);
-    if (line.Command == CommandLine.Help)
+    if (line.AsksForHelp)
     {
-        Console.WriteLine(CommandLine.Usage);
+        line.PrintHelp(Console.Out);
         return 0;
     }
-    if (line.Command == CommandLine.Version)
+    if (line.Has(CommandList.Version))
     {
         Console.WriteLine(ProgramVersion.Describe());
         return 0;
@@ -70,11 +70,14 @@ try
     if (line.Command is not null)
         return await app.Services.RunAsync(line, Console.Out, Console.Error);
     app.WarnOfUnknownSettings();
-    await app.Services.OwnStorageAsync();
-    await app.Services.PrepareStorageAsync();
-    app.Services.GetRequiredService<DatabaseEncryption>().ThrowIfPending();
-    await app.Services.SeedDemoAsync();
-    await app.Services.GetRequiredService<WarmUp>().PrepareAsync();
+    await using (line.IsDemo ? await StartingPage.ShowAsync(app) : null)
+    {
+        await app.Services.OwnStorageAsync();
+        await app.Services.PrepareStorageAsync();
+        app.Services.GetRequiredService<DatabaseEncryption>().ThrowIfPending();
+        await app.Services.SeedDemoAsync();
+        await app.Services.GetRequiredService<WarmUp>().PrepareAsync();
+    }
 
     app.UsePortalStates();
     app.UseHost();

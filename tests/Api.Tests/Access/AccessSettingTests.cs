@@ -25,7 +25,7 @@ public sealed class AccessSettingTests(AccessSettingTests.StrictHost host)
         var administrator = host.UserWith("administrator");
         await ShouldBeMadeToSetUpAsync(administrator);
 
-        using var line = CommandLine.Read([CommandLine.ResetAdministrator]);
+        using var line = CommandLine.Read([CommandList.ResetAdministrator]);
         using var said = new StringWriter();
         (await host.Factory.Services.RunAsync(line, said, said)).ShouldBe(0);
         var oneTime = said.ToString().Trim().Split(' ')[^1];

@@ -23,7 +23,7 @@ public abstract class FirstAdministratorTests
         var (said, wrong) = (new StringWriter(), new StringWriter());
         (
             await host.CreateAdministratorAsync(
-                ["create-administrator", "--user-name", "Quantri", "--name", "Trần Thị Bình"],
+                CommandLine.Read(["create-administrator", "--user-name", "Quantri", "--name", "Trần Thị Bình"]),
                 said,
                 wrong
             )
@@ -31,7 +31,7 @@ public abstract class FirstAdministratorTests
         said.ToString().ShouldContain("quantri");
         (
             await host.CreateAdministratorAsync(
-                ["create-administrator", "--user-name", "khac", "--name", "Người khác"],
+                CommandLine.Read(["create-administrator", "--user-name", "khac", "--name", "Người khác"]),
                 said,
                 wrong
             )
@@ -62,7 +62,7 @@ public abstract class FirstAdministratorTests
     {
         await using var host = await StartAsync();
         var wrong = new StringWriter();
-        (await host.CreateAdministratorAsync(line.Split(' '), TextWriter.Null, wrong)).ShouldBe(2);
+        (await host.CreateAdministratorAsync(CommandLine.Read(line.Split(' ')), TextWriter.Null, wrong)).ShouldBe(2);
         wrong.ToString().ShouldContain("--user-name");
     }
 
@@ -76,7 +76,13 @@ public abstract class FirstAdministratorTests
                 .Select(n =>
                     Task.Run(() =>
                         host.CreateAdministratorAsync(
-                            ["create-administrator", "--user-name", $"quantri{n}", "--name", "Trần Thị Bình"],
+                            CommandLine.Read([
+                                "create-administrator",
+                                "--user-name",
+                                $"quantri{n}",
+                                "--name",
+                                "Trần Thị Bình",
+                            ]),
                             TextWriter.Null,
                             TextWriter.Null
                         )

@@ -124,7 +124,7 @@ public sealed class BeginTests
         using var said = new StringWriter();
         (
             await office.Services.CreateAdministratorAsync(
-                ["create-administrator", "--user-name", "quantri", "--name", "Trần Thị Bình"],
+                CommandLine.Read(["create-administrator", "--user-name", "quantri", "--name", "Trần Thị Bình"]),
                 said,
                 said
             )

@@ -8,6 +8,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>Backup, restore and verify as an administrator types them: while people work, after everything was lost, and where nothing is.</summary>
+[Trait("speed", "slow")]
 public sealed class BackupTests(PostgresServer postgres) : IDisposable
 {
     private const int People = 4;

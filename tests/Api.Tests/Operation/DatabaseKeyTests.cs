@@ -21,6 +21,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>With Database:Key, a copy of the database shows no denouncer and no key, and the office loses nothing.</summary>
+[Trait("speed", "slow")]
 public sealed class DatabaseKeyTests(PostgresServer postgres) : IDisposable
 {
     private const string First = "the first key of this test's database";

@@ -14,6 +14,7 @@ public sealed class AHostWithOnePlace : AHost
 }
 
 /// <summary>A host that has too much to do says so, loses nothing and recovers.</summary>
+[Trait("speed", "slow")]
 public sealed class OverloadTests(AHostWithOnePlace host) : IClassFixture<AHostWithOnePlace>
 {
     [Fact]

@@ -50,7 +50,7 @@ public sealed class SignInKeyTests(PostgresServer postgres) : IDisposable
             var browser = (await PortalSession.SignInAsync(office, office.Secretary)).Client;
             (await browser.GetAsync("/api/me")).StatusCode.ShouldBe(HttpStatusCode.OK);
             before = await ReadAsync(office, Keys);
-            await RunAsync(office, CommandLine.ReplaceKeys);
+            await RunAsync(office, CommandList.ReplaceKeys);
             (await browser.GetAsync("/api/me")).StatusCode.ShouldBe(HttpStatusCode.Unauthorized);
         }
         await using var restarted = HostOn.Sqlite(file);
@@ -81,7 +81,7 @@ public sealed class SignInKeyTests(PostgresServer postgres) : IDisposable
         secrets.Length.ShouldBe(6, "three keys, a stamp, the demo's one hash and a link");
 
         var file = folder.File("copy.db");
-        (await RunAsync(office, CommandLine.TestCopy, file)).ShouldContain(CommandLine.ResetAdministrator);
+        (await RunAsync(office, CommandList.TestCopy, file)).ShouldContain(CommandList.ResetAdministrator);
         var bytes = await File.ReadAllBytesAsync(file);
         secrets.Where(secret => bytes.AsSpan().IndexOf(Encoding.UTF8.GetBytes(secret)) >= 0).ShouldBeEmpty();
 
@@ -89,7 +89,7 @@ public sealed class SignInKeyTests(PostgresServer postgres) : IDisposable
         await copy.InitializeAsync();
         (await ReadAsync(copy, Passwords)).ShouldBeEmpty();
         (await AskAsync(copy, token)).ShouldBe(HttpStatusCode.Unauthorized);
-        var password = (await RunAsync(copy, CommandLine.ResetAdministrator)).Trim().Split(' ')[^1];
+        var password = (await RunAsync(copy, CommandList.ResetAdministrator)).Trim().Split(' ')[^1];
         var signedIn = await copy
             .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName = copy.UserWith("administrator"), password })
             .JsonAsync();

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.Data.Sqlite;
@@ -8,6 +7,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>A start that cannot be: the program says in a sentence which setting to correct, ends with 1 and has not listened.</summary>
+[Trait("speed", "slow")]
 public sealed class StartTests : IDisposable
 {
     private readonly TemporaryFolder folder = new();
@@ -125,19 +125,22 @@ public sealed class StartTests : IDisposable
     [Fact, Trait("part", "operation")]
     public async Task A_demo_keeps_real_time_where_it_is_told_to()
     {
-        var before = Today();
+        var before = TimeProvider.System.GetUtcNow();
+        var port = Repository.FreePort();
         await using var demo = ChildProcess.StartGuarded(
             "dotnet",
-            [AppProcess.Program, "demo", "--empty", "--clock", "now", "--port", $"{Repository.FreePort()}"],
+            [AppProcess.Program, "demo", "--empty", "--clock", "now", "--port", $"{port}"],
             folder.Path
         );
-        var greeting = (await demo.LinesAsync(line => line.Contains("clock:", StringComparison.Ordinal)))[0];
-        // a midnight may pass
-        ((string[])[before, Today()]).ShouldContain(day => greeting.Contains(day, StringComparison.Ordinal), greeting);
-    }
+        await demo.LinesAsync(line => line.Contains("demo:", StringComparison.Ordinal));
 
-    private static string Today() =>
-        Instant.From(TimeProvider.System.GetUtcNow()).Day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
+        using var http = new HttpClient { BaseAddress = new Uri($"http://localhost:{port}") };
+        var signedIn = await http.PostAsJsonAsync("/api/sign-in", new { userName = "quantri", password = "demo" })
+            .JsonAsync();
+        http.DefaultRequestHeaders.Authorization = new("Bearer", signedIn.Text("accessToken"));
+        var now = (await http.GetAsync("/api/me").JsonAsync()).GetProperty("now").GetDateTimeOffset();
+        now.ShouldBeInRange(before, TimeProvider.System.GetUtcNow());
+    }
 
     private async Task RefusesAsync(Dictionary<string, string?> settings, string setting, string wanted)
     {

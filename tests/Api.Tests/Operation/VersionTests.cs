@@ -11,7 +11,7 @@ public sealed class VersionTests
         var fixtures = Directory.GetDirectories(Path.Combine(Repository.Root, "tests", "Fixtures"), "format-*");
         using var line = CommandLine.Read(["--version"]);
 
-        line.Command.ShouldBe(CommandLine.Version);
+        line.Has(CommandList.Version).ShouldBeTrue();
         ProgramVersion
             .Describe()
             .ShouldMatch(

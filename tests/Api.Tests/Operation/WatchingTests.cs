@@ -9,6 +9,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Operation;
 
 /// <summary>What whoever keeps the server sees from outside: whether a host can work, how much it does, who asks it.</summary>
+[Trait("speed", "slow")]
 public sealed class WatchingTests
 {
     private const string Key = "a key of this test",

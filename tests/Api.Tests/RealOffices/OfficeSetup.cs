@@ -41,7 +41,7 @@ internal sealed class OfficeSetup(ProgramFactory program, HttpClient administrat
     {
         using var output = new StringWriter();
         string[] command = ["create-administrator", "--user-name", AdministratorName, "--name", "Quản Trị Mẫu"];
-        var exitCode = await program.Services.CreateAdministratorAsync(command, output, output);
+        var exitCode = await program.Services.CreateAdministratorAsync(CommandLine.Read(command), output, output);
         exitCode.ShouldBe(0, output.ToString());
         return output.ToString().Split(' ')[^1].Trim();
     }

@@ -53,7 +53,7 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host), I
             )
         )
         {
-            await first.LinesAsync(line => line.Contains("The months before", StringComparison.Ordinal));
+            await first.LinesAsync(line => line.Contains("cases of past months", StringComparison.Ordinal));
             while (string.CompareOrdinal(Reached(file), "2025-11-01") < 0)
                 await Task.Delay(20);
             await first.KillAsync();
@@ -62,7 +62,7 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host), I
 
         await using (var second = await AppProcess.StartAsync(settings))
         {
-            second.Output.ShouldContain(line => line.Contains("The months before", StringComparison.Ordinal));
+            second.Output.ShouldContain(line => line.Contains("cases of past months", StringComparison.Ordinal));
             second.Output.ShouldNotContain(
                 line => line.Contains("was refused", StringComparison.Ordinal),
                 "its officials know what each step asks for"
@@ -77,7 +77,7 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host), I
             .ShouldBe(await CasesAsync(), "nobody has a case twice, and no cell a month");
 
         await using (var third = await AppProcess.StartAsync(settings))
-            third.Output.ShouldNotContain(line => line.Contains("The months before", StringComparison.Ordinal));
+            third.Output.ShouldNotContain(line => line.Contains("cases of past months", StringComparison.Ordinal));
         Count(file, "select count(*) from cases").ShouldBe(await CasesAsync());
     }
 

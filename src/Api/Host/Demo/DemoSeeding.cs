@@ -22,6 +22,7 @@ internal static class DemoSeeding
             .AddSingleton<DemoOfficials>()
             .AddSingleton<DemoMeetings>()
             .AddSingleton<DemoPast>()
+            .AddSingleton<DemoProgress>()
             .AddSingleton<DemoTargets>()
             .AddHostedService<DemoOutbox>();
     }
@@ -52,8 +53,9 @@ internal static class DemoSeeding
             await services.GetRequiredService<DemoTargets>().SetAsync(cancel);
         if (lives)
         {
-            Console.WriteLine("Đang dựng hồ sơ của những tháng trước … / The months before are being lived through …");
-            await past.LiveAsync(day => ShowProgress(day, past.From, clock.FirstDay), withJobs: !demo.Full, cancel);
+            Console.WriteLine("Đang dựng hồ sơ của những tháng trước … / Creating the cases of past months …");
+            var progress = services.GetRequiredService<DemoProgress>();
+            await past.LiveAsync(day => progress.Reach(day, past.From, clock.FirstDay), withJobs: !demo.Full, cancel);
             if (demo.Full)
             {
                 await services.GetRequiredService<DemoMeetings>().HoldAsync(cancel);
@@ -67,13 +69,5 @@ internal static class DemoSeeding
         {
             await services.GetRequiredService<DueWork>().RunDueAsync(clock.Now, cancel);
         }
-    }
-
-    private static void ShowProgress(DateOnly day, DateOnly from, DateOnly until)
-    {
-        const int DaysBetweenLines = 10;
-        var done = day.DayNumber - from.DayNumber;
-        if (done % DaysBetweenLines == 0)
-            Console.WriteLine($"  {day:dd/MM/yyyy}  {100 * done / (until.DayNumber - from.DayNumber), 3} %");
     }
 }

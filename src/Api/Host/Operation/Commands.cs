@@ -35,14 +35,14 @@ internal static class Commands
         );
         switch (line.Command)
         {
-            case CommandLine.Backup or CommandLine.TestCopy:
+            case CommandList.Backup or CommandList.TestCopy:
                 var key = await services
                     .GetRequiredService<Backups>()
-                    .WriteAsync(line.File!, forTests: line.Command == CommandLine.TestCopy);
-                if (line.Command == CommandLine.Backup)
+                    .WriteAsync(line.File!, forTests: line.Command == CommandList.TestCopy);
+                if (line.Command == CommandList.Backup)
                     await services.GetRequiredService<HealthStore>().NoteAsync(HealthStore.Backup);
                 await said.WriteLineAsync(
-                    line.Command == CommandLine.Backup
+                    line.Command == CommandList.Backup
                         ? StartFaults.Both(
                             $"Đã sao lưu vào {line.File}. {key.Vi}",
                             $"Backed up to {line.File}. {key.En}"
@@ -52,7 +52,7 @@ internal static class Commands
                             $"A copy for tests, without restricted cases, is in {line.File}. {key.En}"
                         )
                 );
-                if (line.Command == CommandLine.TestCopy)
+                if (line.Command == CommandList.TestCopy)
                     await said.WriteLineAsync(HowToSignIn(Path.GetFileName(line.File!)));
                 else if (services.GetRequiredService<DatabaseKey>().IsSet)
                     await said.WriteLineAsync(
@@ -62,13 +62,13 @@ internal static class Commands
                         )
                     );
                 return 0;
-            case CommandLine.ReplaceKeys:
+            case CommandList.ReplaceKeys:
                 return await ReplaceKeysAsync(services, said);
-            case CommandLine.Reindex:
+            case CommandList.Reindex:
                 return await ReindexAsync(services, said);
-            case CommandLine.ChangeDatabaseKey:
+            case CommandList.ChangeDatabaseKey:
                 return await ChangeDatabaseKeyAsync(services, said);
-            case CommandLine.Restore:
+            case CommandList.Restore:
                 await services.GetRequiredService<Backups>().RestoreAsync(line.File!);
                 await said.WriteLineAsync(
                     StartFaults.Both(
@@ -80,7 +80,7 @@ internal static class Commands
                 if (services.GetRequiredService<DatabaseEncryption>() is { IsPending: true } encryption)
                     await encryption.ChangeKeyAsync();
                 return await services.VerifyAsync(said);
-            case CommandLine.Verify:
+            case CommandList.Verify:
                 if (line.File is { } backup)
                     await services.GetRequiredService<Backups>().RestoreAsync(backup);
                 await services.RequireStorageAsync();
@@ -89,25 +89,25 @@ internal static class Commands
                 if (exitCode == 0)
                     await line.NoteVerifiedBackupAsync(wrong);
                 return exitCode;
-            case CommandLine.ApproveRequest:
+            case CommandList.ApproveRequest:
                 await services.RequireStorageAsync();
                 await services.PrepareStorageAsync();
-                return await services.ApproveRequestAsync(line.Settings, said, wrong);
-            case CommandLine.ConfirmAccount:
+                return await services.ApproveRequestAsync(line, said, wrong);
+            case CommandList.ConfirmAccount:
                 await services.RequireStorageAsync();
                 await services.PrepareStorageAsync();
-                return await services.ConfirmAccountAsync(line.Settings, said, wrong);
-            case CommandLine.Doctor:
+                return await services.ConfirmAccountAsync(line, said, wrong);
+            case CommandList.Doctor:
                 await services.RequireStorageAsync();
                 await services.PrepareStorageAsync();
                 return await services.PrintChecksAsync(said);
-            case CommandLine.CreateAdministrator:
+            case CommandList.CreateAdministrator:
                 await services.PrepareStorageAsync();
-                return await services.CreateAdministratorAsync(line.Settings, said, wrong);
+                return await services.CreateAdministratorAsync(line, said, wrong);
             default:
                 await services.RequireStorageAsync();
                 await services.PrepareStorageAsync();
-                return await services.ResetAdministratorAsync(line.Settings, said, wrong);
+                return await services.ResetAdministratorAsync(line, said, wrong);
         }
     }
 
@@ -117,8 +117,8 @@ internal static class Commands
             Để đăng nhập, trên máy chạy thử đề nghị chạy hai lệnh dưới đây; lệnh sau in mật khẩu dùng một lần của người quản trị.
             The copy has no passwords and no keys of the real installation.
             To sign in, run these on the test machine; the second prints an administrator's one-time password.
-              procedures {CommandLine.Restore} {copy}
-              procedures {CommandLine.ResetAdministrator}
+              procedures {CommandList.Restore} {copy}
+              procedures {CommandList.ResetAdministrator}
             """;
 
     private static async Task<int> ChangeDatabaseKeyAsync(IServiceProvider services, TextWriter said)

@@ -13,12 +13,13 @@ internal static class FirstAdministrator
     /// <summary>Writes the one-time password to <paramref name="said"/>, once. The exit code says whether it was done.</summary>
     public static async Task<int> CreateAdministratorAsync(
         this IServiceProvider services,
-        string[] args,
+        CommandLine line,
         TextWriter said,
         TextWriter wrong
     )
     {
-        var (userName, name) = (Value(args, "--user-name"), Value(args, "--name"));
+        var userName = line.ValueOf(CommandList.UserName);
+        var name = line.ValueOf(CommandList.Name);
         if (userName is null || name is null)
         {
             await wrong.WriteLineAsync($"Cách dùng / usage: {Usage}");
@@ -39,14 +40,14 @@ internal static class FirstAdministrator
     /// <summary>Writes a new one-time password for an administrator to <paramref name="said"/>, once.</summary>
     public static async Task<int> ResetAdministratorAsync(
         this IServiceProvider services,
-        string[] args,
+        CommandLine line,
         TextWriter said,
         TextWriter wrong
     )
     {
         var result = await services
             .GetRequiredService<UserCommands>()
-            .ResetAdministratorAsync(Value(args, "--user-name"));
+            .ResetAdministratorAsync(line.ValueOf(CommandList.UserName));
         if (result.Refusal is { } refusal)
         {
             await wrong.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
@@ -56,11 +57,5 @@ internal static class FirstAdministrator
             $"Người quản trị {result.Account!.UserName}. Mật khẩu dùng một lần / one-time password: {result.OneTimePassword}"
         );
         return 0;
-    }
-
-    internal static string? Value(string[] args, string option)
-    {
-        var at = Array.IndexOf(args, option);
-        return at >= 0 && at + 1 < args.Length && args[at + 1].Trim() is { Length: > 0 } value ? value : null;
     }
 }

@@ -9,17 +9,13 @@ internal static class ServerApproval
 {
     public static async Task<int> ApproveRequestAsync(
         this IServiceProvider services,
-        string[] args,
+        CommandLine line,
         TextWriter said,
         TextWriter wrong
     )
     {
-        var hasNumber = int.TryParse(
-            FirstAdministrator.Value(args, "--number"),
-            CultureInfo.InvariantCulture,
-            out var number
-        );
-        if (!hasNumber || FirstAdministrator.Value(args, "--reason") is not { } reason)
+        var hasNumber = int.TryParse(line.ValueOf(CommandList.Number), CultureInfo.InvariantCulture, out var number);
+        if (!hasNumber || line.ValueOf(CommandList.Reason) is not { } reason)
         {
             await wrong.WriteLineAsync("Cách dùng / usage: approve-request --number SỐ --reason \"LÝ DO\"");
             return 2;
@@ -40,13 +36,13 @@ internal static class ServerApproval
 
     public static async Task<int> ConfirmAccountAsync(
         this IServiceProvider services,
-        string[] args,
+        CommandLine line,
         TextWriter said,
         TextWriter wrong
     )
     {
-        var userName = FirstAdministrator.Value(args, "--user-name");
-        var code = FirstAdministrator.Value(args, "--code");
+        var userName = line.ValueOf(CommandList.UserName);
+        var code = line.ValueOf(CommandList.Code);
         if (userName is null || code is null)
         {
             await wrong.WriteLineAsync("Cách dùng / usage: confirm-account --user-name TÊN --code MÃ");

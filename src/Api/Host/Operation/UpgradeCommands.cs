@@ -7,11 +7,11 @@ namespace Procedures.Api.Host.Operation;
 /// <summary>The commands that the installer needs. They build no host, so they also work with settings that the host refuses.</summary>
 internal static class UpgradeCommands
 {
-    public static bool Has(CommandLine line) => line.Command is CommandLine.Changes or CommandLine.SetAside;
+    public static bool Has(CommandLine line) => line.Command is CommandList.Changes or CommandList.SetAside;
 
     public static async Task<int> RunAsync(CommandLine line, IConfiguration configuration, TextWriter said)
     {
-        if (line.Command == CommandLine.SetAside)
+        if (line.Command == CommandList.SetAside)
         {
             var place = await SetAsideAsync(configuration);
             await said.WriteLineAsync(StartFaults.Both(place.Vi, place.En));
