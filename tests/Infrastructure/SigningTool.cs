@@ -73,6 +73,7 @@ public sealed class SigningTool : IDisposable
                 certutil -A -d . -n intermediate -t ,, -i intermediate.pem
             fi
             """;
+        MachineTools.SkipWithout("pdfsig", "certutil");
         await File.WriteAllBytesAsync(folder.File("in.pdf"), pdf);
         return await Bash.RunAsync($"{Prepare}\n{script}", folder.Path);
     }

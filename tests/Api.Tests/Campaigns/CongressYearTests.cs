@@ -15,6 +15,7 @@ using Procedures.Running;
 namespace Procedures.Api.Tests.Campaigns;
 
 /// <summary>What the specification of a congress tells of several cells at once, with the shipped procedures. Scenarios are called by their numbers.</summary>
+[Trait("speed", "slow")]
 public sealed class CongressYearTests
 {
     private static Task<TimersHost> StartAsync() => TimersHost.StartAsync("2027-03-01T08:00", congresses: true);

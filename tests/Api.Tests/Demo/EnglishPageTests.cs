@@ -17,6 +17,7 @@ namespace Procedures.Api.Tests.Demo;
 /// Reads the lived-in demo in English. It opens every page that needs no id, and follows links to some pages of each other route.
 /// Names, papers and what people typed may stay Vietnamese.
 /// </summary>
+[Trait("speed", "slow")]
 public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper output) : IClassFixture<LivedInHost>
 {
     private static readonly string[] Readers =

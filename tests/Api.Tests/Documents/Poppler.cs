@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text;
+using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Documents;
 
@@ -23,6 +24,7 @@ internal static class Poppler
     /// <summary>Gives the file to a tool as its standard input. Any complaint about the file fails the test.</summary>
     public static async Task<string> RunAsync(byte[] pdf, string tool, params string[] arguments)
     {
+        MachineTools.SkipWithout(tool);
         var start = new ProcessStartInfo(tool, arguments)
         {
             RedirectStandardInput = true,

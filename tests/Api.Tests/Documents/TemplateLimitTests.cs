@@ -14,6 +14,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Documents;
 
 /// <summary>Templates that cannot be compiled, would print without escaping, or would never end.</summary>
+[Trait("speed", "slow")]
 public sealed class TemplateLimitTests(AHost host) : IClassFixture<AHost>
 {
     private const string Decision = "/api/rules/template/admission-decision";

@@ -7,6 +7,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>Bodies that are large, or many at once: the real server answers in words, and its memory goes by their size.</summary>
+[Trait("speed", "slow")]
 public sealed partial class LargeBodyTests
 {
     [Fact]

@@ -5,6 +5,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Faults;
 
 /// <summary>The database is away for ten seconds while people work: they wait, or are told so in a sentence; what they send again is done once.</summary>
+[Trait("speed", "slow")]
 public sealed class DatabaseAwayTests
 {
     private const int People = 8;

@@ -7,6 +7,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Faults;
 
 /// <summary>SQL and markup in every text field of every form of both procedures: it is text, in the database, in the API and on the pages.</summary>
+[Trait("speed", "slow")]
 public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : IClassFixture<AHost>
 {
     private const string Hostile =

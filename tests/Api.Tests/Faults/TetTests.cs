@@ -3,6 +3,7 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Faults;
 
 /// <summary>The clock moved over Tết in one go, with work waiting.</summary>
+[Trait("speed", "slow")]
 public sealed class TetTests(AHost host) : IClassFixture<AHost>
 {
     private readonly Officials officials = new(host.Anonymous);

@@ -9,6 +9,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Leading;
 
 /// <summary>The cell's secretary has a phone and no mail address. His first reminder is due on 30-1-2026.</summary>
+[Trait("speed", "slow")]
 public sealed class GatewayTests(PostgresServer postgres)
 {
     private readonly int port = Repository.FreePort();

@@ -15,6 +15,7 @@ using Procedures.Api.Tests.Seeds;
 
 namespace Procedures.Api.Tests.Leading;
 
+[Trait("speed", "slow")]
 public sealed class LeaderNumberTests : IAsyncLifetime
 {
     private const int Seed = 34;

@@ -13,6 +13,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Leading;
 
 /// <summary>From the demo's first day on, nobody works. The briefs are compared with what the table of cases says.</summary>
+[Trait("speed", "slow")]
 public sealed class NeglectTests : IAsyncLifetime
 {
     private const string Secretary = "bithu.tinh";

@@ -10,6 +10,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Mail;
 
 /// <summary>A real mail server with a rate, a quota or a dislike of the sender. Its clock and the host's move together.</summary>
+[Trait("speed", "slow")]
 public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
 {
     private const string TooFast = "421 4.4.2 Too many messages in a minute";

@@ -7,6 +7,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Mail;
 
+[Trait("speed", "slow")]
 public class OutboxSenderTests(ITestOutputHelper log)
 {
     private const string Start = "2026-02-13T08:00";

@@ -12,6 +12,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Mail;
 
 /// <summary>An administrator and the outbox of a demo with a mail server. Nobody moves its clock.</summary>
+[Trait("speed", "slow")]
 public sealed class SendAgainTests(PostgresServer postgres)
 {
     private const string SendAgain = "/api/outbox/send-again";

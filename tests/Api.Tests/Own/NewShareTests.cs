@@ -111,4 +111,5 @@ public abstract class NewShareTests(AHost host)
 public sealed class NewShareOnSqliteTests(AHost host) : NewShareTests(host), IClassFixture<AHost>;
 
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public sealed class NewShareOnPostgresTests(APostgresHost host) : NewShareTests(host), IClassFixture<APostgresHost>;

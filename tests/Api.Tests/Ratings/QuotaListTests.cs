@@ -307,6 +307,7 @@ public sealed class SqliteQuotaListTests : QuotaListTests
 }
 
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public sealed class PostgresQuotaListTests(PostgresServer server) : QuotaListTests
 {
     private string? database;

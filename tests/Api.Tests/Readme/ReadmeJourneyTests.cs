@@ -20,6 +20,7 @@ public sealed partial class ReadmeJourneyTests
     /// <summary>Runs the script against a demo that nobody has worked with, on its first day.</summary>
     internal static async Task CarryAsync(string url)
     {
+        MachineTools.SkipWithout("curl", "jq");
         var readme = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "README.md"));
         var script = Journey().Match(readme).Groups[1].Value;
         script.ShouldNotBeEmpty();

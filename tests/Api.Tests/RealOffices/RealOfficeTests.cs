@@ -8,6 +8,7 @@ namespace Procedures.Api.Tests.RealOffices;
 
 /// <summary>An office that began empty finishes its cases. See "The real office" in docs/developers/testing.md.</summary>
 [StartsFirst]
+[Trait("speed", "slow")]
 public sealed class RealOfficeTests(WalkedRealOffice office) : IClassFixture<WalkedRealOffice>
 {
     private readonly Log log = new() { Way = "the real office" };

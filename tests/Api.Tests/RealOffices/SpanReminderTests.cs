@@ -21,6 +21,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.RealOffices;
 
 /// <summary>In the real office, each limit over several steps runs out while nobody works, and the emails are read.</summary>
+[Trait("speed", "slow")]
 public sealed class SpanReminderTests(WalkedRealOffice office) : IClassFixture<WalkedRealOffice>
 {
     private readonly Log log = new() { Way = "a limit runs out" };

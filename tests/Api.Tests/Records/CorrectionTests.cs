@@ -191,4 +191,5 @@ public sealed class SqliteCorrectionTests(SqliteCorrectionTests.Host host)
 }
 
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public sealed class PostgresCorrectionTests(APostgresHost host) : CorrectionTests(host), IClassFixture<APostgresHost>;

@@ -12,6 +12,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.RowFiles;
 
 /// <summary>The lists of an examination go through the pages, without script.</summary>
+[Trait("speed", "slow")]
 public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOffice>
 {
     private const string Header =

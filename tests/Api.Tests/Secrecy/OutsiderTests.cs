@@ -9,6 +9,7 @@ namespace Procedures.Api.Tests.Secrecy;
 /// both, whatever he reads, searches, posts or names.
 /// </summary>
 [StartsFirst]
+[Trait("speed", "slow")]
 public sealed class OutsiderTests(ITestOutputHelper output)
 {
     /// <summary>What changes a case for good, in the order in which a case can bear it.</summary>

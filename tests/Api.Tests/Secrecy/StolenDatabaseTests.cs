@@ -18,6 +18,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Secrecy;
 
 /// <summary>With Database:Key, no row ties a person to a restricted case, a sanction or an ethnic origin, and the office loses nothing.</summary>
+[Trait("speed", "slow")]
 public sealed class StolenDatabaseTests(PostgresServer postgres) : IAsyncLifetime
 {
     private const string First = "the first key of this test's database";

@@ -19,6 +19,7 @@ public sealed class SqliteTwoPersonTests : TwoPersonTests
 }
 
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public sealed class PostgresTwoPersonTests(PostgresServer server) : TwoPersonTests
 {
     protected override AHost Host { get; } = new APostgresHost(server);

@@ -10,6 +10,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Sittings;
 
 /// <summary>The host is killed while it writes the third of four items.</summary>
+[Trait("speed", "slow")]
 public sealed class KilledSittingTests(PostgresServer server)
 {
     [Fact]

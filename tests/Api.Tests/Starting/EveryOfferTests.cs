@@ -5,6 +5,7 @@ using Procedures.Api.Tests.Portal;
 namespace Procedures.Api.Tests.Starting;
 
 /// <summary>What the start list offers is accepted, for every post at every type of organisation.</summary>
+[Trait("speed", "slow")]
 public sealed class EveryOfferTests(AHost host) : IClassFixture<AHost>
 {
     private readonly HashSet<(string Procedure, string? Subject)> taken = [];

@@ -6,6 +6,7 @@ namespace Procedures.Api.Tests.Storms;
 
 /// <summary>docs/developers/storm.md says how to run more seeds, and what to do with a failure.</summary>
 [StartsFirst]
+[Trait("speed", "slow")]
 public sealed class StormTests(PostgresServer postgres)
 {
     private const int ShortStorm = 800;

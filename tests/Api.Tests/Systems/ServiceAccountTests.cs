@@ -22,6 +22,7 @@ public sealed class SqliteServiceAccountTests(ConnectedHost host)
         IClassFixture<ConnectedHost>;
 
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public sealed class PostgresServiceAccountTests(ConnectedPostgresHost host)
     : ServiceAccountTests(host),
         IClassFixture<ConnectedPostgresHost>;

@@ -417,6 +417,7 @@ public abstract class MorningMailTests
     private static string[] Words(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 }
 
+[Trait("speed", "slow")]
 public sealed class SqliteMorningMailTests : MorningMailTests
 {
     private protected override Task<TimersHost> StartAsync(

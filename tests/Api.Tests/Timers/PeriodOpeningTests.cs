@@ -230,6 +230,7 @@ public sealed class SqlitePeriodOpeningTests : PeriodOpeningTests, IDisposable
 }
 
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public sealed class PostgresPeriodOpeningTests(PostgresServer server) : PeriodOpeningTests
 {
     private string? database;

@@ -5,6 +5,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Timers;
 
 /// <summary>The real scheduler on the real clock: nobody calls anything by hand.</summary>
+[Trait("speed", "slow")]
 public class QuartzTests
 {
     private static readonly int Probationers = TimersHost
@@ -64,6 +65,7 @@ public class QuartzTests
 }
 
 [Trait("needs", "postgres")]
+[Trait("speed", "slow")]
 public class QuartzClusterTests(PostgresServer postgres)
 {
     [Fact]

@@ -7,6 +7,7 @@ using Quartz;
 namespace Procedures.Api.Tests.Timers;
 
 /// <summary>The real scheduler on a running clock that the test can set.</summary>
+[Trait("speed", "slow")]
 public sealed class SchedulerWatchTests(PostgresServer postgres)
 {
     [Fact]

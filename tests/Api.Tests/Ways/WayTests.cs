@@ -4,6 +4,7 @@ namespace Procedures.Api.Tests.Ways;
 
 /// <summary>Every shipped procedure works through its pages. See "The walker" in docs/developers/testing.md.</summary>
 [StartsFirst]
+[Trait("speed", "slow")]
 public sealed class WayTests(WalkedOffice office) : IClassFixture<WalkedOffice>
 {
     private const int MostFieldsOfPage = 14;

@@ -4,6 +4,7 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>In the evening after a congress its secretary types the counts from the signed papers.</summary>
 [Trait("needs", "browser")]
+[Trait("speed", "quick")]
 public sealed class CongressJourney(Browser browser)
 {
     private const string OrganisationOfficer = "tochuc.trungtam";

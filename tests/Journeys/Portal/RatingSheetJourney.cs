@@ -7,6 +7,7 @@ namespace Procedures.Journeys.Portal;
 /// Whoever decides has them on one list, held to its quota.
 /// </summary>
 [Trait("needs", "browser")]
+[Trait("speed", "quick")]
 public sealed class RatingSheetJourney(Browser browser)
 {
     private static readonly string[] Names = ["Vũ Thị An", "Vũ Thị Bình", "Vũ Thị Chi", "Vũ Thị Dung", "Vũ Thị Giang"];

@@ -4,6 +4,7 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>A newcomer with an English browser follows the tutorial "Carry a case". He types no user name.</summary>
 [Trait("needs", "browser")]
+[Trait("speed", "quick")]
 public sealed class WelcomeJourney(Browser browser)
 {
     private const int MostSteps = 20;
@@ -22,7 +23,7 @@ public sealed class WelcomeJourney(Browser browser)
         await page.PictureAsync("welcome", height: 900);
         await animation.AddFrameAsync();
         await OpenAsync("Admission", "Propose to admit");
-        await CarryAsync(page, tutorial, animation);
+        await CarryAsync(page, tutorial, animation.AddFrameAsync);
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Admitted");
         await animation.SaveAsync();
 
@@ -32,6 +33,8 @@ public sealed class WelcomeJourney(Browser browser)
         await OpenAsync("Quality rating", "The cell reviews and rates", picture: "rating");
         await PressAsync(page, tutorial["Demo"]);
         await OpenAsync("Discipline review", "The cell concludes and votes", picture: "discipline");
+        await CarryAsync(page, tutorial, film: () => Task.CompletedTask);
+        await Assertions.Expect(page.Locator(".demo")).ToContainTextAsync("This case is over");
 
         await LookAroundAsync(page, tutorial["Open his page"], "Overview", picture: "leader");
         await LookAroundAsync(page, tutorial["Read his brief"], "Weekly brief", picture: "brief");
@@ -52,13 +55,13 @@ public sealed class WelcomeJourney(Browser browser)
         }
     }
 
-    private static async Task CarryAsync(IPage page, Tutorial tutorial, Animation animation)
+    private static async Task CarryAsync(IPage page, Tutorial tutorial, Func<Task> film)
     {
         var bar = page.Locator(".demo");
         var official = new Official(page, page.Url);
         for (var step = 0; step < MostSteps; step++)
         {
-            await animation.AddFrameAsync();
+            await film();
             if (await page.GetByText(tutorial["Fill in an example"]).IsVisibleAsync())
                 await PressAsync(page, "Fill in an example");
             await official.SendAsync();
@@ -67,7 +70,7 @@ public sealed class WelcomeJourney(Browser browser)
             if (step == 0)
                 await page.ShouldSuitBothWidthsAsync();
             if (step == 0 || isOver)
-                await animation.AddFrameAsync();
+                await film();
             if (isOver)
                 return;
             var onward = bar.GetByText(tutorial["Continue as"]).Or(bar.GetByText(tutorial["Open my step"]));
