@@ -93,6 +93,7 @@ if (unread.length > 0) throw new Error(`Read the licence of: ${unread.map(({ nam
 const lines = components.map(({ name, licence, owner }) => `${name} (${licence}) ${owner}`.trim());
 section('Procedures contains this software of others', lines.join('\n'));
 section('Elsa Studio', read(designer, 'studio', 'NOTICE.md'));
+section('Swagger UI', 'Swashbuckle.AspNetCore.SwaggerUI contains Swagger UI (Apache-2.0), by SmartBear Software Inc.');
 section('The font Liberation Serif 2.1.5', read(fonts, 'LICENSE'));
 section('The font DejaVu Sans 2.37', read(fonts, 'LICENSE-DejaVu'));
 for (const licence of new Set(components.map((component) => component.licence))) {

@@ -83,7 +83,7 @@ try
     app.UseHost();
     app.MapHealth();
     app.MapMetrics();
-    app.MapOpenApi().AllowAnonymous();
+    app.MapApiDescription();
     app.MapAccess();
     app.MapSessions();
     app.MapDemo();

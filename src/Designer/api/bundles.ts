@@ -1,12 +1,12 @@
 import type { Json } from '../model/json';
 import type { Workflow } from '../model/workflow';
 import { ApiFailure, post } from './http';
-import type { Refined } from './schemas';
+import type { Refined, Schema } from './schemas';
 
 /** A bundle holds the templates, rule values and scenarios that travel with a drawing. Only the server reads it. */
 const root = '/api/designer/bundles';
 
-export type BundleItem = Refined<'BundleItemView', { exists: boolean; same: boolean; inFile: readonly string[] }>;
+export type BundleItem = Schema<'BundleItemView'>;
 
 export interface Bundled {
   readonly bundle: Json;
@@ -16,7 +16,7 @@ export interface Bundled {
 }
 
 /** The import of a drawing without a bundle does not say `awaitsApproval`. */
-export type Imported = Refined<'BundleImported', { awaitsApproval?: boolean }>;
+export type Imported = Omit<Refined<'BundleImported', { awaitsApproval?: boolean }>, 'revision'>;
 
 export const bundleOf = (definition: Workflow): Promise<Json> => post(`${root}/export`, { definition });
 

@@ -9,6 +9,7 @@ const group = (step: string, count: number, becomeOverdue = 0, vanished = false)
   count,
   becomeOverdue,
   vanished,
+  passed: {},
 });
 
 describe('publishing', () => {

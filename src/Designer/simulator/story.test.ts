@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { FormField, Simulation } from '../api/simulator';
 import { beginning, branchesOf, changedIn, filledIn, kept, rewound, storyIn, withStep, wordsOf } from './story';
 
-const field = (id: string, value?: FormField['value']): FormField => ({
+const field = (id: string, value: FormField['value'] = null): FormField => ({
   id,
   type: 'text',
   label: id,
@@ -10,7 +10,24 @@ const field = (id: string, value?: FormField['value']): FormField => ({
   shown: true,
   conditional: false,
   readOnly: false,
-  ...(value === undefined ? {} : { value }),
+  whole: false,
+  future: false,
+  private: false,
+  onlyWith: null,
+  help: null,
+  options: null,
+  optionsFrom: null,
+  min: null,
+  max: null,
+  minItems: null,
+  maxItems: null,
+  fields: null,
+  valueWords: null,
+  origin: null,
+  ballot: null,
+  scores: null,
+  example: null,
+  value,
 });
 const story = beginning('2026-01-05');
 const simulation = (waiting: readonly string[], fault: string | null = null): Simulation =>

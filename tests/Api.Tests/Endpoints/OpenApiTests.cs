@@ -1,9 +1,12 @@
 using System.Collections.Concurrent;
+using System.Reflection;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.Options;
+using Procedures.Api.Tests.Portal;
+using Procedures.Running;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Endpoints;
@@ -42,7 +45,7 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
         var named = new ConcurrentDictionary<Type, string?>();
         options.CreateSchemaReferenceId = info =>
             named[Nullable.GetUnderlyingType(info.Type) ?? info.Type] = idOf(info);
-        await ServedAsync();
+        await host.Factory.Services.GetRequiredKeyedService<IOpenApiDocumentProvider>("v1").GetOpenApiDocumentAsync();
 
         named.Count.ShouldBeGreaterThan(100);
         var shared = named
@@ -87,13 +90,112 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
     public async Task A_name_of_the_first_release_keeps_its_meaning(string promise) =>
         Promises(await ServedAsync()).ShouldContain(promise);
 
-    private async Task<JsonObject> ServedAsync()
+    [Fact]
+    public async Task Every_operation_is_in_one_described_group_and_documents_its_errors()
     {
-        var document = JsonNode.Parse(await host.Anonymous.GetStringAsync("/openapi/v1.json"))!.AsObject();
-        // the address of this one host
-        document.Remove("servers");
-        return document;
+        var document = await ServedAsync();
+        var operations = Operations(document).Select(found => found.Operation).ToArray();
+
+        var used = operations.Select(operation => (string?)operation["tags"]!.AsArray().Single()).Distinct();
+        var described = document["tags"]!.AsArray().Select(tag => (string?)tag!["name"]);
+        used.ShouldBe(described, ignoreOrder: true, "list each tag in Introduction");
+        operations.ShouldAllBe(operation => operation["responses"]!["default"] != null);
     }
+
+    [Fact]
+    public async Task The_document_lists_exactly_the_codes_with_which_the_program_refuses()
+    {
+        using var program = new CompiledCode(
+            "Procedures.Workflows",
+            "Procedures.Api.Storage",
+            "Procedures.Api.OfficeFiles",
+            "Procedures.Api.Application",
+            "Procedures.Api.Portal",
+            "Procedures.Api"
+        );
+        var codes = program.LiteralsPassedTo(typeof(Refusal), nameof(Refusal.Code));
+        var schema = (await ServedAsync())["components"]!["schemas"]!["ProblemCode"]!;
+        var listed = schema["enum"]!.AsArray().Select(code => (string)code!).ToArray();
+
+        codes.Except(listed).ShouldBeEmpty("add these to problem-codes.txt");
+        listed.Except(codes).ShouldBeEmpty("nothing refuses with these codes of problem-codes.txt");
+    }
+
+    [Fact]
+    public async Task The_idempotency_key_is_listed_exactly_where_a_handler_passes_it_on()
+    {
+        using var program = new CompiledCode("Procedures.Api");
+        var passing = program.CallersOf("Idempotency").Select(method => method.MetadataToken.ToInt32()).ToHashSet();
+        var honouring = ServedRoute
+            .Of(host.Factory.Services)
+            .Where(route => route.Methods.Contains("POST"))
+            .Select(route => route.Endpoint.Metadata)
+            .Where(metadata => metadata.GetMetadata<MethodInfo>() is { } handler && PassesKey(handler))
+            .Select(metadata => metadata.GetMetadata<IEndpointNameMetadata>()?.EndpointName);
+
+        var listing = Operations(await ServedAsync())
+            .Where(found => ParametersOf(found.Operation).Contains("Idempotency-Key"))
+            .Select(found => (string?)found.Operation["operationId"]);
+        honouring.Except(listing).ShouldBeEmpty("add .Idempotent() to these routes");
+        listing.Except(honouring).ShouldBeEmpty("these handlers do not read asking.Idempotency()");
+
+        bool PassesKey(MethodInfo handler) =>
+            handler.Module == typeof(Program).Module && passing.Contains(handler.MetadataToken);
+    }
+
+    [Fact]
+    public async Task A_request_without_a_body_acts_once_with_its_idempotency_key()
+    {
+        var secretary = await host.AsAsync(host.Secretary);
+        var subject = new { name = "Trần Thị Một Lần", birthDate = "1996-03-10" };
+        var request = new
+        {
+            procedure = "admission",
+            organisation = host.Cell,
+            subject,
+        };
+        var opened = await secretary.PostAsJsonAsync("/api/cases", request).JsonAsync();
+        var item = $"/api/work-items/{opened.Items("openWorkItems")[0].Text("id")}";
+        var repeating = await host.AsAsync(host.Secretary);
+        repeating.DefaultRequestHeaders.Add("Idempotency-Key", "once");
+
+        var claimed = await repeating.PostAsync($"{item}/claim", null).JsonAsync();
+        await secretary.PostAsync($"{item}/release", null).JsonAsync();
+        var repeated = await repeating.PostAsync($"{item}/claim", null).JsonAsync();
+
+        claimed.Text("state").ShouldBe("claimed");
+        repeated.Text("state").ShouldBe("open");
+    }
+
+    [Theory]
+    [InlineData("SignInRequest", "userName password")]
+    [InlineData("OpenCaseRequest", "procedure organisation")]
+    [InlineData("SubjectRequest", "")]
+    [InlineData("CompleteRequest", "")]
+    [InlineData("ExtendRequest", "deadline workingDays reason")]
+    [InlineData("CompleteAnswer", "outcome explanation case confirm unrecorded gaps")]
+    public async Task A_schema_requires_what_a_request_must_carry_or_an_answer_always_has(string name, string fields)
+    {
+        var required = (await ServedAsync())["components"]!["schemas"]![name]!["required"]?.AsArray() ?? [];
+
+        string.Join(' ', required.Select(field => (string?)field)).ShouldBe(fields);
+    }
+
+    [Fact]
+    public async Task The_comments_of_every_layer_describe_the_schemas()
+    {
+        var schemas = (await ServedAsync())["components"]!["schemas"]!;
+
+        foreach (var name in (string[])["ActAnswer", "SubjectRequest", "StoredFile", "PageOfCaseRowView"])
+            schemas[name]!["description"].ShouldNotBeNull(name);
+        schemas["SignInRequest"]!["properties"]!["code"]!["description"].ShouldNotBeNull();
+    }
+
+    private async Task<JsonObject> ServedAsync() =>
+        JsonNode.Parse(await host.Anonymous.GetStringAsync("/openapi/v1.json"))!.AsObject();
+
+    private static IEnumerable<string?> ParametersOf(JsonNode operation) =>
+        (operation["parameters"]?.AsArray() ?? []).Select(parameter => (string?)parameter!["name"]);
 
     private static IEnumerable<(string Route, JsonNode Operation)> Operations(JsonNode document) =>
         from path in document["paths"]!.AsObject()

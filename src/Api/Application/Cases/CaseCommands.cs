@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
@@ -31,15 +32,23 @@ public sealed record ActResult(
     public static ActResult No(Refusal refusal) => new(null, refusal, null);
 }
 
-/// <param name="BirthDate">as a date field of a form: "1998-05-17", or as people write it</param>
+/// <summary>A member is named by <c>id</c>, and an applicant by <c>name</c> and <c>birthDate</c>.</summary>
+/// <param name="Kind">the kind of subject; if it is given, it must be that of the procedure</param>
+/// <param name="BirthDate"><c>1998-05-17</c> or <c>17/05/1998</c></param>
 public sealed record SubjectRequest(string? Kind, int? Id, string? Name, string? BirthDate);
 
 /// <param name="Period">for a recurring procedure, the id of the period ("2027-01"); the default is the current period</param>
 /// <param name="SamePerson">answers a 409 about a person with the applicant's name and birth date; false opens a case for a different
 /// person</param>
+/// <param name="Procedure">the id of a published procedure, from <c>GET /api/procedures</c></param>
+/// <param name="Organisation">
+/// the id of the organisation that opens the case; <c>GET /api/me</c> has it in <c>posts</c>
+/// </param>
+/// <param name="Subject">whom the case is about; a case about the organisation itself needs none</param>
+/// <param name="Data">values that the case begins with, by field id</param>
 public sealed record OpenCaseRequest(
-    string? Procedure,
-    int? Organisation,
+    [Required] string? Procedure,
+    [Required] int? Organisation,
     SubjectRequest? Subject,
     JsonElement? Data,
     bool? SamePerson = null,

@@ -153,7 +153,7 @@ public sealed record VoteResultView(
 }
 
 /// <summary>
-/// The actions that a page offers and the API accepts from this viewer. TakeBack is the work item that the viewer may take back.
+/// The actions that a page offers and the API accepts from this viewer. <c>TakeBack</c> is the work item that the viewer may take back.
 /// </summary>
 public sealed record CaseActsView(
     bool Withdraw,

@@ -1,10 +1,12 @@
+using System.ComponentModel.DataAnnotations;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>A line of the dossier as somebody ticks it.</summary>
+/// <param name="State"><c>none</c>, <c>have</c> or <c>checked</c></param>
 public sealed record DossierTickRequest(
-    string? State,
+    [Required] string? State,
     DateOnly? PaperDate = null,
     DateOnly? ValidUntil = null,
     string? KeptAt = null,

@@ -19,7 +19,7 @@ public sealed record HistoryEntryView(
     IReadOnlyList<HistoryLineView> Lines
 );
 
-/// <param name="Kind">the event's kind on disk ("work-item-completed"), for a mark beside the sentence</param>
+/// <param name="Kind">the kind of event ("work-item-completed"), for a mark beside the sentence</param>
 /// <param name="Note">a reason or remark in the person's own words</param>
 /// <param name="Step">the step it is about</param>
 public sealed record HistoryLineView(string Kind, string Sentence, string? Note, string? Step)

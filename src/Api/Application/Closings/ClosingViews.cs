@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
@@ -44,10 +45,14 @@ public sealed record ClosingCaseView(
 public sealed record LeftCaseView(string Id, ClosingCaseView? Case, string Code, string Why);
 
 /// <param name="Reason">done-on-paper, lapsed or opened-by-mistake</param>
-public sealed record ClosingRequest(string? Reason, IReadOnlyList<ChosenCase>? Cases, string? Note = null);
+public sealed record ClosingRequest(
+    [Required] string? Reason,
+    [Required] IReadOnlyList<ChosenCase>? Cases,
+    string? Note = null
+);
 
 /// <param name="Mark">from the preview; null: the case is closed however it has changed</param>
-public sealed record ChosenCase(string? Id, string? Mark = null);
+public sealed record ChosenCase([Required] string? Id, string? Mark = null);
 
 /// <summary>What a closing or its undo has done.</summary>
 /// <param name="Id">of the closing</param>

@@ -3,7 +3,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Flowcharts;
 
 /// <summary>
-/// The diagram of a procedure for the API, with a note at each step. Coordinates are pixels; the picture begins at Left, Top.
+/// The diagram of a procedure, with a note at each step. Coordinates are pixels; the picture begins at <c>Left</c>, <c>Top</c>.
 /// </summary>
 public sealed record FlowchartView(
     double Left,

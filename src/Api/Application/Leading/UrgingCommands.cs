@@ -13,7 +13,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Leading;
 
 /// <param name="People">whom the leader saw in the preview and ticked</param>
-/// <param name="Asks">one of <see cref="UrgingAsks"/></param>
+/// <param name="Asks">nothing, reason or new-day</param>
 public sealed record UrgingRequest(
     LateFilter Filter,
     IReadOnlyCollection<PersonId> People,

@@ -49,7 +49,7 @@ public sealed record RatingFiguresView(
     public bool NotInUse { get; init; }
 }
 
-/// <summary>Somebody behind a number.</summary>
+/// <summary>A rated person or organisation.</summary>
 /// <param name="Person">null: an organisation</param>
 public sealed record RatingView(
     int? Person,

@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Register;
 /// <summary>A node of the tree on the case clock's day.</summary>
 /// <param name="Members">members counted in it and below</param>
 /// <param name="Above">the ancestors, nearest first</param>
-/// <param name="Kind">loại hình, by its id</param>
+/// <param name="Kind">the id of its kind (loại hình)</param>
 /// <param name="Place">the place that its papers name</param>
 /// <param name="Symbol">the text after the type in the numbers of its papers</param>
 /// <param name="ProvisionalCode">the code was generated and may be replaced</param>

@@ -1,13 +1,15 @@
+using System.ComponentModel.DataAnnotations;
+
 namespace Procedures.Api.Application.Rules;
 
-/// <summary>What somebody typed about a day. Dates as 2026-01-02.</summary>
+/// <summary>A change of one day of the calendar. Dates are written as 2026-01-02.</summary>
 /// <param name="Organisation">applies to this organisation and below; null for the whole province</param>
 /// <param name="Kind">off or working</param>
 /// <param name="State">confirmed, reported or assumed</param>
 public sealed record CalendarRequest(
     int? Organisation,
-    string? Day,
-    string? Kind,
+    [Required] string? Day,
+    [Required] string? Kind,
     string? Name,
     string? NameEn,
     string? DocumentType,
@@ -15,7 +17,7 @@ public sealed record CalendarRequest(
     string? Number,
     string? DocumentDate,
     string? State,
-    string? Reason
+    [Required] string? Reason
 );
 
 /// <param name="Provisional">the yearly notice has not been issued yet</param>

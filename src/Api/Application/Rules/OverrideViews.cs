@@ -86,7 +86,7 @@ public sealed record OverrideDetailView(
 /// <summary>The document that is the legal basis of an entry.</summary>
 public sealed record BasisRequest(string? Type, string? Issuer, string? Number, string? Date, string? Article);
 
-/// <summary>Something that somebody wants to enter. Days as 2026-09-01.</summary>
+/// <summary>The office's own version of a rule, template or other item. Days are written as 2026-09-01.</summary>
 /// <param name="To">the last day; null: until the next period begins, including one that is already known</param>
 /// <param name="Open">it also replaces the periods that begin later</param>
 /// <param name="Shipped">return to the shipped content; nothing is typed</param>

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -13,9 +14,12 @@ public static class RolloutStates
         On = "on";
 }
 
-/// <summary>One group of procedures in some units.</summary>
-/// <param name="Units">ids of organisations directly below the province, and the province's id for its own offices. Null: all of them, and
-/// those that are founded later</param>
+/// <summary>A group of procedures at some units.</summary>
+/// <param name="Group">the id of the group</param>
+/// <param name="Units">
+/// ids of organisations directly below the province, and the province's id for its own offices. Without it: all
+/// units, also later ones
+/// </param>
 /// <param name="LaterUnits">units that are founded later get the same state</param>
 public sealed record RolloutCell(string Group, IReadOnlyList<int>? Units = null, bool LaterUnits = false);
 
@@ -25,8 +29,8 @@ public sealed record RolloutCell(string Group, IReadOnlyList<int>? Units = null,
 /// <param name="FromNextPeriod">a month, quarter, year or round that has begun gets no case</param>
 /// <param name="RestOff">all other cells are switched off</param>
 public sealed record RolloutChange(
-    IReadOnlyList<RolloutCell>? Cells,
-    string? To,
+    [Required] IReadOnlyList<RolloutCell>? Cells,
+    [Required] string? To,
     DateOnly? Day = null,
     bool FromNextPeriod = true,
     bool RestOff = false

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
@@ -10,11 +11,11 @@ namespace Procedures.Api.Application.Sittings;
 /// <param name="Data">the vote's form without its day and its counts: chair, minutes taker, second person and drawn fields</param>
 public sealed record AskInWritingRequest(JsonElement? Data);
 
-/// <param name="Answer">agree, disagree or discuss</param>
-/// <param name="Member">whose answer came on paper; null: the caller's own</param>
-public sealed record WrittenAnswerRequest(string? Answer, string? Remark = null, int? Member = null);
+/// <param name="Answer"><c>agree</c>, <c>disagree</c> or <c>discuss</c></param>
+/// <param name="Member">for an answer that came on paper: the id of the member who gave it</param>
+public sealed record WrittenAnswerRequest([Required] string? Answer, string? Remark = null, int? Member = null);
 
-public sealed record StopAskingRequest(string? Reason);
+public sealed record StopAskingRequest([Required] string? Reason);
 
 /// <param name="Answer">visible only to the member and to those who manage the round</param>
 public sealed record AskedMemberView(

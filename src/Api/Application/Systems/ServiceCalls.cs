@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using System.Text;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;
@@ -11,7 +12,7 @@ namespace Procedures.Api.Application.Systems;
 
 /// <param name="Message">the id of the message that asked</param>
 /// <param name="Fields">the form of the step</param>
-public sealed record ServiceAnswerRequest(string? Message, JsonElement? Fields);
+public sealed record ServiceAnswerRequest([Required] string? Message, JsonElement? Fields);
 
 /// <param name="Repeated">the same answer was accepted before, and nothing was done again</param>
 public sealed record ServiceAnswerView(bool Repeated);

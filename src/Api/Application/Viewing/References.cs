@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Api.Application.Viewing;
 
-/// <summary>An organisation as pages and the API name it. <c>Type</c> is an id of OrganisationTypes on the case clock's day.</summary>
+/// <summary>An organisation as pages and the API name it. <c>Type</c> is its type on the case clock's day.</summary>
 public sealed record OrganisationReference(int Id, string Name, string Type)
 {
     /// <summary>For lists: the name, with its commune where the viewer sees more than one.</summary>
@@ -124,5 +124,5 @@ public sealed record PaperView(
     public IReadOnlyList<ScanView>? Scans { get; init; }
 }
 
-/// <summary>A parked token, for an administrator. <c>Step</c> is the step at which it is parked.</summary>
+/// <summary>A fault that has stopped the case at a step. An administrator can repair it.</summary>
 public sealed record FaultView(int Token, StepReference Step, string Reason);

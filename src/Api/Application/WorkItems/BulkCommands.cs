@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.History;
@@ -10,7 +11,7 @@ namespace Procedures.Api.Application.WorkItems;
 /// <summary>One of many work items that are completed together.</summary>
 /// <param name="Data">the item's own fields; they override the shared ones, as its outcome and comment do</param>
 public sealed record BulkCompletionItem(
-    string? Id,
+    [Required] string? Id,
     int? Version = null,
     JsonElement? Data = null,
     IReadOnlyDictionary<string, DossierTickRequest>? Dossier = null,
@@ -21,7 +22,7 @@ public sealed record BulkCompletionItem(
 /// <summary>Identical steps of many cases, done with one outcome.</summary>
 /// <param name="Data">the fields that all of them share</param>
 public sealed record CompleteManyRequest(
-    IReadOnlyList<BulkCompletionItem>? Items,
+    [Required] IReadOnlyList<BulkCompletionItem>? Items,
     string? Outcome = null,
     JsonElement? Data = null,
     string? Comment = null

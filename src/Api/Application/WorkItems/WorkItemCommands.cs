@@ -14,6 +14,17 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
+/// <param name="Outcome">
+/// the id of one of the work item's <c>outcomes</c>; a step that computes its outcome needs none
+/// </param>
+/// <param name="Data">the values of the form, by field id</param>
+/// <param name="Dossier">the lines of the dossier to tick, by code</param>
+/// <param name="Comment">a remark for the history</param>
+/// <param name="ReturnTo">for an outcome that returns the case: the step to go back to</param>
+/// <param name="Version">
+/// the <c>version</c> of the work item as it was read. If the form has changed since, the answer is 409
+/// <c>stale-version</c>. A claim or a hand-over does not change it
+/// </param>
 public sealed record CompleteRequest(
     string? Outcome,
     JsonElement? Data,

@@ -141,7 +141,7 @@ public sealed record WorkItemView
     /// <summary>The viewer may ask the members for this vote in writing.</summary>
     public bool MayAskInWriting { get; init; }
 
-    /// <summary>The sheet that a second person is asked to confirm; null else.</summary>
+    /// <summary>The sheet that a second person is asked to confirm; otherwise null.</summary>
     public required VoteToConfirmView? ToConfirm { get; init; }
 
     /// <summary>Sending the form prints a paper, which can be previewed. The minutes of a vote exist once the second person confirms.</summary>
@@ -168,7 +168,7 @@ public sealed record WorkItemView
     /// <summary>Comment kept in the draft, with outcome and return step chosen so far.</summary>
     public required DraftChoice? Draft { get; init; }
 
-    /// <summary>The draft's own version: a confirmation page posts nothing else.</summary>
+    /// <summary>The version of the draft itself.</summary>
     public required int? DraftVersion { get; init; }
 }
 

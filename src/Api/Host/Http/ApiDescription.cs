@@ -1,57 +1,36 @@
-using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.OpenApi;
-using Microsoft.OpenApi;
+using Procedures.Api.Host.Http.OpenApi;
 
 namespace Procedures.Api.Host.Http;
 
-/// <summary>What the OpenAPI document says beyond routes and schemas: the names of operations, and how to sign in.</summary>
+/// <summary>The OpenAPI document and its page. Both are made when somebody first asks, so they cost a start nothing.</summary>
 internal static class ApiDescription
 {
-    private const string Bearer = "bearer";
+    public static void AddApiDescription(this IServiceCollection services)
+    {
+        services.AddOpenApi(ApiDocument.Name, Configure);
+        services.AddSingleton<ApiDocument>();
+    }
 
-    public static void AddApiDescription(this IServiceCollection services) =>
-        services.AddOpenApi(options =>
-        {
-            options.CreateSchemaReferenceId = SchemaNames.Of;
-            options.AddDocumentTransformer(DeclareSignIn);
-            options.AddOperationTransformer(MarkAnonymous);
-        });
+    public static void MapApiDescription(this IEndpointRouteBuilder routes)
+    {
+        routes.MapGet(ApiDocument.Address, ApiDocument.SendAsync).AllowAnonymous().ExcludeFromDescription();
+        routes.MapReferencePage();
+    }
 
     /// <summary>Names an operation. Generated clients make a method of the id, so it never changes.</summary>
     public static RouteHandlerBuilder Describe(this RouteHandlerBuilder route, string operationId, string summary) =>
         route.WithName(operationId).WithSummary(summary);
 
-    private static Task DeclareSignIn(
-        OpenApiDocument document,
-        OpenApiDocumentTransformerContext context,
-        CancellationToken cancellation
-    )
+    private static void Configure(OpenApiOptions options)
     {
-        var scheme = new OpenApiSecurityScheme
-        {
-            Type = SecuritySchemeType.Http,
-            Scheme = Bearer,
-            BearerFormat = "JWT",
-            Description = "The token that POST /api/sign-in answers with.",
-        };
-        document.AddComponent(Bearer, scheme);
-        document.Security =
-        [
-            new OpenApiSecurityRequirement { [new OpenApiSecuritySchemeReference(Bearer, document)] = [] },
-        ];
-        return Task.CompletedTask;
-    }
-
-    private static Task MarkAnonymous(
-        OpenApiOperation operation,
-        OpenApiOperationTransformerContext context,
-        CancellationToken cancellation
-    )
-    {
-        // an empty requirement means that no sign-in is needed
-        var metadata = context.Description.ActionDescriptor.EndpointMetadata;
-        if (metadata.OfType<IAllowAnonymous>().Any())
-            operation.Security = [new OpenApiSecurityRequirement()];
-        return Task.CompletedTask;
+        var comments = CodeComments.Load();
+        var schemas = new SchemaDetails(comments);
+        options.CreateSchemaReferenceId = schemas.NameOf;
+        options.AddOperationTransformer(new OperationDetails(comments));
+        options.AddOperationTransformer(new OperationErrors());
+        options.AddDocumentTransformer(schemas);
+        options.AddDocumentTransformer(new ProblemComponents());
+        options.AddDocumentTransformer(new Introduction());
     }
 }

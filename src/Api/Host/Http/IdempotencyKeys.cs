@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Host.Http;
@@ -9,19 +8,21 @@ namespace Procedures.Api.Host.Http;
 internal static class IdempotencyKeys
 {
     public const string Header = "Idempotency-Key";
-    private const int LongestKey = 200;
+    public const int LongestKey = 200;
+
+    /// <summary>The metadata of a route that honours the header.</summary>
+    public sealed class Honoured;
+
+    /// <summary>Marks a POST whose handler passes <see cref="Idempotency(Asking)"/> to its command. The document lists the header there.</summary>
+    public static RouteHandlerBuilder Idempotent(this RouteHandlerBuilder route) => route.WithMetadata(new Honoured());
 
     public static WebApplication UseIdempotencyKeys(this WebApplication app)
     {
         app.Use(
             async (http, next) =>
             {
-                if (
-                    HttpMethods.IsPost(http.Request.Method)
-                    && http.IsApi()
-                    && http.Request.Headers.ContainsKey(Header)
-                    && http.Request.HasJsonContentType()
-                )
+                var isHonoured = http.GetEndpoint()?.Metadata.GetMetadata<Honoured>() is not null;
+                if (isHonoured && http.Request.Headers.ContainsKey(Header))
                 {
                     http.Request.EnableBuffering();
                     var hash = await SHA256.HashDataAsync(http.Request.Body, http.RequestAborted);

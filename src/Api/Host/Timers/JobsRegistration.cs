@@ -14,7 +14,7 @@ internal static class JobsRegistration
 
     /// <summary>
     /// Quartz runs what falls due: clustered on the same PostgreSQL, or in memory beside SQLite.
-    /// With a movable clock (Clock:Start) nothing ticks, and <see cref="IClockAdvance"/> runs what fell due.
+    /// With a movable clock (Clock:Start) nothing ticks, and <c>IClockAdvance</c> runs what fell due.
     /// </summary>
     public static IServiceCollection AddJobs(this IServiceCollection services, IConfiguration configuration)
     {

@@ -14,7 +14,7 @@ namespace Procedures.Api.Storage.Backup;
 /// </summary>
 internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
 {
-    /// <summary>Increase it when <see cref="Folded"/>, <see cref="NameOrder"/> or <see cref="StepRows.SubjectKey"/> changes.</summary>
+    /// <summary>Increase it when <see cref="Folded"/>, <see cref="NameOrder"/> or <c>SubjectKey</c> changes.</summary>
     private const string Rules = "5";
     private const string Setting = "spelling";
     private const int Block = 2000;

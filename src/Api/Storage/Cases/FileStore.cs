@@ -6,6 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Cases;
 
+/// <summary>An uploaded file. A step names it by its id.</summary>
 public sealed record StoredFile(string Id, string Name, long Size, string Sha256, string Type);
 
 /// <summary>The result of an upload.</summary>

@@ -16,7 +16,7 @@ public static class UrgingAsks
 public sealed record UrgedFigure(int Unit, string Words, string Address);
 
 /// <param name="Person">who was urged</param>
-/// <param name="Asks">one of <see cref="UrgingAsks"/></param>
+/// <param name="Asks">nothing, reason or new-day</param>
 public sealed record Urging(PersonId Person, DateOnly Day, string LeaderName, string Asks, string Message)
 {
     /// <summary>All of one unit. Empty if the urging is about late work.</summary>

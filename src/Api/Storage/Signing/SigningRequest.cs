@@ -59,7 +59,8 @@ public sealed record SubmittedDraft
     public bool MustBeReadFirst() => Earlier is not null || Reason is not null || File is not null;
 }
 
-/// <summary>A signed file whose text is not known to equal the draft. It is stored as JSON, so its names must never change.</summary>
+// It is stored as JSON, so its names must never change.
+/// <summary>A signed file whose text is not known to equal the draft.</summary>
 /// <param name="Id">its SHA-256</param>
 public sealed record DifferingFile(string Id, string Number, DateOnly Date)
 {

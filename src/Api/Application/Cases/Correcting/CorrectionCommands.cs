@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
@@ -273,7 +274,7 @@ public sealed record StepCorrection(string Step, JsonElement Data, string? Reaso
 }
 
 /// <param name="Wrong">the wrong words as printed on the paper</param>
-public sealed record PaperCorrectionRequest(string? Wrong, string? Right, string? Reason)
+public sealed record PaperCorrectionRequest(string? Wrong, string? Right, [Required] string? Reason)
 {
     /// <summary>Only where the issuer numbers its papers in the national system.</summary>
     public string? Number { get; init; }

@@ -73,7 +73,10 @@ public sealed class BundleImport(
         var draft = withPublication
             ? WorkflowDocument.Parse(drawing.Write(procedure, "draft", 1)).ToDefinition()
             : null;
-        if (await ReadAsync(procedure, bundle, draft, chosen.ContainsKey, language, cancel) is not { } contents)
+        var contents = bundle is null
+            ? new Contents([], [])
+            : await ReadAsync(procedure, bundle, draft, chosen.ContainsKey, language, cancel);
+        if (contents is null)
             return (null, Unreadable);
         foreach (var item in contents.Views.Where(IsTaken))
         {
@@ -93,7 +96,8 @@ public sealed class BundleImport(
         var taken = contents.Overrides.Where(item => IsTaken(item.View)).ToArray();
         var waiting = taken.Where(item => withPublication && item.View.Exists).ToArray();
         drawing.SetInProcedure(PendingOverrides.Property, FileOf(waiting));
-        if ((await definitions.ImportAsync(drawing, null, overwrite, viewer, cancel)).Refusal is { } notSaved)
+        var saved = await definitions.ImportAsync(drawing, null, overwrite, viewer, cancel);
+        if (saved.Refusal is { } notSaved)
             return (null, notSaved);
         var files = contents
             .Scenarios.Where(item => IsTaken(item.View))
@@ -105,7 +109,9 @@ public sealed class BundleImport(
         var refusal =
             lines.Length == 0 ? null : await overrides.EnterAsync(viewer, lines, reason, CancellationToken.None);
         var waits = refusal?.Code == TwoPersonRule.Waits.Code;
-        return refusal is null || waits ? (new(procedure, waits), null) : (null, refusal);
+        return refusal is null || waits
+            ? (new(procedure, waits, saved.Stored!.Version.Revision), null)
+            : (null, refusal);
 
         bool IsTaken(BundleItemView item) => chosen.ContainsKey(item.Id) && !item.Same;
     }

@@ -38,4 +38,5 @@ public sealed record BundleItemView(string Id, string Kind, string Name, string 
 }
 
 /// <param name="AwaitsApproval">the overrides take effect when a second person has approved them</param>
-public sealed record BundleImported(string DefinitionId, bool AwaitsApproval);
+/// <param name="Revision">the revision of the draft; send it to publish the draft</param>
+public sealed record BundleImported(string DefinitionId, bool AwaitsApproval, int Revision);

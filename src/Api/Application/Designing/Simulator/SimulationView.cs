@@ -102,12 +102,12 @@ public sealed record SimulatedInterruptView(
 
 public sealed record PassedView(string Node, string Outcome, DateOnly On);
 
-/// <param name="Fault">why it is parked; null when it runs</param>
+/// <param name="Fault">why the case has stopped here; null when it runs</param>
 public sealed record TokenView(string Node, string? Fault);
 
 public sealed record CoverageView(IReadOnlyDictionary<string, int> Nodes, IReadOnlyDictionary<string, int> Ports);
 
-/// <param name="Step">the step's place in the story, from 0</param>
+/// <param name="Step">the step's place in the scenario, from 0</param>
 /// <param name="Errors">sentences by the path of the field</param>
 public sealed record SimulatedRefusalView(
     int Step,

@@ -38,7 +38,7 @@ public sealed record FigureUrgingPreview(
     IReadOnlyList<CountLink> Below
 );
 
-/// <param name="Figures">ids of the preview</param>
-/// <param name="Person">a receiver of the preview</param>
 /// <param name="Asks">"nothing", "reason" or "new-day"</param>
+/// <param name="Figures">ids from the preview</param>
+/// <param name="Person">one of the preview's receivers</param>
 public sealed record FigureUrgingRequest(IReadOnlyList<string>? Figures, int? Person, string? Message, string? Asks);

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
@@ -13,7 +14,8 @@ namespace Procedures.Api.Host.Endpoints.Access;
 internal static class AccessEndpoints
 {
     /// <param name="Code">for an account with a second factor: the code of its app, or a recovery code</param>
-    public sealed record SignInRequest(string? UserName, string? Password, string? Code = null);
+    /// <example>{ "userName": "bithu.thon1", "password": "demo" }</example>
+    public sealed record SignInRequest([Required] string? UserName, [Required] string? Password, string? Code = null);
 
     public sealed record SignInAnswer(string AccessToken, int ExpiresIn);
 
@@ -23,14 +25,18 @@ internal static class AccessEndpoints
             .MapPost("/api/sign-in", SignIn)
             .Describe("SignIn", "Exchange a user name and a password for a bearer token")
             .AllowAnonymous()
-            .WithTags("Access");
+            .WithTags("Signing in");
         routes
             .MapGet("/api/me", Me)
             .Describe("GetMe", "Who is signed in, with their posts and the day of the case clock")
             .RequireAuthorization(Policies.SignedIn)
-            .WithTags("Access");
+            .WithTags("Signing in");
     }
 
+    /// <summary>
+    /// An account with a second factor also sends <c>code</c>; without it the answer is 401 <c>code-needed</c>. An
+    /// account that lacks a required second factor gets 403 <c>second-factor-to-set-up</c> on its next calls.
+    /// </summary>
     private static async Task<Results<Ok<SignInAnswer>, ProblemHttpResult>> SignIn(
         SignInRequest request,
         SignIns signIns,

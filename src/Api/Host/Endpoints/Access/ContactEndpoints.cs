@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Host.Http;
@@ -12,7 +13,7 @@ internal static class ContactEndpoints
     /// <summary>A missing field keeps its value, and an empty text removes it.</summary>
     public sealed record ContactRequest(string? Email, string? Phone);
 
-    public sealed record ContactRowRequest(int? Person, string? Email, string? Phone);
+    public sealed record ContactRowRequest([Required] int? Person, string? Email, string? Phone);
 
     public sealed record ContactsRequest(IReadOnlyList<ContactRowRequest?>? Rows);
 
@@ -24,6 +25,9 @@ internal static class ContactEndpoints
         users.MapPost("contacts", SetMany).Describe("SetContacts", "Change the addresses and numbers of many people");
     }
 
+    /// <summary>
+    /// The owner, the member's organisation officers and administrators may do this. Anybody else gets 404.
+    /// </summary>
     private static async Task<Results<Ok<ContactView>, ProblemHttpResult>> Get(
         int person,
         Asking asking,
@@ -33,6 +37,11 @@ internal static class ContactEndpoints
             ? TypedResults.Ok(contact)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <summary>
+    /// A missing field keeps its value, and an empty string removes it. The owner, the member's organisation
+    /// officers and administrators may do this. Anybody else gets 404. A request that concerns all its approvers is
+    /// refused with <c>concerns-all-approvers</c>.
+    /// </summary>
     private static async Task<Results<Ok<ContactView>, ProblemHttpResult>> Set(
         int person,
         ContactRequest request,
@@ -47,6 +56,7 @@ internal static class ContactEndpoints
         return await Get(person, asking, contacts);
     }
 
+    /// <summary>It saves all rows or none.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> SetMany(
         ContactsRequest request,
         Asking asking,

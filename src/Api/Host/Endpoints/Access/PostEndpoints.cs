@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Viewing;
@@ -11,13 +12,18 @@ internal static class PostEndpoints
 {
     /// <summary>A person for a post of an organisation.</summary>
     /// <param name="Email">the person's new address; if missing, the present one stays</param>
-    public sealed record RowRequest(int? Person, string? Role, int? Organisation, string? Email = null);
+    public sealed record RowRequest(
+        [Required] int? Person,
+        [Required] string? Role,
+        [Required] int? Organisation,
+        string? Email = null
+    );
 
     /// <param name="Way">slip, mail, provider or paper</param>
     /// <param name="Rows">the people; if missing, everybody in <paramref name="All"/> who needs an account</param>
     /// <param name="From">the first day of the new posts, if they began before today</param>
     public sealed record HandOutRequest(
-        string? Way,
+        [Required] string? Way,
         IReadOnlyList<RowRequest>? Rows,
         PostQuery? All,
         DateOnly? From = null
@@ -53,8 +59,12 @@ internal static class PostEndpoints
                     await reads.ListAsync(asking.Viewer, new PostQuery(organisation, state, cursor), asking.Language)
                 )
             )
-            .Describe("ListPosts", "Posts with their holders");
-        posts.MapPost("accounts", HandOut).Describe("HandOutAccounts", "Give posts and accounts to many people");
+            .Describe("ListPosts", "Posts with their holders")
+            .WithDescription("`state=unconfirmed` lists who waits to be confirmed.");
+        posts
+            .MapPost("accounts", HandOut)
+            .Describe("HandOutAccounts", "Give posts and accounts to many people")
+            .Idempotent();
     }
 
     private static async Task<Results<Ok<HandOutAnswer>, ProblemHttpResult>> HandOut(

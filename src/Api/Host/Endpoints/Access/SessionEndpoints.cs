@@ -14,11 +14,12 @@ internal static class SessionEndpoints
         var sessions = routes
             .MapGroup("/api/account/sessions")
             .RequireAuthorization(Policies.SignedIn)
-            .WithTags("Account");
+            .WithTags("Own account");
         sessions.MapGet("", List).Describe("ListOwnSessions", "One's own sessions and last sign-in");
         sessions.MapPost("{id}/end", End).Describe("EndOwnSession", "End one of one's own sessions");
     }
 
+    /// <summary>To sign out, end the session that is <c>current</c>.</summary>
     private static async Task<Ok<SessionsView>> List(Asking asking, SessionQueries sessions) =>
         TypedResults.Ok(await sessions.OwnAsync(asking.Viewer));
 

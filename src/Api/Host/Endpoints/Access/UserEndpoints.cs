@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Viewing;
@@ -13,19 +14,19 @@ namespace Procedures.Api.Host.Endpoints.Access;
 /// </summary>
 internal static class UserEndpoints
 {
-    public sealed record CreateRequest(int? Person, string? UserName);
+    public sealed record CreateRequest([Required] int? Person, string? UserName);
 
     public sealed record UserReasonRequest(string? Reason);
 
     public sealed record SubjectLinkRequest(string? Issuer, string? Sub);
 
-    public sealed record PostRequest(string? Role, int? Organisation, DateOnly? From);
+    public sealed record PostRequest([Required] string? Role, [Required] int? Organisation, DateOnly? From);
 
     public sealed record EndRequest(DateOnly? To);
 
     public sealed record AbsenceRequest(DateOnly? From, DateOnly? To, int? Substitute);
 
-    public sealed record PasswordRequest(string? Old, string? New);
+    public sealed record PasswordRequest(string? Old, [Required] string? New);
 
     /// <summary>The person after the change, any warnings, and a password that is shown only this once.</summary>
     public sealed record ActAnswer(
@@ -64,41 +65,51 @@ internal static class UserEndpoints
                     )
                 )
             )
-            .Describe("ListAuditLog", "The audit log, the newest first; sign-ins only with act=sign-ins");
+            .Describe("ListAuditLog", "The audit log, the newest first; sign-ins only with act=sign-ins")
+            .WithDescription(
+                "`act=sign-ins` lists `signed-in`, `sign-in-failed`, `second-factor-failed` (the right password "
+                    + "with a wrong code), `sign-in-locked` (the failure that began a lock-out), `second-factor-set`, "
+                    + "`second-factor-removed` and `recovery-code-used`."
+            );
         users.MapGet("{person:int}", One).Describe("GetUser", "A person's account, posts and absences");
         users
             .MapPost("", (CreateRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
                 DoAsync(new CreateAccount(new PersonId(request.Person ?? 0), request.UserName), asking, acts, reads)
             )
-            .Describe("CreateAccount", "Create an account");
+            .Describe("CreateAccount", "Create an account")
+            .Idempotent();
         users
             .MapPost(
                 "{person:int}/disable",
                 (int person, UserReasonRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
                     DoAsync(new DisableAccount(new(person), request.Reason ?? ""), asking, acts, reads)
             )
-            .Describe("DisableAccount", "Disable an account");
+            .Describe("DisableAccount", "Disable an account")
+            .Idempotent();
         users
             .MapPost(
                 "{person:int}/enable",
                 (int person, UserReasonRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
                     DoAsync(new EnableAccount(new(person), request.Reason ?? ""), asking, acts, reads)
             )
-            .Describe("EnableAccount", "Enable an account");
+            .Describe("EnableAccount", "Enable an account")
+            .Idempotent();
         users
             .MapPost(
                 "{person:int}/one-time-password",
                 (int person, Asking asking, UserCommands acts, UserQueries reads) =>
                     DoAsync(new GiveOneTimePassword(new(person)), asking, acts, reads)
             )
-            .Describe("GiveOneTimePassword", "Give a one-time password");
+            .Describe("GiveOneTimePassword", "Give a one-time password")
+            .Idempotent();
         users
             .MapPost(
                 "{person:int}/subject",
                 (int person, SubjectLinkRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
                     DoAsync(new LinkSubject(new(person), request.Issuer, request.Sub), asking, acts, reads)
             )
-            .Describe("LinkAccount", "Link an account to the identity provider");
+            .Describe("LinkAccount", "Link an account to the identity provider")
+            .Idempotent();
         users
             .MapPost(
                 "{person:int}/posts",
@@ -115,42 +126,48 @@ internal static class UserEndpoints
                         reads
                     )
             )
-            .Describe("GivePost", "Give a post");
+            .Describe("GivePost", "Give a post")
+            .Idempotent();
         users
             .MapPost(
                 "{person:int}/posts/{post:int}/end",
                 (int person, int post, EndRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
                     DoAsync(new EndPost(new(person), post, request.To ?? default), asking, acts, reads)
             )
-            .Describe("EndPost", "End a post");
+            .Describe("EndPost", "End a post")
+            .Idempotent();
         users
             .MapPost(
                 "{person:int}/absences",
                 (int person, AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
                     DoAsync(Absence(new(person), request), asking, acts, reads)
             )
-            .Describe("NoteAbsence", "Note somebody's absence");
+            .Describe("NoteAbsence", "Note somebody's absence")
+            .Idempotent();
         users
             .MapPost(
                 "{person:int}/absences/{from}/end",
                 (int person, DateOnly from, EndRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
                     DoAsync(new EndAbsence(new(person), from, request.To ?? default), asking, acts, reads)
             )
-            .Describe("EndAbsence", "End somebody's absence");
+            .Describe("EndAbsence", "End somebody's absence")
+            .Idempotent();
 
-        var own = routes.MapGroup("/api/account").RequireAuthorization(Policies.SignedIn).WithTags("Account");
+        var own = routes.MapGroup("/api/account").RequireAuthorization(Policies.SignedIn).WithTags("Own account");
         own.MapGet("", async (Asking asking, UserQueries reads) => await One(asking.Viewer.Person.Value, asking, reads))
             .Describe("GetOwnAccount", "One's own account, posts and absences");
         own.MapPost("absences", (AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
                 DoAsync(Absence(asking.Viewer.Person, request), asking, acts, reads)
             )
-            .Describe("NoteOwnAbsence", "Note one's own absence");
+            .Describe("NoteOwnAbsence", "Note one's own absence")
+            .Idempotent();
         own.MapPost(
                 "absences/{from}/end",
                 (DateOnly from, EndRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
                     DoAsync(new EndAbsence(asking.Viewer.Person, from, request.To ?? default), asking, acts, reads)
             )
-            .Describe("EndOwnAbsence", "End one's own absence");
+            .Describe("EndOwnAbsence", "End one's own absence")
+            .Idempotent();
         own.MapPost("sign-out-everywhere", (Asking asking, UserCommands acts, TokenSessions tokens) =>
                 AnewAsync(new SignOutEverywhere(asking.Viewer.Person), asking, acts, tokens)
             )
@@ -159,7 +176,7 @@ internal static class UserEndpoints
             .MapPost("/api/account/password", ChangePasswordAsync)
             .Describe("ChangePassword", "Change one's own password")
             .RequireAuthorization(Policies.Account)
-            .WithTags("Account");
+            .WithTags("Own account");
     }
 
     private static async Task<Results<Ok<UserView>, ProblemHttpResult>> One(

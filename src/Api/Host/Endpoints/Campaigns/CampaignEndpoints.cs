@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
@@ -18,7 +19,7 @@ internal static class CampaignEndpoints
     public static void MapCampaigns(this IEndpointRouteBuilder routes)
     {
         var campaigns = routes.MapGroup("/api/campaigns").RequireAuthorization(Policies.SignedIn).WithTags("Campaigns");
-        campaigns.MapPost("", Open).Describe("OpenCampaign", "Open the case of a campaign");
+        campaigns.MapPost("", Open).Describe("OpenCampaign", "Open the case of a campaign").Idempotent();
         campaigns.MapGet("", List).Describe("ListCampaigns", "Campaigns, the latest first");
         campaigns.MapGet("{id}", Board).Describe("GetBoard", "The board of a campaign");
         campaigns.MapGet("{id}/cases", SubCases).Describe("ListSubCases", "The cases behind a number of the board");
@@ -47,7 +48,11 @@ internal static class CampaignEndpoints
     }
 
     /// <param name="Milestone">its id</param>
-    public sealed record MilestoneMoveRequest(string? Milestone, DateOnly? To, string? Reason);
+    public sealed record MilestoneMoveRequest(
+        [Required] string? Milestone,
+        [Required] DateOnly? To,
+        [Required] string? Reason
+    );
 
     /// <param name="Units">organisations, each of which gets one mail</param>
     public sealed record RemindRequest(int[]? Units, string? Note);
@@ -95,6 +100,10 @@ internal static class CampaignEndpoints
         return refusal is null ? TypedResults.Ok(new RemindAnswer(sent)) : asking.Refuse(refusal);
     }
 
+    /// <summary>
+    /// It works like opening any case. While a campaign of the same procedure runs there, the answer is 409
+    /// <c>launched-twice</c>.
+    /// </summary>
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(
         OpenCaseRequest request,
         Asking asking,
@@ -127,6 +136,10 @@ internal static class CampaignEndpoints
     private static async Task<Ok<Page<CampaignListView>>> List(Asking asking, CampaignQueries reads, string? cursor) =>
         TypedResults.Ok(await reads.ListAsync(asking.Viewer, cursor, asking.Language, asking.Aborted));
 
+    /// <param name="step">the launching step, if the case has several</param>
+    /// <param name="procedure">the procedure, if the step opens several</param>
+    /// <param name="mark"><c>border</c> or <c>ethnic-minority</c></param>
+    /// <param name="only">a milestone that only some cases have, such as <c>pilot</c></param>
     private static async Task<Results<Ok<BoardView>, ProblemHttpResult>> Board(
         string id,
         string? step,
@@ -155,6 +168,15 @@ internal static class CampaignEndpoints
             ? TypedResults.Ok(board)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <param name="step">the launching step, if the case has several</param>
+    /// <param name="procedure">the procedure, if the step opens several</param>
+    /// <param name="mark"><c>border</c> or <c>ethnic-minority</c></param>
+    /// <param name="only">a milestone that only some cases have, such as <c>pilot</c></param>
+    /// <param name="show">
+    /// <c>all</c>, <c>open</c>, <c>done</c>, <c>late</c>, <c>added</c>, <c>removed</c>, <c>excluded</c> or
+    /// <c>undone</c>; or one of <c>reached.</c>, <c>missed.</c>, <c>late.</c>, <c>result.</c>, <c>structure.</c>,
+    /// <c>undone.</c> and <c>excluded.</c>, followed by an id
+    /// </param>
     private static async Task<Results<Ok<Page<SubCaseView>>, ProblemHttpResult>> SubCases(
         string id,
         string? step,
@@ -187,9 +209,7 @@ internal static class CampaignEndpoints
             ? TypedResults.Ok(page)
             : asking.Refuse(Refusals.NotFound);
 
-    /// <summary>
-    /// The original route for exporting the board. It is the same as <c>/api/lists/campaign/excel</c>, the route that all lists have.
-    /// </summary>
+    /// <summary>The same as <c>POST /api/lists/campaign/excel</c>.</summary>
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Excel(
         string id,
         string? purpose,

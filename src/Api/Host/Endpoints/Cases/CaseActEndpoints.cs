@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Cases;
@@ -14,39 +15,54 @@ using Answer = Results<Ok<CaseView>, NoContent, ProblemHttpResult>;
 /// <summary>The verbs that act on a case as a whole. Each returns the case as it is afterwards.</summary>
 internal static class CaseActEndpoints
 {
-    public sealed record ReasonRequest(string? Reason, DateOnly? On);
+    public sealed record ReasonRequest([Required] string? Reason, DateOnly? On);
 
-    public sealed record WithdrawRequest(string? Reason, DateOnly? On, JsonElement? Data);
+    public sealed record WithdrawRequest([Required] string? Reason, DateOnly? On, JsonElement? Data);
 
-    public sealed record ReassignRequest(JsonElement WorkItem, JsonElement To, string? Reason);
+    /// <param name="To">the colleague's id or user name</param>
+    /// <param name="WorkItem">the id of the work item, or its number in the case</param>
+    public sealed record ReassignRequest(JsonElement WorkItem, JsonElement To, [Required] string? Reason);
 
-    public sealed record CommentRequest(string? Text);
+    public sealed record CommentRequest([Required] string? Text);
 
-    public sealed record MoveRequest(int Organisation, DateOnly? On, string? Reason, JsonElement? Data);
+    public sealed record MoveRequest(int Organisation, DateOnly? On, [Required] string? Reason, JsonElement? Data);
 
-    public sealed record ExtendRequest(int Deadline, int WorkingDays, string? Reason);
+    public sealed record ExtendRequest(int Deadline, int WorkingDays, [Required] string? Reason);
 
-    public sealed record RepairRequest(int Token, RepairAct Act, string? To, string? Reason);
+    public sealed record RepairRequest(int Token, RepairAct Act, string? To, [Required] string? Reason);
 
-    public sealed record InterruptRequest(string? Interrupt, string? Reason, DateOnly? On, JsonElement? Data);
+    public sealed record InterruptRequest(
+        [Required] string? Interrupt,
+        [Required] string? Reason,
+        DateOnly? On,
+        JsonElement? Data
+    );
 
     public static void MapActs(this RouteGroupBuilder cases)
     {
-        cases.MapPost("{id}/withdraw", Withdraw).Describe("WithdrawCase", "Withdraw a case");
-        cases.MapPost("{id}/suspend", Suspend).Describe("SuspendCase", "Suspend a case and its deadlines");
-        cases.MapPost("{id}/resume", Resume).Describe("ResumeCase", "Resume a suspended case");
-        cases.MapPost("{id}/reopen", Reopen).Describe("ReopenCase", "Reopen the case of a period for a late entry");
-        cases.MapPost("{id}/comment", Comment).Describe("CommentOnCase", "Add a remark to the history");
-        cases.MapPost("{id}/move", Move).Describe("MoveCase", "Move a case to another organisation");
-        cases.MapPost("{id}/extend-deadline", Extend).Describe("ExtendDeadline", "Extend a deadline");
+        cases.MapPost("{id}/withdraw", Withdraw).Describe("WithdrawCase", "Withdraw a case").Idempotent();
+        cases.MapPost("{id}/suspend", Suspend).Describe("SuspendCase", "Suspend a case and its deadlines").Idempotent();
+        cases.MapPost("{id}/resume", Resume).Describe("ResumeCase", "Resume a suspended case").Idempotent();
+        cases
+            .MapPost("{id}/reopen", Reopen)
+            .Describe("ReopenCase", "Reopen the case of a period for a late entry")
+            .Idempotent();
+        cases.MapPost("{id}/comment", Comment).Describe("CommentOnCase", "Add a remark to the history").Idempotent();
+        cases.MapPost("{id}/move", Move).Describe("MoveCase", "Move a case to another organisation").Idempotent();
+        cases.MapPost("{id}/extend-deadline", Extend).Describe("ExtendDeadline", "Extend a deadline").Idempotent();
         cases
             .MapPost("{id}/interrupt", Interrupt)
-            .Describe("InterruptCase", "Record an event that may come at any time");
+            .Describe("InterruptCase", "Record an event that may come at any time")
+            .Idempotent();
         cases
             .MapPost("{id}/repair", Repair)
             .Describe("RepairCase", "Get a case going again after a fault")
+            .Idempotent()
             .RequireAuthorization(Policies.Administrator);
-        cases.MapPost("{id}/reassign", Reassign).Describe("ReassignWork", "Give open work to somebody else");
+        cases
+            .MapPost("{id}/reassign", Reassign)
+            .Describe("ReassignWork", "Give open work to somebody else")
+            .Idempotent();
         cases.MapPut("{id}/dossier/{code}", Tick).Describe("TickDossierLine", "Tick a line of the dossier");
     }
 

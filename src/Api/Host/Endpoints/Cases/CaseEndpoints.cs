@@ -22,7 +22,7 @@ internal static class CaseEndpoints
     public static void MapCases(this IEndpointRouteBuilder routes)
     {
         var cases = routes.MapGroup("/api/cases").RequireAuthorization(Policies.SignedIn).WithTags("Cases");
-        cases.MapPost("", Open).Describe("OpenCase", "Open a case");
+        cases.MapPost("", Open).Describe("OpenCase", "Open a case").Idempotent();
         cases.MapGet("", List).Describe("ListCases", "Cases, the newest first");
         cases.MapGet("{id}", One).Describe("GetCase", "A case with its open work");
         cases.MapGet("{id}/events", Events).Describe("ListCaseEvents", "The entries of a case with their events");
@@ -30,14 +30,15 @@ internal static class CaseEndpoints
         cases.MapGet("{id}/content", ContentOf).Describe("GetCaseContent", "What was typed into a case");
         cases
             .MapGet("{id}/flowchart", FlowchartOf)
-            .Describe("GetCaseFlowchart", "The drawing with the way that a case has taken");
+            .Describe("GetCaseFlowchart", "The diagram with the path that a case has taken");
         cases.MapActs();
         cases.MapPost("{id}/verify", Verify).Describe("VerifyCase", "Check the hash chain of a case");
         cases.MapCircle();
-        cases.MapUndoing();
-        cases.MapCorrections();
-        cases.MapTalks();
-        cases.MapScans();
+        var corrections = cases.MapGroup("").WithTags("Corrections");
+        corrections.MapUndoing();
+        corrections.MapCorrections();
+        cases.MapGroup("").WithTags("Questions").MapTalks();
+        cases.MapGroup("").WithTags("Papers").MapScans();
         routes
             .MapGet("/api/deadlines", Deadlines)
             .Describe("ListDeadlines", "Open deadlines, the earliest first")
@@ -45,6 +46,10 @@ internal static class CaseEndpoints
             .WithTags("Cases");
     }
 
+    /// <summary>
+    /// The answer lists the first steps in <c>openWorkItems</c>. Where the procedure's group is switched off, the
+    /// answer is 409 <c>not-in-use</c>.
+    /// </summary>
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(
         OpenCaseRequest request,
         Asking asking,
@@ -86,6 +91,9 @@ internal static class CaseEndpoints
             : asking.Refuse(Refusal.NoSuchCase);
     }
 
+    /// <param name="state">
+    /// <c>running</c>, <c>suspended</c>, <c>finished</c>, <c>withdrawn</c>, or the reason of a closing in bulk
+    /// </param>
     private static async Task<Ok<Page<CaseRowView>>> List(
         Asking asking,
         CaseQueries reads,
@@ -104,6 +112,8 @@ internal static class CaseEndpoints
             )
         );
 
+    /// <param name="state"><c>open</c> or <c>late</c></param>
+    /// <param name="itself"><c>true</c> leaves out the organisations below</param>
     private static async Task<Ok<Page<DeadlineRowView>>> Deadlines(
         Asking asking,
         CaseQueries reads,
@@ -120,6 +130,10 @@ internal static class CaseEndpoints
             )
         );
 
+    /// <summary>
+    /// <c>may</c> says what the caller may do with the case, such as <c>correct</c>, <c>reopenFrom</c> and
+    /// <c>discard</c>.
+    /// </summary>
     private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> One(
         string id,
         Asking asking,
@@ -129,6 +143,10 @@ internal static class CaseEndpoints
             ? TypedResults.Ok(found)
             : asking.Refuse(Refusal.NoSuchCase);
 
+    /// <summary>
+    /// The sentence of a reminder or notice has <c>deliveries</c>. Their <c>state</c> is <c>waiting</c>,
+    /// <c>sent</c>, <c>failed</c>, <c>not-sent</c> or <c>unknown</c>.
+    /// </summary>
     private static async Task<Results<Ok<Page<CaseEntryView>>, ProblemHttpResult>> Events(
         string id,
         Asking asking,

@@ -16,7 +16,10 @@ internal static class CircleEndpoints
         cases
             .MapGet("{id}/circle", One)
             .Describe("GetCircle", "Who may know a need-to-know case, and who has looked at it");
-        cases.MapPost("{id}/circle", Ask).Describe("ChangeCircle", "Change who may know a need-to-know case");
+        cases
+            .MapPost("{id}/circle", Ask)
+            .Describe("ChangeCircle", "Change who may know a need-to-know case")
+            .Idempotent();
     }
 
     private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> One(

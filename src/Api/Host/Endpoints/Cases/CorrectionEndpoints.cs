@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Correcting;
@@ -13,7 +14,7 @@ namespace Procedures.Api.Host.Endpoints.Cases;
 internal static class CorrectionEndpoints
 {
     /// <param name="Data">the fields that were wrong, with their right values; null empties a field</param>
-    public sealed record StepCorrectionRequest(JsonElement Data, string? Reason)
+    public sealed record StepCorrectionRequest(JsonElement Data, [Required] string? Reason)
     {
         /// <summary>Reopens the case from the step with these values, or proposes that.</summary>
         public bool Reopens { get; init; }
@@ -21,7 +22,7 @@ internal static class CorrectionEndpoints
         public StepCorrection At(string step) => new(step, Data, Reason) { Reopens = Reopens };
     }
 
-    public sealed record CorrectionAnswerRequest(bool Agrees, string? Reason);
+    public sealed record CorrectionAnswerRequest([Required] bool Agrees, string? Reason);
 
     /// <param name="State">corrected, reopened, or proposed when an officer above has to agree</param>
     public sealed record StepCorrectionAnswer(string State);
@@ -39,13 +40,16 @@ internal static class CorrectionEndpoints
             .Describe("PreviewCorrection", "What correcting a finished step would change");
         cases
             .MapPost("{id}/correct/{step}", Correct)
-            .Describe("CorrectStep", "Correct a finished step, or propose that");
+            .Describe("CorrectStep", "Correct a finished step, or propose that")
+            .Idempotent();
         cases
             .MapPost("{id}/correct/{step}/answer", Answer)
-            .Describe("AnswerCorrection", "Agree to a proposed correction, or decline it");
+            .Describe("AnswerCorrection", "Agree to a proposed correction, or decline it")
+            .Idempotent();
         cases
             .MapPost("{id}/papers/{paper}/correct", CorrectPaper)
-            .Describe("CorrectIssuedPaper", "Issue a paper that corrects an issued one");
+            .Describe("CorrectIssuedPaper", "Issue a paper that corrects an issued one")
+            .Idempotent();
     }
 
     private static async Task<Ok<Page<WaitingCorrectionView>>> AskedOfMe(
@@ -83,6 +87,14 @@ internal static class CorrectionEndpoints
         return refusal is null ? TypedResults.Ok(preview!) : asking.Refuse(refusal);
     }
 
+    /// <summary>
+    /// The answer is <c>corrected</c>, or <c>proposed</c> if the officer above must agree. A change that decides
+    /// something is refused with <c>correction-decides</c>; with <c>reopens</c>, the step is done again and starts
+    /// with these values.
+    ///
+    /// A value that a numbered paper states is refused with <c>correction-changes-paper</c>, until a correcting
+    /// paper has given the right value.
+    /// </summary>
     private static async Task<Results<Ok<StepCorrectionAnswer>, ProblemHttpResult>> Correct(
         string id,
         string step,
@@ -97,6 +109,10 @@ internal static class CorrectionEndpoints
             : asking.Refuse(CaseCommands.Result(result).Refusal!);
     }
 
+    /// <summary>
+    /// Agreeing also corrects the caller's own numbered papers that state the value, and asks the issuers of the
+    /// others.
+    /// </summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Answer(
         string id,
         string step,
@@ -116,6 +132,7 @@ internal static class CorrectionEndpoints
             asking.Http
         );
 
+    /// <summary>An organisation that issues its papers in the national system must send <c>number</c>.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> CorrectPaper(
         string id,
         string paper,

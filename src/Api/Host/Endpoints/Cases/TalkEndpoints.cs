@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Talks;
@@ -14,22 +15,37 @@ using Reply = Results<NoContent, ProblemHttpResult>;
 internal static class TalkEndpoints
 {
     /// <param name="To">the colleague's number or sign-in name</param>
-    public sealed record AskColleagueRequest(JsonElement To, string? Text);
+    public sealed record AskColleagueRequest(JsonElement To, [Required] string? Text);
 
-    public sealed record AnswerQuestionRequest(string? Text);
+    public sealed record AnswerQuestionRequest([Required] string? Text);
 
     public static void MapTalks(this RouteGroupBuilder cases)
     {
         cases.MapGet("questions", Inbox).Describe("ListOwnQuestions", "The questions in the caller's inbox");
         cases.MapGet("{id}/talk", One).Describe("GetTalk", "The caller's questions in a case, and whom to ask");
-        cases.MapPost("{id}/talk", Ask).Describe("AskColleague", "Ask a colleague about a case");
-        cases.MapPost("{id}/talk/{question}/answer", Answer).Describe("AnswerQuestion", "Answer a question");
-        cases.MapPost("{id}/talk/{question}/withdraw", Withdraw).Describe("WithdrawQuestion", "Withdraw a question");
+        cases.MapPost("{id}/talk", Ask).Describe("AskColleague", "Ask a colleague about a case").Idempotent();
+        cases
+            .MapPost("{id}/talk/{question}/answer", Answer)
+            .Describe("AnswerQuestion", "Answer a question")
+            .Idempotent();
+        cases
+            .MapPost("{id}/talk/{question}/withdraw", Withdraw)
+            .Describe("WithdrawQuestion", "Withdraw a question")
+            .Idempotent();
     }
 
     private static async Task<Ok<Page<InboxQuestionView>>> Inbox(Asking asking, TalkQueries talks) =>
         TypedResults.Ok(new Page<InboxQuestionView>(await talks.InboxAsync(asking.Viewer, asking.Language), null));
 
+    /// <summary>
+    /// Reading it takes the returned answers out of the caller's inbox.
+    ///
+    /// | <c>state</c> of a question | |
+    /// |---|---|
+    /// | <c>waiting</c>, <c>answered</c>, <c>withdrawn</c> | the ordinary states |
+    /// | <c>case-closed</c> | the case closed first; the question is in no inbox, and can still be answered |
+    /// | <c>colleague-gone</c>, <c>asker-gone</c> | that person has no active account, or no longer sees the case |
+    /// </summary>
     private static async Task<Results<Ok<TalkView>, ProblemHttpResult>> One(
         string id,
         Asking asking,
@@ -43,6 +59,11 @@ internal static class TalkEndpoints
         return TypedResults.Ok(talk);
     }
 
+    /// <summary>
+    /// Anybody who is not among the <c>colleagues</c> of the GET is refused with <c>cannot-be-asked</c>. The same
+    /// words to the same person ask nothing new while the question waits, or if it was asked within the last hour
+    /// and has its answer.
+    /// </summary>
     private static async Task<Reply> Ask(
         string id,
         AskColleagueRequest body,
@@ -56,6 +77,9 @@ internal static class TalkEndpoints
         return ResultOf(refusal, asking);
     }
 
+    /// <summary>
+    /// A late answer is refused with 409 <c>question-answered</c>, <c>question-withdrawn</c> or <c>asker-gone</c>.
+    /// </summary>
     private static async Task<Reply> Answer(
         string id,
         string question,
@@ -68,6 +92,7 @@ internal static class TalkEndpoints
         return ResultOf(refusal, asking);
     }
 
+    /// <summary>A late withdrawal is refused with 409 <c>question-answered</c> or <c>question-withdrawn</c>.</summary>
     private static async Task<Reply> Withdraw(string id, string question, Asking asking, TalkCommands commands) =>
         ResultOf(await commands.WithdrawAsync(asking.Viewer, IdOf(id), question, asking.Idempotency()), asking);
 

@@ -22,11 +22,15 @@ internal static class UndoEndpoints
             .MapPost("{id}/discard", (string id, UndoRequest body, Asking asking, UndoCommands undoing) =>
                 Undo(id, null, body, asking, undoing)
             )
-            .Describe("DiscardCase", "Give a case up, so that it counts nowhere");
+            .Describe("DiscardCase", "Give a case up, so that it counts nowhere")
+            .Idempotent();
         cases
             .MapGet("{id}/reopen-from/{step}", Preview)
             .Describe("PreviewReopenFrom", "What reopening a case from a step would void");
-        cases.MapPost("{id}/reopen-from/{step}", Undo).Describe("ReopenFromStep", "Void a step and all after it");
+        cases
+            .MapPost("{id}/reopen-from/{step}", Undo)
+            .Describe("ReopenFromStep", "Void a step and all after it")
+            .Idempotent();
     }
 
     private static async Task<Results<Ok<UndoPreview>, ProblemHttpResult>> Preview(

@@ -17,17 +17,26 @@ internal static class ClosingEndpoints
 
     public static void MapClosings(this IEndpointRouteBuilder routes)
     {
-        var closings = routes.MapGroup("/api/closings").RequireAuthorization(Policies.Closing).WithTags("Cases");
+        var closings = routes
+            .MapGroup("/api/closings")
+            .RequireAuthorization(Policies.Closing)
+            .WithTags("Closing in bulk");
         closings.MapGet("preview", Preview).Describe("PreviewClosing", "The stale cases that a closing would take");
-        closings.MapPost("", Close).Describe("CloseCases", "Close many cases with one reason");
+        closings.MapPost("", Close).Describe("CloseCases", "Close many cases with one reason").Idempotent();
         closings.MapGet("", List).Describe("ListClosings", "The latest closings");
         closings.MapGet("{id:guid}", One).Describe("GetClosing", "A closing with its cases");
         closings
             .MapGet("{id:guid}/undo", PreviewUndo)
             .Describe("PreviewUndoClosing", "The cases that an undo would bring back");
-        closings.MapPost("{id:guid}/undo", Undo).Describe("UndoClosing", "Bring the cases of a closing back");
+        closings
+            .MapPost("{id:guid}/undo", Undo)
+            .Describe("UndoClosing", "Bring the cases of a closing back")
+            .Idempotent();
     }
 
+    /// <summary>The answer has the <c>cases</c> that would be closed, and those that are <c>left</c>.</summary>
+    /// <param name="reason"><c>done-on-paper</c>, <c>lapsed</c> or <c>opened-by-mistake</c></param>
+    /// <param name="idleDays">the days without any act; the default is 30, and 0 takes every open case</param>
     private static async Task<Results<Ok<ClosingPreview>, ProblemHttpResult>> Preview(
         string? reason,
         string? procedure,
@@ -41,12 +50,21 @@ internal static class ClosingEndpoints
         return Answer(await closings.PreviewAsync(asking.Viewer, filter, asking.Language), asking);
     }
 
+    /// <summary>
+    /// Send each case with its <c>id</c> and its <c>mark</c> from the preview. A case whose mark has changed is
+    /// <c>left</c> as <c>changed-meanwhile</c>. A closed case has the state <c>withdrawn</c>, and the reason as its
+    /// <c>outcome</c>.
+    ///
+    /// A request that closes no case is refused with the code of its first case. A request that is repeated with
+    /// its <c>Idempotency-Key</c> gets the same <c>id</c> and <c>count</c>, with an empty <c>left</c>.
+    /// </summary>
     private static async Task<Results<Ok<ClosingResult>, ProblemHttpResult>> Close(
         ClosingRequest body,
         Asking asking,
         ClosingCommands closings
     ) => Answer(await closings.CloseAsync(asking.Viewer, body, asking.Language, asking.Idempotency()), asking);
 
+    /// <summary>The latest 20 within the caller's reach.</summary>
     private static async Task<Ok<Page<ClosingView>>> List(Asking asking, ClosingQueries closings) =>
         TypedResults.Ok(new Page<ClosingView>(await closings.LatestAsync(asking.Viewer, asking.Language), null));
 
@@ -60,6 +78,7 @@ internal static class ClosingEndpoints
             ? TypedResults.Ok(found)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <param name="case">only this case with its sub-cases</param>
     private static async Task<Results<Ok<ClosingPreview>, ProblemHttpResult>> PreviewUndo(
         Guid id,
         string? @case,
@@ -67,6 +86,10 @@ internal static class ClosingEndpoints
         ClosingUndo undo
     ) => Answer(await undo.PreviewAsync(asking.Viewer, id, CaseOf(@case), asking.Language), asking);
 
+    /// <summary>
+    /// <c>may.undoClosing</c> of a case has the id of its closing. A request that brings back no case is refused
+    /// with the code of its first case.
+    /// </summary>
     private static async Task<Results<Ok<ClosingResult>, ProblemHttpResult>> Undo(
         Guid id,
         UndoClosingRequest body,

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Designing.Bundles;
@@ -11,22 +12,23 @@ namespace Procedures.Api.Host.Endpoints.Designing;
 /// <summary>Moves a procedure between installations with its templates, rule values and scenarios.</summary>
 internal static class BundleEndpoints
 {
-    public sealed record BundleExportRequest(JsonElement? Definition);
+    public sealed record BundleExportRequest([Required] JsonElement? Definition);
 
     /// <param name="Definition">the drawing with which the bundle will be published</param>
     public sealed record BundlePreviewRequest(
         string? DefinitionId,
-        JsonElement? Bundle,
+        [Required] JsonElement? Bundle,
         JsonElement? Definition = null
     );
 
     public sealed record BundlePreview(IReadOnlyList<BundleItemView> Items);
 
     /// <param name="Chosen">the items to import: the revision that the preview showed, by id</param>
-    /// <param name="Overwrite">whether the drawing may replace a draft</param>
     /// <param name="WithPublication">the items that replace something take effect when the draft is published</param>
+    /// <param name="Definition">the procedure file</param>
+    /// <param name="Overwrite">whether the file may replace a draft that differs</param>
     public sealed record BundleImportRequest(
-        JsonElement? Definition,
+        [Required] JsonElement? Definition,
         JsonElement? Bundle,
         Dictionary<string, string>? Chosen,
         bool? Overwrite,
@@ -35,10 +37,10 @@ internal static class BundleEndpoints
 
     public static void MapBundles(this RouteGroupBuilder designer)
     {
-        var bundles = designer.MapGroup("bundles").WithMetadata(LargeDrawing.Limit);
+        var bundles = designer.MapGroup("bundles").WithTags("Publishing").WithMetadata(LargeDrawing.Limit);
         bundles.MapPost("export", Export).Describe("ExportBundle", "The overrides and scenarios that a drawing needs");
         bundles.MapPost("preview", Preview).Describe("PreviewBundle", "What a bundle would add or replace");
-        bundles.MapPost("import", Import).Describe("ImportBundle", "Import a drawing with chosen items of its bundle");
+        bundles.MapPost("import", Import).Describe("ImportBundle", "Import a procedure file as a draft");
     }
 
     private static async Task<Results<Ok<ProcedureBundle>, ProblemHttpResult>> Export(
@@ -69,6 +71,14 @@ internal static class BundleEndpoints
         return refusal is null ? TypedResults.Ok(new BundlePreview(items!)) : asking.Refuse(refusal);
     }
 
+    /// <summary>
+    /// Send the content of the file as <c>definition</c>. Then publish the draft with the <c>definitionId</c> and
+    /// the <c>revision</c> of the answer.
+    ///
+    /// A file that was exported here has its rules, templates and scenarios in <c>procedureBundle</c>. To import
+    /// them too, send that as <c>bundle</c>, and choose its items from the preview. They are entered at once,
+    /// unless <c>withPublication</c> is set.
+    /// </summary>
     private static async Task<Results<Ok<BundleImported>, ProblemHttpResult>> Import(
         BundleImportRequest request,
         BundleImport bundles,

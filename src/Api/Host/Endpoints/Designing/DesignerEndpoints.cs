@@ -24,7 +24,10 @@ internal static class DesignerEndpoints
             .MapGroup("/api/designer")
             .RequireAuthorization(Policies.Administrator)
             .WithTags("Designer");
-        designer.MapGet("vocabulary", Words).Describe("GetVocabulary", "Everything that a drawing may choose from");
+        designer
+            .MapGet("vocabulary", Words)
+            .Describe("GetVocabulary", "Everything that a drawing may choose from")
+            .Produces<JsonElement>();
         designer
             .MapGet("patterns", (Patterns patterns) => TypedResults.Ok(new Page<PatternView>(patterns.All, null)))
             .Describe("ListPatterns", "Patterns to begin a procedure from");
@@ -32,12 +35,14 @@ internal static class DesignerEndpoints
             .MapPost("procedures/{id}/stop", async (string id, StopRequest request, Asking asking, Retiring retiring) =>
                 Answer(await retiring.StopAsync(id, request.Reason, ActingUser.Of(asking.Viewer)), asking.Http)
             )
-            .Describe("RetireProcedure", "Stop using a procedure");
+            .Describe("RetireProcedure", "Stop using a procedure")
+            .WithTags("Publishing");
         designer
             .MapPost("procedures/{id}/use-again", async (string id, Asking asking, Retiring retiring) =>
                 Answer(await retiring.UseAgainAsync(id, ActingUser.Of(asking.Viewer)), asking.Http)
             )
-            .Describe("UseProcedureAgain", "Take a procedure back into use");
+            .Describe("UseProcedureAgain", "Take a procedure back into use")
+            .WithTags("Publishing");
         designer.MapEditing();
         designer.MapPublishing();
         designer.MapBundles();

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Designing.Rehearsing;
@@ -15,15 +16,19 @@ internal static class PublishingEndpoints
 {
     public sealed record PreviewRequest(JsonElement? Definition, Dictionary<string, string>? Mapping);
 
+    /// <param name="Revision">the revision of the draft; another one is refused with 409 <c>stale-draft</c></param>
+    /// <param name="Reason">why this version is published</param>
+    /// <param name="Move">the groups of running cases that move to the new version; the others stay on theirs</param>
+    /// <param name="Mapping">for cases that move: the new step for each step that is gone</param>
     public sealed record PublishRequest(
-        int? Revision,
-        string? Reason,
+        [Required] int? Revision,
+        [Required] string? Reason,
         CaseGroup[]? Move,
         Dictionary<string, string>? Mapping
     );
 
     /// <param name="Files">the names of the scenarios, as the preview gives them</param>
-    public sealed record ScenarioUpdateRequest(int? Revision, string[]? Files);
+    public sealed record ScenarioUpdateRequest([Required] int? Revision, string[]? Files);
 
     /// <param name="Place">from 0; the answer says how many there are</param>
     /// <param name="Move">a group of running cases to rehearse in place of a new case</param>
@@ -37,7 +42,7 @@ internal static class PublishingEndpoints
 
     public static void MapPublishing(this RouteGroupBuilder designer)
     {
-        var procedure = designer.MapGroup("procedures/{id}");
+        var procedure = designer.MapGroup("procedures/{id}").WithTags("Publishing");
         procedure
             .MapPost("publication-preview", Preview)
             .Describe("PreviewPublication", "What publishing would change")
@@ -79,6 +84,10 @@ internal static class PublishingEndpoints
         return refusal is null ? TypedResults.Ok(view!) : asking.Refuse(refusal);
     }
 
+    /// <summary>
+    /// Runs one part of the rehearsal, and also returns the warnings. The <c>scenario</c> of a finding can be sent
+    /// to the simulator.
+    /// </summary>
     private static async Task<Results<Ok<RehearsalView>, ProblemHttpResult>> Rehearse(
         string id,
         RehearsalRequest request,
@@ -126,6 +135,11 @@ internal static class PublishingEndpoints
             : Problems.Of(Refusals.NotFound, http);
 
     // the migration of cases continues if the browser disconnects, because the request is stored
+    /// <summary>
+    /// A proven dead end is refused with <c>dead-end</c>. A failing scenario does not stop the publication:
+    /// <c>publication-preview</c> reports it, and <c>scenario-updates</c> fixes it.
+    /// </summary>
+    /// <param name="id">the <c>definitionId</c> of the procedure</param>
     private static async Task<Results<Ok<PublicationView>, ProblemHttpResult>> Publish(
         string id,
         PublishRequest request,

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing.Simulator;
 using Procedures.Api.Application.Papers;
@@ -28,7 +29,7 @@ internal static class SimulatorEndpoints
 
     public sealed record CompareRequest(SideRequest? Left, SideRequest? Right, JsonElement? Scenario);
 
-    public sealed record SaveRequest(JsonElement? Scenario);
+    public sealed record SaveRequest([Required] JsonElement? Scenario);
 
     public sealed record ScenariosAnswer(IReadOnlyList<ScenarioView> Items);
 

@@ -23,13 +23,28 @@ internal static class ListEndpoints
             .MapPost("/api/lists/{list}/excel", OfApi)
             .Describe("ExportList", "A list as a workbook")
             .RequireAuthorization(Policies.SignedIn)
-            .WithTags("Lists");
+            .WithTags("Excel exports");
         routes
             .MapPost("/lists/{list}/excel/file", OfPage)
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
     }
 
+    /// <summary>
+    /// <c>filter</c> uses the names of the page's query string, such as <c>{ "state": "running", "q": "mai" }</c>.
+    /// Text that begins with <c>=</c>, <c>+</c>, <c>-</c> or <c>@</c> stays text. The audit log records each export
+    /// as <c>list-exported</c>, with its filter, number of lines and purpose.
+    ///
+    /// | <c>list</c> | |
+    /// |---|---|
+    /// | <c>cases</c>, <c>deadlines</c>, <c>work</c> | cases, their deadlines, the caller's inbox |
+    /// | <c>members</c>, <c>organisations</c> | the register |
+    /// | <c>campaign</c>, <c>campaign-cases</c> | a campaign's board, and the list behind a number |
+    /// | <c>ratings</c>, <c>rated</c>, <c>awards-due</c> | ratings, the people behind a number, those due for an award |
+    /// | <c>figures</c>, <c>figure-list</c> | figures, and the list behind a number |
+    /// | <c>step-times</c>, <c>meetings</c>, <c>papers</c>, <c>rules</c> | processing times, meetings, the register of papers, rules |
+    /// | <c>outbox</c>, <c>users</c>, <c>posts</c>, <c>protocol</c> | for administrators; <c>protocol</c> is the audit log |
+    /// </summary>
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> OfApi(
         string list,
         TakeListRequest request,

@@ -11,10 +11,10 @@ namespace Procedures.Api.Host.Endpoints.Figures;
 /// <summary>The board over HTTP. Every user gets the figures of their own organisation and those below.</summary>
 internal static class FigureEndpoints
 {
-    /// <param name="Kind">target or typed</param>
-    /// <param name="Period">2027, 2027-H1, 2027-01-01..2027-11-20</param>
     /// <param name="Number">null removes the current value</param>
     /// <param name="Source">where it comes from</param>
+    /// <param name="Kind"><c>target</c>, or <c>typed</c> for a number that is entered by hand</param>
+    /// <param name="Period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
     public sealed record FigureEntryRequest(
         int Unit,
         string Kind,
@@ -37,6 +37,8 @@ internal static class FigureEndpoints
             .WithTags("Figures");
     }
 
+    /// <param name="period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
+    /// <param name="by">splits the members by <c>unit</c>, <c>kind</c> or <c>area</c></param>
     private static async Task<Results<Ok<FigureBoardView>, ProblemHttpResult>> Board(
         int? unit,
         string? period,
@@ -49,6 +51,9 @@ internal static class FigureEndpoints
             ? TypedResults.Ok(board)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <param name="period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
+    /// <param name="figure">the id of a figure on the board</param>
+    /// <param name="missing"><c>true</c> lists the lines that could be counted and are not</param>
     private static async Task<Results<Ok<FigureListView>, ProblemHttpResult>> List(
         string figure,
         int? unit,

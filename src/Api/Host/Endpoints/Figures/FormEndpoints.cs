@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Figures.Forms;
@@ -24,8 +25,8 @@ internal static class FormEndpoints
             .MapGet("pdf", Report)
             .WithMetadata(PaperFormat.Pdf)
             .Describe("DownloadHalfYearReportAsPdf", "The figures of a half-year as a PDF file");
-        forms.MapPost("lock", Lock).Describe("LockFigures", "Lock the figures of a period");
-        forms.MapPost("reopen", Reopen).Describe("ReopenFigures", "Reopen locked figures");
+        forms.MapPost("lock", Lock).Describe("LockFigures", "Lock the figures of a period").Idempotent();
+        forms.MapPost("reopen", Reopen).Describe("ReopenFigures", "Reopen locked figures").Idempotent();
         // each download is logged, so it needs a POST: a link that a browser prefetches must download nothing
         routes
             .MapPost("/figures/forms/file", ExcelOfPage)
@@ -46,7 +47,7 @@ internal static class FormEndpoints
 
     public sealed record FormFileRequest(int? Unit = null, string? Period = null);
 
-    public sealed record ReopenRequest(int? Unit, string Period, string? Reason);
+    public sealed record ReopenRequest(int? Unit, string Period, [Required] string? Reason);
 
     /// <param name="Organisations">how many were locked</param>
     public sealed record LockAnswer(int Organisations);

@@ -12,10 +12,7 @@ internal static class StatisticsEndpoints
 {
     public static void MapStatistics(this IEndpointRouteBuilder routes)
     {
-        var statistics = routes
-            .MapGroup("/api/statistics")
-            .RequireAuthorization(Policies.SignedIn)
-            .WithTags("Statistics");
+        var statistics = routes.MapGroup("/api/statistics").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
         statistics.MapGet("steps", Steps).Describe("GetStepStatistics", "How long the steps of a procedure take");
         statistics
             .MapGet("step-totals", (string procedure, Asking asking, StepTotals totals) =>

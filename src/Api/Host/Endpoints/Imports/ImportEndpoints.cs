@@ -55,7 +55,11 @@ internal static class ImportEndpoints
                         reads
                     )
             )
-            .Describe("AnswerImport", "Answer the questions of an import");
+            .Describe("AnswerImport", "Answer the questions of an import")
+            .WithDescription(
+                "A key of `answers` is the id of a question, or the place of a line in the file: "
+                    + "`{\"hidden-rows\": \"take\", \"Sheet1!20\": \"follow\"}`."
+            );
         imports
             .MapPost(
                 "{number:int}/confirm",
@@ -67,7 +71,8 @@ internal static class ImportEndpoints
                         reads
                     )
             )
-            .Describe("ConfirmImport", "Write an import into the register");
+            .Describe("ConfirmImport", "Write an import into the register")
+            .WithDescription("Send the `version` of the preview. A repeated request returns the first answer.");
         imports
             .MapPost("{number:int}/undo", async (int number, Asking asking, ImportCommands acts, ImportQueries reads) =>
                 await AnswerAsync(number, (await acts.UndoAsync(asking.Viewer, number)).Refusal, asking, reads)
@@ -94,6 +99,13 @@ internal static class ImportEndpoints
             new Page<ImportView>([.. await reads.ListAsync(asking.Viewer, asked, asking.Language)], null)
         );
 
+    /// <summary>
+    /// Send the file as the body. Then poll <c>GET /api/imports/{number}</c> until <c>reading</c> becomes
+    /// <c>read</c> or <c>refused</c>, answer its questions, and confirm it. The final states are <c>confirmed</c>,
+    /// <c>undone</c> and <c>left</c>.
+    /// </summary>
+    /// <param name="kind">what the file lists, such as <c>members</c></param>
+    /// <param name="name">the name of the file</param>
     private static async Task<Results<Created<ImportView>, ProblemHttpResult>> Upload(
         string? kind,
         string? name,
@@ -127,6 +139,7 @@ internal static class ImportEndpoints
         ImportQueries reads
     ) => AnswerAsync(number, null, asking, reads);
 
+    /// <param name="state">lists only the lines of this state</param>
     private static async Task<Results<Ok<Page<ImportRowView>>, ProblemHttpResult>> Rows(
         int number,
         string? state,
@@ -138,7 +151,7 @@ internal static class ImportEndpoints
             ? TypedResults.Ok(page)
             : asking.Refuse(Refusals.NotFound);
 
-    /// <summary>Returns the lines with errors as a workbook, which the user can correct and upload again.</summary>
+    /// <summary>A workbook to correct and upload again. It is there until the import is confirmed.</summary>
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Errors(
         int number,
         Asking asking,

@@ -18,10 +18,11 @@ internal static class LateWorkEndpoints
     /// <summary>The part of the late work that an act is about.</summary>
     public sealed class LateWorkQuery
     {
-        /// <summary>Null: the highest unit that the caller sees.</summary>
+        /// <summary>The id of an organisation. The default is the highest one that the caller sees.</summary>
         [FromQuery(Name = "organisation")]
         public int? Organisation { get; set; }
 
+        /// <summary>The id of the assignee.</summary>
         [FromQuery(Name = "holder")]
         public int? Holder { get; set; }
 
@@ -32,7 +33,7 @@ internal static class LateWorkEndpoints
         [FromQuery(Name = "step")]
         public string? Step { get; set; }
 
-        /// <summary>True: urges each holder, and not the heads of their units.</summary>
+        /// <summary><c>true</c> follows up with each assignee, and not with the heads of their units.</summary>
         [FromQuery(Name = "holders")]
         public bool? Holders { get; set; }
     }
@@ -50,14 +51,16 @@ internal static class LateWorkEndpoints
 
     public static void MapLateWork(this IEndpointRouteBuilder routes)
     {
-        var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
-        api.MapGet("late/urge", PreviewUrging).Describe("PreviewUrging", "Who would be urged, and about what");
-        api.MapPost("late/urge", Urge).Describe("Urge", "Urge people about late work");
-        api.MapGet("urgings", Own).Describe("ListOwnUrgings", "The caller's urgings whose work is still late");
-        api.MapPost("urgings/{day}/answer", Answer).Describe("AnswerUrging", "Answer the urging of a day");
+        var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Overdue work");
+        api.MapGet("late/urge", PreviewUrging).Describe("PreviewUrging", "Who would get a follow-up, and about what");
+        api.MapPost("late/urge", Urge).Describe("Urge", "Follow up overdue work");
+        api.MapGet("urgings", Own)
+            .Describe("ListOwnUrgings", "The follow-ups that the caller has received and whose work is still overdue");
+        api.MapPost("urgings/{day}/answer", Answer).Describe("AnswerUrging", "Answer the follow-up of a day");
         api.MapGet("late/hand-over", PreviewHandOver)
-            .Describe("PreviewLateHandOver", "A holder's late work, and who could take it");
-        api.MapPost("late/hand-over", HandOver).Describe("HandOverLateWork", "Give a holder's late work to another");
+            .Describe("PreviewLateHandOver", "An assignee's overdue work, and who could take it");
+        api.MapPost("late/hand-over", HandOver)
+            .Describe("HandOverLateWork", "Give an assignee's overdue work to somebody else");
     }
 
     private static async Task<Results<Ok<UrgingPreview>, ProblemHttpResult>> PreviewUrging(
@@ -88,6 +91,7 @@ internal static class LateWorkEndpoints
     private static async Task<Ok<Page<OwnUrging>>> Own(Asking asking, UrgingQueries urgings) =>
         TypedResults.Ok(new Page<OwnUrging>(await urgings.OwnAsync(asking.Viewer, asking.Language), null));
 
+    /// <param name="day">the day of the follow-up</param>
     private static async Task<Reply> Answer(
         DateOnly day,
         AnswerUrgingRequest body,
@@ -106,6 +110,7 @@ internal static class LateWorkEndpoints
             ? TypedResults.Ok(view)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <summary>The query selects the work, and must name its <c>holder</c>.</summary>
     private static async Task<Reply> HandOver(
         [AsParameters] LateWorkQuery query,
         HandOverLateWorkRequest body,

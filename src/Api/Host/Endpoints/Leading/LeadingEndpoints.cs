@@ -21,7 +21,9 @@ internal static class LeadingEndpoints
         api.MapGet("units/{id:int}/urge", PreviewUrging)
             .Describe("PreviewFigureUrging", "The figures of a unit that can be followed up, and with whom");
         api.MapPost("units/{id:int}/urge", Urge).Describe("UrgeAboutFigures", "Follow up figures of a unit");
-        api.MapGet("late", Late).Describe("ListLateWork", "Late work with its holders and their answers");
+        api.MapGet("late", Late)
+            .Describe("ListLateWork", "Overdue work with its assignees and their answers")
+            .WithTags("Overdue work");
         api.MapGet("brief", Brief).Describe("GetBrief", "A leader's weekly brief as it stands now");
         var files = routes.MapGroup("/brief").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         files.MapGet("word", BriefAsFile);
@@ -37,6 +39,8 @@ internal static class LeadingEndpoints
             ? TypedResults.Ok(view)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <param name="figure"><c>board</c> or <c>records/{kind}</c> adds those figures</param>
+    /// <param name="period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
     private static async Task<Results<Ok<FigureUrgingPreview>, ProblemHttpResult>> PreviewUrging(
         int id,
         string? figure,
@@ -48,6 +52,8 @@ internal static class LeadingEndpoints
             ? TypedResults.Ok(preview)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <param name="figure"><c>board</c> or <c>records/{kind}</c> adds those figures</param>
+    /// <param name="period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
     private static async Task<Results<NoContent, ProblemHttpResult>> Urge(
         int id,
         string? figure,

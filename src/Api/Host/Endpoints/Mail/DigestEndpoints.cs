@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Host.Http;
@@ -8,11 +9,11 @@ namespace Procedures.Api.Host.Endpoints.Mail;
 /// <summary>One's own digest over HTTP.</summary>
 internal static class DigestEndpoints
 {
-    public sealed record DigestSwitch(bool On);
+    public sealed record DigestSwitch([Required] bool On);
 
     public static void MapDigest(this IEndpointRouteBuilder routes)
     {
-        var digest = routes.MapGroup("/api/digest").RequireAuthorization(Policies.SignedIn).WithTags("Mail");
+        var digest = routes.MapGroup("/api/digest").RequireAuthorization(Policies.SignedIn).WithTags("Email");
         digest
             .MapGet("", async (Asking asking, DigestQueries digests) =>
                 TypedResults.Ok(await digests.ViewAsync(asking.Viewer, asking.Language))

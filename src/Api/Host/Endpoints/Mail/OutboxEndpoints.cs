@@ -11,7 +11,7 @@ internal static class OutboxEndpoints
 {
     public static void MapOutbox(this IEndpointRouteBuilder routes)
     {
-        var outbox = routes.MapGroup("/api").RequireAuthorization(Policies.Administrator).WithTags("Mail");
+        var outbox = routes.MapGroup("/api").RequireAuthorization(Policies.Administrator).WithTags("Email");
         outbox.MapGet("/outbox", List).Describe("ListOutbox", "The envelopes of mails, without their text");
         outbox.MapGet("/outbox/server", Server).Describe("GetMailServer", "Whether the mail server takes mail");
         outbox.MapPost("/outbox/send-again", SendAgain).Describe("SendMailsAgain", "Send failed mails again");
@@ -20,6 +20,7 @@ internal static class OutboxEndpoints
     private static async Task<Ok<MailServerView>> Server(Asking asking, OutboxQueries outbox) =>
         TypedResults.Ok(await outbox.ServerAsync(asking.Viewer));
 
+    /// <summary>Send either <c>ids</c> or <c>all</c>.</summary>
     private static async Task<Results<Ok<SentAgainView>, ProblemHttpResult>> SendAgain(
         SendAgainRequest request,
         Asking asking,
@@ -30,6 +31,7 @@ internal static class OutboxEndpoints
         return refusal is null ? TypedResults.Ok(view) : asking.Refuse(refusal);
     }
 
+    /// <param name="state"><c>queued</c>, <c>accepted</c>, <c>bounced</c>, <c>given-up</c> or <c>no-address</c></param>
     private static async Task<Ok<Page<EnvelopeView>>> List(
         Asking asking,
         OutboxQueries outbox,

@@ -27,6 +27,8 @@ internal static class FileEndpoints
         routes.MapGet("/files/{id}", Download).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
     }
 
+    /// <summary>Send the file itself as the body.</summary>
+    /// <param name="name">the name of the file</param>
     private static async Task<Results<Created<StoredFile>, ProblemHttpResult>> Upload(
         Asking asking,
         FileCommands files,

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Papers.Issuing;
@@ -13,7 +14,7 @@ internal static class IssueEndpoints
 {
     /// <param name="Items">ids of work items, in the order in which they are numbered</param>
     /// <param name="Date">null: today</param>
-    public sealed record IssuePapersRequest(IReadOnlyList<string>? Items, DateOnly? Date);
+    public sealed record IssuePapersRequest([Required] IReadOnlyList<string>? Items, DateOnly? Date);
 
     public static void MapIssuing(this IEndpointRouteBuilder routes)
     {
@@ -32,6 +33,12 @@ internal static class IssueEndpoints
         IssueQueries queries
     ) => TypedResults.Ok(await queries.WaitingAsync(asking.Viewer, cases ?? [], asking.Language));
 
+    /// <summary>
+    /// <c>items</c> are ids of work items. Each step's draft is used, so save its form first with <c>PUT
+    /// /api/work-items/{id}/draft</c>. <c>pdf</c> in the answer is the address of one file with all the papers.
+    ///
+    /// With signing on, a paper whose present text is not approved is refused with <c>paper-not-approved</c>.
+    /// </summary>
     private static async Task<Results<Ok<NumberedPapersView>, ProblemHttpResult>> Issue(
         IssuePapersRequest request,
         Asking asking,

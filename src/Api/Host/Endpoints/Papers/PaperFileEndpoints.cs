@@ -21,7 +21,7 @@ internal static class PaperFileEndpoints
 {
     public static void MapPaperFiles(this IEndpointRouteBuilder routes)
     {
-        var api = routes.MapGroup("/api/cases/{id}").RequireAuthorization(Policies.SignedIn).WithTags("Cases");
+        var api = routes.MapGroup("/api/cases/{id}").RequireAuthorization(Policies.SignedIn).WithTags("Papers");
         api.MapGet("papers/{paper}/word", OfCase).Describe("DownloadPaperAsWord", "A paper of a case as a Word file");
         api.MapGet("papers/{paper}/pdf", PdfOfCase)
             .WithMetadata(PaperFormat.Pdf)
@@ -49,10 +49,8 @@ internal static class PaperFileEndpoints
             ? Download(asking, printed)
             : NotFound(asking.Http);
 
-    /// <summary>
-    /// A paper that can be signed is always the same file. That file cannot take a notice, so a paper with a notice is printed anew.
-    /// </summary>
-    /// <param name="toSign">true: the file to sign, even if the paper has a notice</param>
+    /// <summary>A corrected paper has a notice, and ends with its corrections.</summary>
+    /// <param name="toSign"><c>true</c> gives the file that a signature must cover, which never has a notice</param>
     private static async Task<IResult> PdfOfCase(
         string id,
         string paper,
@@ -80,6 +78,7 @@ internal static class PaperFileEndpoints
             [.. printed.WithCorrections().Select(sheet => sheet.ForFile())]
         );
 
+    /// <summary>The answer is 404 if the caller knows of no paper in the case.</summary>
     private static async Task<IResult> CaseFile(string id, Asking asking, PaperPdfs pdfs) =>
         CaseEndpoints.Id(id) is { } @case && await pdfs.CaseFileAsync(asking.Viewer, @case) is { } file
             ? PaperFiles.Download(asking.Http, file)

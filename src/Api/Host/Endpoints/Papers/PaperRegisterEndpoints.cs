@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Books;
@@ -23,8 +24,8 @@ internal static class PaperRegisterEndpoints
         int Organisation,
         string? Series,
         int? Book,
-        string? Numbers,
-        string? State,
+        [Required] string? Numbers,
+        [Required] string? State,
         DateOnly? Date,
         string? Kind,
         string? About,
@@ -35,14 +36,15 @@ internal static class PaperRegisterEndpoints
         bool Sure = false
     );
 
-    public sealed record HoldRequest(int Organisation, string? Series, string? Reason);
+    public sealed record HoldRequest(int Organisation, string? Series, [Required] string? Reason);
 
     /// <param name="Version">the version of the line that the user saw; without it, concurrent changes are not checked</param>
+    /// <param name="Number">as it is written in the register</param>
     public sealed record NumberRequest(
         int Organisation,
         string? Series,
         int? Book,
-        string? Number,
+        [Required] string? Number,
         string? Reason,
         int? Version = null,
         string? About = null,
@@ -82,7 +84,8 @@ internal static class PaperRegisterEndpoints
                     asking.Http
                 )
             )
-            .Describe("NotePaper", "Note what became of numbers");
+            .Describe("NotePaper", "Note what became of numbers")
+            .Idempotent();
         papers
             .MapPost("hold", (HoldRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
@@ -95,7 +98,9 @@ internal static class PaperRegisterEndpoints
                     asking.Http
                 )
             )
-            .Describe("HoldPaperNumber", "Hold the next number");
+            .Describe("HoldPaperNumber", "Hold the next number")
+            .WithDescription("The rule `papers.hold` says how long the number is held.")
+            .Idempotent();
         papers
             .MapPost("cancel", (NumberRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
@@ -103,7 +108,8 @@ internal static class PaperRegisterEndpoints
                     asking.Http
                 )
             )
-            .Describe("CancelPaper", "Cancel a paper that has not gone out");
+            .Describe("CancelPaper", "Cancel a paper that has not gone out")
+            .Idempotent();
         papers
             .MapPost("correct", (NumberRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
@@ -118,7 +124,8 @@ internal static class PaperRegisterEndpoints
                     asking.Http
                 )
             )
-            .Describe("CorrectPaperLine", "Correct a line of a book");
+            .Describe("CorrectPaperLine", "Correct a line of a book")
+            .Idempotent();
         papers
             .MapPost("revoke", (NumberRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
@@ -126,7 +133,8 @@ internal static class PaperRegisterEndpoints
                     asking.Http
                 )
             )
-            .Describe("RevokePaper", "Note that another paper revokes one");
+            .Describe("RevokePaper", "Note that another paper revokes one")
+            .Idempotent();
         papers
             .MapPost("drop", (NumberRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
@@ -134,7 +142,8 @@ internal static class PaperRegisterEndpoints
                     asking.Http
                 )
             )
-            .Describe("DropPaperLine", "Drop a line that was written by mistake");
+            .Describe("DropPaperLine", "Drop a line that was written by mistake")
+            .Idempotent();
         papers
             .MapPost("scan", (NumberRequest of, Asking asking, PaperCommands acts) =>
                 AnswerAsync(
@@ -142,7 +151,8 @@ internal static class PaperRegisterEndpoints
                     asking.Http
                 )
             )
-            .Describe("AttachPaperScan", "Attach the scan of a paper from elsewhere");
+            .Describe("AttachPaperScan", "Attach the scan of a paper from elsewhere")
+            .Idempotent();
         papers.MapGet("scan", Scan).Describe("DownloadPaperScan", "The scan of a paper from elsewhere");
         routes.MapGet("/papers/scan", Scan).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         var files = routes.MapGroup("/papers/print").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
@@ -155,7 +165,8 @@ internal static class PaperRegisterEndpoints
                     asking.Http
                 )
             )
-            .Describe("ClosePaperBook", "Close a book of papers");
+            .Describe("ClosePaperBook", "Close a book of papers")
+            .Idempotent();
     }
 
     private static async Task<Results<Ok<PaperBookPage>, ProblemHttpResult>> Page(

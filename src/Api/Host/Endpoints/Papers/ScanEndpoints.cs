@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Papers;
@@ -12,9 +13,9 @@ namespace Procedures.Api.Host.Endpoints.Papers;
 internal static class ScanEndpoints
 {
     /// <param name="Files">ids of uploads</param>
-    public sealed record AddScansRequest(IReadOnlyList<string>? Files);
+    public sealed record AddScansRequest([Required] IReadOnlyList<string>? Files);
 
-    public sealed record TakeOffRequest(string? File, string? Reason);
+    public sealed record TakeOffRequest([Required] string? File, string? Reason);
 
     public static void MapScans(this RouteGroupBuilder cases)
     {
@@ -28,7 +29,12 @@ internal static class ScanEndpoints
                         asking
                     )
             )
-            .Describe("AddScans", "Attach scans to a paper");
+            .Describe("AddScans", "Attach scans to a paper")
+            .WithDescription(
+                "`of` is the id of a paper, or the code of a line of the dossier. `files` are ids from `POST "
+                    + "/api/files`."
+            )
+            .Idempotent();
         cases
             .MapPost(
                 "{id}/scans/{of}/take-off",
@@ -46,7 +52,8 @@ internal static class ScanEndpoints
                         asking
                     )
             )
-            .Describe("TakeOffScan", "Take a scan off a paper");
+            .Describe("TakeOffScan", "Take a scan off a paper")
+            .Idempotent();
     }
 
     private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> Done(

@@ -19,6 +19,8 @@ internal static class RatingEndpoints
     }
 
     /// <param name="by">unit, level, kind or area</param>
+    /// <param name="object"><c>member</c>, <c>leader</c>, <c>collective</c> or <c>organisation</c></param>
+    /// <param name="only">one group, such as <c>kind:commune</c></param>
     private static async Task<Results<Ok<RatingFiguresView>, ProblemHttpResult>> Figures(
         int? year,
         string? @object,
@@ -39,6 +41,8 @@ internal static class RatingEndpoints
             ? TypedResults.Ok(view)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <param name="object"><c>member</c>, <c>leader</c>, <c>collective</c> or <c>organisation</c></param>
+    /// <param name="only">one group, such as <c>kind:commune</c></param>
     private static async Task<Results<Ok<Page<RatingView>>, ProblemHttpResult>> List(
         int? year,
         string? @object,
@@ -63,6 +67,7 @@ internal static class RatingEndpoints
             ? TypedResults.Ok(page)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <summary>The rule <c>award.run</c> gives the number of excellent years.</summary>
     private static async Task<Results<Ok<Page<DueAwardView>>, ProblemHttpResult>> Due(
         int? year,
         int? unit,

@@ -30,6 +30,7 @@ internal static class ProposalEndpoints
                 ) => Propose("report-death", id, body, asking, acts, reads)
             )
             .Describe("ReportDeath", "Report a member's death to the officer who confirms it")
+            .WithDescription("Send the day as `from`. The report waits like a proposed correction.")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Members");
         routes
@@ -44,6 +45,7 @@ internal static class ProposalEndpoints
                 ) => Propose("correct", id, body, asking, acts, reads)
             )
             .Describe("ProposeMemberCorrection", "Propose a correction of a member's record")
+            .WithDescription("Send the fields that change, and `reason`.")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Members");
         var proposals = routes.MapGroup("/api/proposals").RequireAuthorization(Policies.SignedIn).WithTags("Members");
@@ -63,7 +65,8 @@ internal static class ProposalEndpoints
                     ProposalCommands acts
                 ) => Answer(await acts.AcceptAsync(asking.Viewer, id, asking.Idempotency()), asking)
             )
-            .Describe("AcceptProposal", "Correct the register as proposed");
+            .Describe("AcceptProposal", "Correct the register as proposed")
+            .Idempotent();
         proposals
             .MapPost(
                 "{id:long}/decline",

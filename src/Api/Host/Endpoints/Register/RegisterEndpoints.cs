@@ -42,10 +42,15 @@ internal static class RegisterEndpoints
                     OrganisationQueries reads
                 ) => OrganisationAsync(0, "add", body, preview, asking, acts, reads)
             )
-            .Describe("AddOrganisation", "Add an organisation");
+            .Describe("AddOrganisation", "Add an organisation")
+            .WithDescription(
+                "The fields are strings: `name`, `type`, `parent`, `from`, `code`, `kind`, `area` and `flags`."
+            )
+            .Idempotent();
         organisations
             .MapPost("{id:int}/{act:regex(^(correct|change|move|end|restore)$)}", OrganisationAsync)
-            .Describe("ChangeOrganisation", "Edit, move, end or restore an organisation");
+            .Describe("ChangeOrganisation", "Edit, move, end or restore an organisation")
+            .Idempotent();
         var members = routes.MapGroup("/api/members").RequireAuthorization(Policies.SignedIn).WithTags("Members");
         members
             .MapPost(
@@ -58,15 +63,35 @@ internal static class RegisterEndpoints
                     MemberQueries reads
                 ) => MemberAsync(0, "add", body, preview, asking, acts, reads)
             )
-            .Describe("AddMember", "Add a person to the register");
+            .Describe("AddMember", "Add a person to the register")
+            .WithDescription(
+                "The fields are strings: `name`, `birthDate` (also `1961` or `9/1961`), `cell`, `joinDate`, "
+                    + "`state`, `sex`, `ethnicity`, `officialDate`, `admissionDecisionNo`, `decisionDate`, "
+                    + "`memberNumber`, `from` and `another`."
+            )
+            .Idempotent();
         members
             .MapPost(
                 "{id:int}/{act:regex(^(correct|change|move|recognise|end|redate-end|undo-end|redate-move|undo-move|join|remove|undo-removal)$)}",
                 MemberAsync
             )
-            .Describe("ChangeMember", "Change a member's record");
+            .Describe("ChangeMember", "Change a member's record")
+            .Idempotent();
     }
 
+    /// <summary>
+    /// All fields are strings, and dates are <c>05/02/2026</c> or <c>2026-02-05</c>. A field that is not sent stays
+    /// unchanged, and an empty string clears it. *Paper* means <c>from</c>, <c>paperNumber</c> and
+    /// <c>paperDate</c>.
+    ///
+    /// | <c>act</c> | fields |
+    /// |---|---|
+    /// | <c>correct</c> | those of a new organisation, <c>place</c>, <c>symbol</c>, <c>termName</c>, <c>termFrom</c>, and <c>reason</c> |
+    /// | <c>change</c> | the same, with *paper* in place of <c>reason</c> |
+    /// | <c>move</c> | <c>parent</c>, <c>from</c> |
+    /// | <c>end</c> | <c>lastDay</c>, <c>into</c>, <c>keep</c> (the numbers of the posts that their holders keep) |
+    /// | <c>restore</c> | <c>reason</c> |
+    /// </summary>
     private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> OrganisationAsync(
         int id,
         string act,
@@ -94,6 +119,25 @@ internal static class RegisterEndpoints
         );
     }
 
+    /// <summary>
+    /// All fields are strings, and dates are <c>05/02/2026</c> or <c>2026-02-05</c>. A field that is not sent stays
+    /// unchanged, and an empty string clears it. *Paper* means <c>from</c>, <c>paperNumber</c> and
+    /// <c>paperDate</c>.
+    ///
+    /// | <c>act</c> | fields |
+    /// |---|---|
+    /// | <c>correct</c> | the fields that change, <c>reason</c> |
+    /// | <c>change</c> | the fields that change, *paper* |
+    /// | <c>move</c> | <c>to</c>, *paper* |
+    /// | <c>recognise</c> | *paper* |
+    /// | <c>end</c> | <c>state</c>, *paper* |
+    /// | <c>redate-end</c>, <c>redate-move</c> | <c>from</c>, <c>reason</c> |
+    /// | <c>undo-end</c>, <c>undo-move</c>, <c>remove</c>, <c>undo-removal</c> | <c>reason</c> |
+    /// | <c>join</c> | <c>sameAs</c> (the entry that stays), <c>reason</c> |
+    ///
+    /// A death ends the member's open cases with the result <c>subject-died</c>, unless their procedure has an
+    /// interrupt <c>byRegister</c>.
+    /// </summary>
     private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> MemberAsync(
         int id,
         string act,

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Shared;
@@ -18,7 +19,12 @@ public sealed record OverrideFormView(IReadOnlyList<FieldView> Fields, JsonEleme
 
 /// <summary>A file's text and name. The name's extension gives the format.</summary>
 /// <param name="Chosen">the lines to take; null: everything that is new</param>
-public sealed record OverrideFileRequest(string? Name, string? Text, IReadOnlyList<int>? Chosen, string? Reason);
+public sealed record OverrideFileRequest(
+    string? Name,
+    [Required] string? Text,
+    IReadOnlyList<int>? Chosen,
+    string? Reason
+);
 
 public sealed record OverridesImported(int Taken);
 
@@ -43,6 +49,9 @@ internal static class OverrideEndpoints
         rules
             .MapGet("reviews", (Asking asking, RuleReviews reviews) => reviews.List(asking.Language))
             .Describe("ListRuleReviews", "Values that rest on a replaced text")
+            .WithDescription(
+                "These values rest on a text that has been replaced. In other answers they have `replacedBy`."
+            )
             .RequireAuthorization(Policies.Rules);
         rules
             .MapPost("reviews", Confirm)
@@ -51,6 +60,7 @@ internal static class OverrideEndpoints
         rules
             .MapGet("export", (OverrideExchange exchange) => OverrideFiles.Download(exchange))
             .Describe("ExportOverrides", "All overrides as one file")
+            .WithDescription("An import takes this file as `text`.")
             .RequireAuthorization(Policies.Rules);
         rules
             .MapPost("import/preview", PreviewImport)
@@ -86,6 +96,8 @@ internal static class OverrideEndpoints
             .RequireAuthorization(Policies.Rules);
     }
 
+    /// <param name="kind">one of <c>GET /api/rules/kinds</c></param>
+    /// <param name="only"><c>own</c> lists what the office has entered</param>
     private static Task<Page<OverrideItemView>> List(
         Asking asking,
         OverrideQueries own,
@@ -137,6 +149,10 @@ internal static class OverrideEndpoints
         return preview is null ? asking.Refuse(refusal!) : TypedResults.Ok(preview);
     }
 
+    /// <summary>
+    /// Read the item's fields with <c>GET /api/rules/{kind}/{key}/form</c>. Send them as <c>typed</c>, with
+    /// <c>from</c>, <c>basis</c>, <c>state</c> and <c>reason</c>. <c>shipped</c> returns to the shipped content.
+    /// </summary>
     private static async Task<Results<Ok<OverrideDetailView>, ProblemHttpResult>> Enter(
         string kind,
         string key,
@@ -179,6 +195,7 @@ internal static class OverrideEndpoints
             ? asking.Refuse(refusal)
             : TypedResults.NoContent();
 
+    /// <summary>Send the values that still hold.</summary>
     private static async Task<Results<Ok<ValuesConfirmed>, ProblemHttpResult>> Confirm(
         ReviewRequest request,
         Asking asking,

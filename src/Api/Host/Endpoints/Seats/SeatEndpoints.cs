@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Seats;
 using Procedures.Api.Application.Shared;
@@ -10,7 +11,13 @@ namespace Procedures.Api.Host.Endpoints.Seats;
 /// <summary>The members of bodies, for administrators and for the organisation officers at or above the body.</summary>
 internal static class SeatEndpoints
 {
-    public sealed record SeatRequest(int? Organisation, string? Body, int? Person, DateOnly? From, DateOnly? To);
+    public sealed record SeatRequest(
+        [Required] int? Organisation,
+        [Required] string? Body,
+        [Required] int? Person,
+        DateOnly? From,
+        DateOnly? To
+    );
 
     /// <param name="Replaces">the stored seats to remove, each with its first day. To correct a seat, name it here and give it again</param>
     /// <param name="Reason">required if a seat is replaced</param>
@@ -20,7 +27,7 @@ internal static class SeatEndpoints
     {
         var seats = routes.MapGroup("/api/seats").RequireAuthorization(Policies.SignedIn).WithTags("Organisations");
         seats.MapGet("", List).Describe("ListSeats", "The present and former members of an organisation's bodies");
-        seats.MapPost("", Save).Describe("SaveSeats", "Give, correct or remove seats");
+        seats.MapPost("", Save).Describe("SaveSeats", "Give, correct or remove seats").Idempotent();
         seats.MapGet("suggestions", Suggestions).Describe("ListSuggestedSeats", "The seats that imported lists name");
     }
 

@@ -13,6 +13,6 @@ internal static class GapEndpoints
                 TypedResults.Ok(new Page<GapView>(await gaps.ListAsync(asking.Language), null))
             )
             .RequireAuthorization(Policies.Administrator)
-            .WithTags("Rollout")
+            .WithTags("Setup")
             .Describe("ListGaps", "What the procedures in use need and the office has not entered");
 }

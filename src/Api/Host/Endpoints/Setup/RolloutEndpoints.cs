@@ -11,7 +11,7 @@ internal static class RolloutEndpoints
 {
     public static void MapRollout(this IEndpointRouteBuilder routes)
     {
-        var rollout = routes.MapGroup("/api/rollout").RequireAuthorization(Policies.Administrator).WithTags("Begin");
+        var rollout = routes.MapGroup("/api/rollout").RequireAuthorization(Policies.Administrator).WithTags("Setup");
         rollout.MapGet("", Board).Describe("GetRollout", "Which units use which groups of procedures");
         rollout.MapPost("preview", Preview).Describe("PreviewRollout", "What a change of the rollout would do");
         rollout.MapPost("", Change).Describe("ChangeRollout", "Switch groups of procedures off, on, or on from a day");

@@ -11,8 +11,8 @@ namespace Procedures.Api.Host.Endpoints.Setup;
 /// <summary>The first day of an office over HTTP, for administrators.</summary>
 internal static class SetupEndpoints
 {
-    /// <param name="FromNextPeriod">a period that began before the day gets no case</param>
-    /// <param name="Pilots">only these organisations and those below them take part; none: the whole province</param>
+    /// <param name="FromNextPeriod">a period that has begun gets no case</param>
+    /// <param name="Pilots">ids of organisations</param>
     public sealed record FirstDayRequest(DateOnly? Day, bool FromNextPeriod = false, IReadOnlyList<int>? Pilots = null);
 
     public sealed record PaperBooksRequest(IReadOnlyDictionary<string, int> Last);
@@ -23,7 +23,7 @@ internal static class SetupEndpoints
 
     public static void MapSetup(this IEndpointRouteBuilder routes)
     {
-        var begin = routes.MapGroup("/api/begin").RequireAuthorization(Policies.Administrator).WithTags("Begin");
+        var begin = routes.MapGroup("/api/begin").RequireAuthorization(Policies.Administrator).WithTags("Setup");
         begin
             .MapGet("", async (Asking asking, SetupQueries reads) =>
                 TypedResults.Ok(await reads.LinesAsync(asking.Viewer, asking.Language))
@@ -97,6 +97,7 @@ internal static class SetupEndpoints
             ? asking.Refuse(refusal)
             : TypedResults.Ok(acts.List(asking.Language));
 
+    /// <summary>Counts the cases that a first day would open, and saves nothing.</summary>
     private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Preview(
         string procedure,
         DateOnly? day,
@@ -113,6 +114,10 @@ internal static class SetupEndpoints
             : asking.Refuse(Refusals.NotFound);
     }
 
+    /// <summary>
+    /// Without <c>day</c>, the procedure stops opening cases. A first day opens nothing where the procedure's group
+    /// is switched off.
+    /// </summary>
     private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Set(
         string procedure,
         FirstDayRequest request,

@@ -15,12 +15,12 @@ namespace Procedures.Api.Host.Endpoints.Signing;
 /// <summary>A draft leaves for the national system as Word, and comes back as a signed PDF with its number and date.</summary>
 internal static class NationalEndpoints
 {
-    /// <summary>One of the two is null.</summary>
+    /// <summary>The paper is either issued or waits, so one of the two properties is null.</summary>
     public sealed record TakenBackPaper(NumberedPaperView? Issued, NationalPaperView? Waiting);
 
     public static void MapNationalIssuing(this IEndpointRouteBuilder routes)
     {
-        var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Signing");
+        var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Signing papers");
         var work = api.MapGroup("work-items/{id}/national");
         work.MapGet("", Read)
             .Describe("GetNationalPaper", "Where a paper stands that is issued in the national system");
@@ -51,6 +51,7 @@ internal static class NationalEndpoints
             ? TypedResults.Ok(view)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <summary>Stores the draft from the step's saved form.</summary>
     private static async Task<Results<Ok<NationalPaperView>, ProblemHttpResult>> HandOut(
         string id,
         Asking asking,
@@ -66,6 +67,11 @@ internal static class NationalEndpoints
             ? PaperFiles.Download(asking.Http, $"Dự thảo {view.Name} {view.CaseNumber}", [new(html)])
             : PaperFileEndpoints.NotFound(asking.Http);
 
+    /// <summary>
+    /// Send the PDF file as the body. The answer has <c>issued</c>, or else <c>waiting</c> with the words that
+    /// differ. A <c>number</c> or <c>date</c> that differs from the head of the file is refused with
+    /// <c>invalid</c>.
+    /// </summary>
     private static async Task<Results<Ok<TakenBackPaper>, ProblemHttpResult>> TakeBack(
         string id,
         string? number,
@@ -80,6 +86,10 @@ internal static class NationalEndpoints
         return await AnswerAsync(refusal, id, asking, queries, issued);
     }
 
+    /// <summary>
+    /// Issues the waiting file, after <c>POST /api/signing/approve</c> has accepted it with a <c>reason</c>. If
+    /// <c>mayAccept</c> is true, give the <c>reason</c> here.
+    /// </summary>
     private static async Task<Results<Ok<TakenBackPaper>, ProblemHttpResult>> Issue(
         string id,
         TakeBackPaperRequest request,

@@ -17,7 +17,7 @@ internal static class SignedFileEndpoints
         var api = routes
             .MapGroup("/api/cases/{id}/papers/{paper}")
             .RequireAuthorization(Policies.SignedIn)
-            .WithTags("Signing");
+            .WithTags("Signing papers");
         api.MapGet("status", Status).Describe("GetPaperStatus", "Whether a paper is in force, and who has signed it");
         api.MapPost("signed", Upload)
             .Describe("UploadSignedPaper", "Check a signed PDF file, and keep it")
@@ -41,6 +41,7 @@ internal static class SignedFileEndpoints
             ? TypedResults.Ok(view)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <summary>Send the PDF file as the body.</summary>
     private static async Task<Results<Ok<PaperStatusView>, ProblemHttpResult>> Upload(
         string id,
         string paper,

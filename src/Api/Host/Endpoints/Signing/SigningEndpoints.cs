@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Host.Http;
@@ -15,17 +16,17 @@ internal static class SigningEndpoints
     public sealed record SwitchSigningRequest(bool? On, bool? National = null);
 
     /// <param name="Items">ids of work items</param>
-    public sealed record SubmitPapersRequest(IReadOnlyList<string>? Items);
+    public sealed record SubmitPapersRequest([Required] IReadOnlyList<string>? Items);
 
     /// <param name="Items">ids from the signer's list</param>
     /// <param name="Reason">why a differing file from the national system is accepted</param>
-    public sealed record ApprovePapersRequest(IReadOnlyList<string>? Items, string? Reason = null);
+    public sealed record ApprovePapersRequest([Required] IReadOnlyList<string>? Items, string? Reason = null);
 
-    public sealed record ReturnPapersRequest(IReadOnlyList<string>? Items, string? Reason);
+    public sealed record ReturnPapersRequest([Required] IReadOnlyList<string>? Items, [Required] string? Reason);
 
     public static void MapSigning(this IEndpointRouteBuilder routes)
     {
-        var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Signing");
+        var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Signing papers");
         api.MapGet("organisations/{id:int}/signing", ReadSwitch)
             .Describe("GetSigningSwitch", "Whether an organisation has switched signing on");
         api.MapPost("organisations/{id:int}/signing", Switch).Describe("SwitchSigning", "Switch signing on or off");
@@ -46,6 +47,10 @@ internal static class SigningEndpoints
             ? TypedResults.Ok(view)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <summary>
+    /// With <c>on</c> and <c>national</c>, the organisation issues its papers in the national system. Completing
+    /// such a step directly is then refused with <c>issued-nationally</c>.
+    /// </summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Switch(
         int id,
         SwitchSigningRequest request,
@@ -71,18 +76,21 @@ internal static class SigningEndpoints
             ? TypedResults.Ok(view)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <summary><c>items</c> are ids of work items. Each step's draft is used, so save its form first.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Submit(
         SubmitPapersRequest request,
         Asking asking,
         SubmitCommands commands
     ) => Done(await commands.SubmitAsync(asking.Viewer, request.Items ?? []), asking.Http);
 
+    /// <summary><c>items</c> are the ids that <c>GET /api/signing</c> lists.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Approve(
         ApprovePapersRequest request,
         Asking asking,
         ApprovalCommands commands
     ) => Done(await commands.ApproveAsync(asking.Viewer, request.Items ?? [], request.Reason), asking.Http);
 
+    /// <summary><c>items</c> are the ids that <c>GET /api/signing</c> lists.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Return(
         ReturnPapersRequest request,
         Asking asking,

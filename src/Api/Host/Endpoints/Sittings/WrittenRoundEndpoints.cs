@@ -18,16 +18,22 @@ internal static class WrittenRoundEndpoints
             .MapPost("", ([AsParameters] OnWorkItem on, AskInWritingRequest request, WrittenRounds rounds) =>
                 on.DoAsync((viewer, key, idempotency) => rounds.AskAsync(viewer, key, request, idempotency))
             )
-            .Describe("AskInWriting", "Ask the members of a committee for a vote in writing");
+            .Describe("AskInWriting", "Ask the members of a committee for a vote in writing")
+            .WithDescription(
+                "Answers close after the rule `sitting.written`, and the vote is recorded as `written-opinion`."
+            )
+            .Idempotent();
         round
             .MapPost("answer", ([AsParameters] OnWorkItem on, WrittenAnswerRequest request, WrittenRounds rounds) =>
                 on.DoAsync((viewer, key, idempotency) => rounds.AnswerAsync(viewer, key, request, idempotency))
             )
-            .Describe("AnswerInWriting", "Answer a question that was asked in writing");
+            .Describe("AnswerInWriting", "Answer a question that was asked in writing")
+            .Idempotent();
         round
             .MapPost("stop", ([AsParameters] OnWorkItem on, StopAskingRequest request, WrittenRounds rounds) =>
                 on.DoAsync((viewer, key, idempotency) => rounds.StopAsync(viewer, key, request, idempotency))
             )
-            .Describe("StopAskingInWriting", "Stop asking in writing");
+            .Describe("StopAskingInWriting", "Stop asking in writing")
+            .Idempotent();
     }
 }

@@ -38,6 +38,10 @@ internal static class ServiceEndpoints
         return view is null ? Problems.Of(refusal!, http) : TypedResults.Ok(view);
     }
 
+    /// <summary>
+    /// The request is signed as Standard Webhooks describes, in the headers <c>webhook-id</c>,
+    /// <c>webhook-timestamp</c> and <c>webhook-signature</c>.
+    /// </summary>
     private static async Task<Results<Ok<ServiceAnswerView>, ProblemHttpResult>> Answer(
         ServiceCalls calls,
         IOptions<JsonOptions> json,

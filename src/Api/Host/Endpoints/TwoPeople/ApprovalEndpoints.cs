@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
@@ -12,7 +13,7 @@ namespace Procedures.Api.Host.Endpoints.TwoPeople;
 /// <summary>The acts that wait for a second person, and that person's part of the audit log.</summary>
 internal static class ApprovalEndpoints
 {
-    public sealed record DeclineApprovalRequest(string? Reason);
+    public sealed record DeclineApprovalRequest([Required] string? Reason);
 
     /// <param name="OneTimePassword">shown this once; null when it went by mail</param>
     public sealed record ApprovedAccountView(int Person, string Name, string? UserName, string? OneTimePassword);
@@ -20,11 +21,14 @@ internal static class ApprovalEndpoints
     /// <param name="Skipped">the people who got nothing, because they had changed since the request</param>
     public sealed record ApprovalAnswer(IReadOnlyList<ApprovedAccountView> Accounts, IReadOnlyList<string> Skipped);
 
-    public sealed record ConfirmAccountRequest(string? UserName, string? Code);
+    public sealed record ConfirmAccountRequest([Required] string? UserName, [Required] string? Code);
 
     public static void MapApprovals(this IEndpointRouteBuilder routes)
     {
-        var approvals = routes.MapGroup("/api/approvals").RequireAuthorization(Policies.SignedIn).WithTags("Approvals");
+        var approvals = routes
+            .MapGroup("/api/approvals")
+            .RequireAuthorization(Policies.SignedIn)
+            .WithTags("Two-person rule");
         approvals
             .MapGet("", List)
             .Describe("ListApprovals", "Requests that wait for a second person, and recent answers");
@@ -44,6 +48,7 @@ internal static class ApprovalEndpoints
             );
     }
 
+    /// <summary>It also lists the answers of the last 30 days.</summary>
     private static async Task<Ok<Page<AccessRequestView>>> List(Asking asking, RequestQueries requests) =>
         TypedResults.Ok(
             new Page<AccessRequestView>([.. await requests.ListAsync(asking.Viewer, asking.Language)], null)
@@ -59,6 +64,7 @@ internal static class ApprovalEndpoints
             ? TypedResults.Ok(entries)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <summary>The answer has any one-time passwords in <c>accounts</c>.</summary>
     private static async Task<Results<Ok<ApprovalAnswer>, ProblemHttpResult>> Approve(
         int number,
         Asking asking,

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.WorkItems;
@@ -11,17 +12,24 @@ using Answer = Results<Ok<BulkView>, ProblemHttpResult>;
 /// <summary>Acts on many work items at once over HTTP. The response lists the result of each, in the order of the request.</summary>
 internal static class BulkEndpoints
 {
-    public sealed record HandOverRequest(IReadOnlyList<string>? Items, JsonElement To, string? Reason);
+    /// <param name="To">the colleague's id or user name</param>
+    public sealed record HandOverRequest([Required] IReadOnlyList<string>? Items, JsonElement To, string? Reason);
 
     /// <summary>Work items to take, or to give back.</summary>
-    public sealed record ReleaseRequest(IReadOnlyList<string>? Items);
+    public sealed record ReleaseRequest([Required] IReadOnlyList<string>? Items);
 
     public static void MapBulk(this RouteGroupBuilder items)
     {
-        items.MapPost("complete", Complete).Describe("CompleteManyWorkItems", "Complete several work items");
-        items.MapPost("claim", Claim).Describe("ClaimManyWorkItems", "Claim several work items");
-        items.MapPost("release", Release).Describe("ReleaseManyWorkItems", "Give several work items back");
-        items.MapPost("hand-over", HandOver).Describe("HandOverWorkItems", "Hand several work items to a colleague");
+        items
+            .MapPost("complete", Complete)
+            .Describe("CompleteManyWorkItems", "Complete several work items")
+            .Idempotent();
+        items.MapPost("claim", Claim).Describe("ClaimManyWorkItems", "Claim several work items").Idempotent();
+        items.MapPost("release", Release).Describe("ReleaseManyWorkItems", "Give several work items back").Idempotent();
+        items
+            .MapPost("hand-over", HandOver)
+            .Describe("HandOverWorkItems", "Hand several work items to a colleague")
+            .Idempotent();
     }
 
     private static async Task<Answer> Complete(CompleteManyRequest request, Asking asking, BulkCommands acts) =>

@@ -31,6 +31,10 @@ internal static class PreviewEndpoints
                 "The papers that the caller's draft would print, with their free passages and blanks"
             );
 
+    /// <summary>
+    /// Prints the papers of the caller's draft, or of the untouched form, with their free passages and blanks.
+    /// </summary>
+    /// <param name="outcome">prints the papers of another outcome</param>
     private static async Task<Results<Ok<StepPreviewView>, ProblemHttpResult>> Preview(
         string id,
         string? outcome,

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Occasions;
@@ -11,7 +12,7 @@ namespace Procedures.Api.Host.Endpoints.WorkItems;
 internal static class SuggestionEndpoints
 {
     /// <param name="Reason">why it is not done</param>
-    public sealed record DismissRequest(string? Reason);
+    public sealed record DismissRequest([Required] string? Reason);
 
     public static void MapSuggestions(this IEndpointRouteBuilder routes)
     {
@@ -26,7 +27,7 @@ internal static class SuggestionEndpoints
                 )
             )
             .Describe("ListSuggestions", "Cases that are suggested to the caller");
-        suggestions.MapPost("{id:long}/open", Open).Describe("OpenSuggestion", "Open a suggested case");
+        suggestions.MapPost("{id:long}/open", Open).Describe("OpenSuggestion", "Open a suggested case").Idempotent();
         suggestions
             .MapPost(
                 "{id:long}/dismiss",

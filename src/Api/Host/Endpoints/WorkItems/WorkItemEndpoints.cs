@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Cases;
@@ -19,21 +20,26 @@ using Answer = Results<Ok<WorkItemView>, Ok<CaseView>, NoContent, ProblemHttpRes
 /// <summary>Work items over HTTP: the boxes, one item with its form, and what its people do with it.</summary>
 internal static class WorkItemEndpoints
 {
-    public sealed record DelegateRequest(JsonElement To, string? Reason);
+    /// <param name="To">the colleague's id or user name</param>
+    public sealed record DelegateRequest(JsonElement To, [Required] string? Reason);
 
     /// <param name="Part">the entry of a finished part: <c>sheet.finished[].entry</c></param>
-    public sealed record VoidRequest(int Part, string? Reason);
+    public sealed record VoidRequest(int Part, [Required] string? Reason);
 
     /// <summary>An <see cref="InboxQuery"/> that is read from the query string.</summary>
     // it has properties, because the compile-time request binder cannot use a constructor with nullable parameters
     public sealed record InboxFilter
     {
+        /// <summary>
+        /// The tab: <c>mine</c> (the default), <c>queue</c>, <c>waiting</c>, <c>returned</c> or <c>done</c>.
+        /// </summary>
         [FromQuery(Name = "box")]
         public string? Box { get; init; }
 
         [FromQuery(Name = "q")]
         public string? Q { get; init; }
 
+        /// <summary><c>late</c>, <c>week</c>, <c>returned</c> or <c>draft</c>.</summary>
         [FromQuery(Name = "only")]
         public string? Only { get; init; }
 
@@ -43,6 +49,7 @@ internal static class WorkItemEndpoints
         [FromQuery(Name = "organisation")]
         public int? Organisation { get; init; }
 
+        /// <summary><c>due</c> (the default), <c>new</c> or <c>name</c>.</summary>
         [FromQuery(Name = "sort")]
         public string? Sort { get; init; }
 
@@ -52,9 +59,11 @@ internal static class WorkItemEndpoints
         [FromQuery(Name = "cursor")]
         public string? Cursor { get; init; }
 
+        /// <summary>The length of a page. The default is 50.</summary>
         [FromQuery(Name = "size")]
         public int? Size { get; init; }
 
+        /// <summary><c>true</c> gives the items of one shared sheet as one line.</summary>
         [FromQuery(Name = "sheets")]
         public bool? Sheets { get; init; }
 
@@ -105,20 +114,30 @@ internal static class WorkItemEndpoints
         items.MapBulk();
         items.MapPreview();
         items.MapGet("{id}", One).Describe("GetWorkItem", "A work item with its form");
-        items.MapPost("{id}/complete", Complete).Describe("CompleteWorkItem", "Complete a work item");
+        items.MapPost("{id}/complete", Complete).Describe("CompleteWorkItem", "Complete a work item").Idempotent();
         items.MapPut("{id}/draft", SaveDraft).Describe("SaveDraft", "Save what is typed into a work item");
-        items.MapPost("{id}/claim", Claim).Describe("ClaimWorkItem", "Claim a work item");
-        items.MapPost("{id}/release", Release).Describe("ReleaseWorkItem", "Give a claimed work item back");
-        items.MapPost("{id}/take-back", TakeBack).Describe("TakeBackWorkItem", "Take back one's own last completion");
-        items.MapPost("{id}/void", Void).Describe("VoidPart", "Void a finished part of a step");
+        items.MapPost("{id}/claim", Claim).Describe("ClaimWorkItem", "Claim a work item").Idempotent();
+        items
+            .MapPost("{id}/release", Release)
+            .Describe("ReleaseWorkItem", "Give a claimed work item back")
+            .Idempotent();
+        items
+            .MapPost("{id}/take-back", TakeBack)
+            .Describe("TakeBackWorkItem", "Take back one's own last completion")
+            .Idempotent();
+        items.MapPost("{id}/void", Void).Describe("VoidPart", "Void a finished part of a step").Idempotent();
         items
             .MapPost("{id}/put-off", PutOff)
-            .Describe("PutOffWorkItem", "Put a row of a shared sheet off to another day");
+            .Describe("PutOffWorkItem", "Put a row of a shared sheet off to another day")
+            .Idempotent();
         items.MapGet("sheets/{sheet}", Sheet).Describe("GetSharedSheet", "A shared sheet with its rows");
-        items.MapPost("{id}/delegate", Delegate).Describe("DelegateWorkItem", "Lend a work item to a colleague");
+        items
+            .MapPost("{id}/delegate", Delegate)
+            .Describe("DelegateWorkItem", "Lend a work item to a colleague")
+            .Idempotent();
     }
 
-    /// <summary>Returns a shared sheet with the viewer's rows. A sheet without such rows is not found.</summary>
+    /// <summary>A sheet without rows for the caller is not found.</summary>
     private static async Task<Results<Ok<BulkCompletionView>, ProblemHttpResult>> Sheet(
         string sheet,
         Asking asking,
@@ -135,6 +154,14 @@ internal static class WorkItemEndpoints
         InboxQueries reads
     ) => TypedResults.Ok(await reads.InboxAsync(asking.Viewer, filter.Query, asking.Language));
 
+    /// <summary>
+    /// <c>form.fields</c> says what to send as <c>data</c>, and <c>outcomes</c> lists the choices. In the demo, a
+    /// field has an <c>example</c>.
+    ///
+    /// <c>deadline</c> is that of the step. <c>bindingDeadline</c> is the earliest of all limits over it, and
+    /// orders the inbox. <c>deadlineWarning</c> says that a statutory limit is at risk or has passed.
+    /// </summary>
+    /// <param name="id">the id of a work item, from <c>openWorkItems</c> of a case or from the inbox</param>
     private static async Task<Results<Ok<WorkItemView>, ProblemHttpResult>> One(
         string id,
         Asking asking,
@@ -145,6 +172,13 @@ internal static class WorkItemEndpoints
             ? TypedResults.Ok(found)
             : asking.Refuse(Refusals.NotFound);
 
+    /// <summary>
+    /// Only an assignee may complete a work item. The answer has the case with its next <c>openWorkItems</c>.
+    ///
+    /// Completing a meeting also completes the ticked work items of other cases, and <c>unrecorded</c> lists those
+    /// that stayed open. If the meeting itself is refused, nothing is recorded.
+    /// </summary>
+    /// <param name="id">the id of a work item</param>
     private static async Task<Results<Ok<CompleteAnswer>, NoContent, ProblemHttpResult>> Complete(
         string id,
         CompleteRequest request,
@@ -207,6 +241,7 @@ internal static class WorkItemEndpoints
     private static Task<Answer> Release([AsParameters] OnWorkItem on, WorkItemCommands acts) =>
         on.DoAsync(acts.ReleaseAsync);
 
+    /// <summary>It also takes back a count that waits for its second person.</summary>
     private static Task<Answer> TakeBack([AsParameters] OnWorkItem on, WorkItemCommands acts) =>
         on.DoAsync(acts.TakeBackAsync);
 

@@ -34,7 +34,7 @@ internal sealed class CaseRow
     /// <summary>The case whose step opened this one.</summary>
     public CaseId? Parent { get; init; }
 
-    /// <summary>Whom the parent opened this case for, as a <see cref="Campaigns.ScopeKey"/>.</summary>
+    /// <summary>Whom the parent opened this case for, as a <c>ScopeKey</c>.</summary>
     public long? ParentRow { get; init; }
     public int Version { get; init; }
     public int Faults { get; init; }

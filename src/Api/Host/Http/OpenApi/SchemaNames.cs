@@ -9,7 +9,7 @@ using Procedures.Api.Application.Setup;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Endpoints.Rules;
 
-namespace Procedures.Api.Host.Http;
+namespace Procedures.Api.Host.Http.OpenApi;
 
 /// <summary>Clients were generated from the released names of the API's schemas, so a type that is renamed keeps its schema's name.</summary>
 internal static class SchemaNames
@@ -57,7 +57,8 @@ internal static class SchemaNames
         if (OpenApiOptions.CreateDefaultSchemaReferenceId(type) is not { } name)
             return null;
         var prefix = name.StartsWith(PagePrefix, StringComparison.Ordinal) ? PagePrefix : "";
-        var typeName = name[prefix.Length..];
-        return prefix + Released.GetValueOrDefault(typeName, typeName);
+        return prefix + Of(name[prefix.Length..]);
     }
+
+    public static string Of(string typeName) => Released.GetValueOrDefault(typeName, typeName);
 }

@@ -1,0 +1,58 @@
+using System.Reflection;
+using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.OpenApi;
+using Microsoft.OpenApi;
+
+namespace Procedures.Api.Host.Http.OpenApi;
+
+/// <summary>Lists the errors of an operation. They follow from what it reads, who may call it, and whether its handler can refuse.</summary>
+internal sealed class OperationErrors : IOpenApiOperationTransformer
+{
+    public Task TransformAsync(
+        OpenApiOperation operation,
+        OpenApiOperationTransformerContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var responses = operation.Responses!;
+        foreach (var status in StatusesOf(operation, context))
+            responses[$"{status}"] = new OpenApiResponseReference(ProblemComponents.NameOf(status), context.Document);
+        responses["default"] = new OpenApiResponseReference(ProblemComponents.AnyOther, context.Document);
+        return Task.CompletedTask;
+    }
+
+    private static IEnumerable<int> StatusesOf(OpenApiOperation operation, OpenApiOperationTransformerContext context)
+    {
+        var metadata = context.Description.ActionDescriptor.EndpointMetadata;
+        var needsSignIn = !metadata.OfType<IAllowAnonymous>().Any();
+        var refuses = CanRefuse(metadata.OfType<MethodInfo>().First().ReturnType);
+        var acts = !HttpMethods.IsGet(context.Description.HttpMethod!);
+        var hasBody = operation.RequestBody is not null;
+        var places = (operation.Parameters ?? []).Select(parameter => parameter.In).ToArray();
+        var hasQuery = places.Contains(ParameterLocation.Query);
+
+        if (hasBody || hasQuery)
+            yield return StatusCodes.Status400BadRequest;
+        // signing in needs no sign-in, and can fail
+        if (needsSignIn || acts)
+            yield return StatusCodes.Status401Unauthorized;
+        if (needsSignIn)
+            yield return StatusCodes.Status403Forbidden;
+        if (needsSignIn && (refuses || places.Contains(ParameterLocation.Path)))
+            yield return StatusCodes.Status404NotFound;
+        if (needsSignIn && refuses && acts)
+            yield return StatusCodes.Status409Conflict;
+        if (hasBody)
+        {
+            yield return StatusCodes.Status413PayloadTooLarge;
+            yield return StatusCodes.Status415UnsupportedMediaType;
+        }
+        if (needsSignIn && refuses && acts)
+            yield return StatusCodes.Status422UnprocessableEntity;
+        yield return StatusCodes.Status429TooManyRequests;
+    }
+
+    private static bool CanRefuse(Type answer) =>
+        answer == typeof(ProblemHttpResult) || answer == typeof(NotFound) || answer.GenericTypeArguments.Any(CanRefuse);
+}

@@ -1,0 +1,126 @@
+using Microsoft.AspNetCore.OpenApi;
+using Microsoft.OpenApi;
+using Procedures.Api.Portal.Shared.Http;
+
+namespace Procedures.Api.Host.Http.OpenApi;
+
+/// <summary>The body of an error as <see cref="Problems"/> writes it, its codes, and one response for each status.</summary>
+internal sealed class ProblemComponents : IOpenApiDocumentTransformer
+{
+    public const string AnyOther = "OtherProblem";
+    private const string Problem = "Problem";
+    private const string ProblemCode = "ProblemCode";
+
+    /// <summary>A response names its codes up to this number. The introduction lists them all.</summary>
+    private const int MostCodesInPlace = 10;
+
+    private static readonly SortedDictionary<int, (string Name, string Meaning)> Statuses = new()
+    {
+        [400] = ("BadRequest", "The request cannot be read."),
+        [401] = ("Unauthorized", "The caller is not signed in, or the sign-in failed."),
+        [403] = ("Forbidden", "The account may not do this."),
+        [404] = ("NotFound", "It does not exist, or the account may not know of it."),
+        [409] = ("Conflict", "The state has changed or forbids this. Read it again."),
+        [413] = ("TooLarge", "The body is too large."),
+        [415] = ("UnsupportedType", "The body has another content type."),
+        [422] = ("Refused", "The content is refused."),
+        [429] = ("TooManyRequests", "Too many requests, files or wrong passwords."),
+    };
+
+    /// <summary>Every code of a refusal. A test compares the list with the compiled program.</summary>
+    public static readonly string[] Codes = ApiDocument.ReadResource("problem-codes.txt").Trim().Split('\n');
+
+    public static string NameOf(int status) => Statuses[status].Name;
+
+    /// <summary>All codes by their status, as a Markdown list.</summary>
+    public static string ListCodes()
+    {
+        var groups = Codes.GroupBy(Problems.StatusOf).OrderBy(codes => codes.Key);
+        return string.Join('\n', groups.Select(codes => $"* **{codes.Key}**: {Listed(codes)}"));
+    }
+
+    public Task TransformAsync(
+        OpenApiDocument document,
+        OpenApiDocumentTransformerContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        document.AddComponent(Problem, ProblemSchema(document));
+        var code = Field(
+            JsonSchemaType.String,
+            "The reason of an error as a stable word. A later release may add codes."
+        );
+        code.Enum = [.. Codes.Select(word => (JsonNode)word)];
+        document.AddComponent(ProblemCode, code);
+
+        foreach (var (status, (name, meaning)) in Statuses)
+        {
+            var codes = Codes.Where(word => Problems.StatusOf(word) == status).ToArray();
+            var description = codes.Length <= MostCodesInPlace ? $"{meaning} Codes: {Listed(codes)}." : meaning;
+            document.AddComponent(name, Response(description, codes[0], document));
+        }
+        const string other =
+            "Any other refusal, a bug (500 `unexpected`), an unreachable database (503 `store-away`) "
+            + "or an overloaded host (503 `busy`, with `Retry-After`).";
+        document.AddComponent(AnyOther, Response(other, Problems.Busy.Code, document));
+        return Task.CompletedTask;
+    }
+
+    private static string Listed(IEnumerable<string> codes) => string.Join(", ", codes.Select(code => $"`{code}`"));
+
+    private static OpenApiResponse Response(string description, string exampleCode, OpenApiDocument document) =>
+        new()
+        {
+            Description = description,
+            Content = new Dictionary<string, OpenApiMediaType>
+            {
+                ["application/problem+json"] = new()
+                {
+                    Schema = new OpenApiSchemaReference(Problem, document),
+                    Example = ExampleOf(exampleCode),
+                },
+            },
+        };
+
+    private static JsonObject ExampleOf(string code) =>
+        new()
+        {
+            ["type"] = $"urn:procedures:{code}",
+            ["title"] = "…",
+            ["status"] = Problems.StatusOf(code),
+            ["detail"] = "…",
+            ["code"] = code,
+        };
+
+    private static OpenApiSchema ProblemSchema(OpenApiDocument document)
+    {
+        var sentences = new OpenApiSchema { Type = JsonSchemaType.Array, Items = Field(JsonSchemaType.String, null) };
+        var errors = Field(JsonSchemaType.Object, "the path of each wrong field, with its sentences");
+        errors.AdditionalProperties = sentences;
+        var problem = Field(JsonSchemaType.Object, "An error, in the form of RFC 9457.");
+        problem.Required = new HashSet<string> { "type", "title", "status", "detail", "code" };
+        problem.Properties = new Dictionary<string, IOpenApiSchema>
+        {
+            ["type"] = Field(JsonSchemaType.String, "`urn:procedures:` and the code"),
+            ["title"] = Field(JsonSchemaType.String, "the same as `detail`"),
+            ["status"] = Field(JsonSchemaType.Integer, "the HTTP status"),
+            ["detail"] = Field(JsonSchemaType.String, "the reason as a sentence for a person"),
+            ["code"] = new OpenApiSchemaReference(ProblemCode, document),
+            ["errors"] = errors,
+            ["case"] = AnyObject("when opening a case: the `id`, `number` and `title` of a case that is in the way"),
+            ["person"] = AnyObject("when opening a case: the `id`, `name`, `birthDate` and `cell` of a known person"),
+        };
+        return problem;
+
+        OpenApiSchema AnyObject(string description) =>
+            new()
+            {
+                Type = JsonSchemaType.Object,
+                Description = description,
+                AdditionalProperties = new OpenApiSchemaReference(nameof(JsonElement), document),
+            };
+    }
+
+    private static OpenApiSchema Field(JsonSchemaType type, string? description) =>
+        new() { Type = type, Description = description };
+}
