@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { Icon } from '../icons/Icon';
+import { withEffectKind } from '../model/effects';
 import { isDate, isNumber, isShortText } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
@@ -206,7 +207,10 @@ export function EffectsEditor({
             )}
             <SelectField
               label={t('Thay đổi', 'Change')}
-              edits={at(item, 'kind')}
+              edits={{
+                ...at(item, 'kind'),
+                change: (next) => item.change(withEffectKind(effect, stringOf(next), vocabulary.effects)),
+              }}
               options={vocabulary.effects.map((each) => ({ id: each.kind, label: each.label }))}
             />
             {(kind?.values ?? []).map((each) =>
