@@ -23,6 +23,7 @@ it('reads a procedure', () => {
 
 it.each([
   ['<html>', 'JSON'],
+  ['{"definitionId":"x","activities":[{"activityId":"a","type":"WriteLine"}],"connections":[]}', 'Elsa 2'],
   ['[]', 'không phải là một quy trình'],
   ['{"definitionId":"x","root":{"type":"Elsa.Sequence"}}', 'sơ đồ'],
   ['{"definitionId":"x","root":{"type":"Elsa.Flowchart","activities":[{"id":"a"}]}}', 'không đọc được'],

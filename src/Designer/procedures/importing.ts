@@ -72,6 +72,11 @@ export function workflowIn(content: string): Workflow | string {
   }
   const file = isObject(value) ? asToday(value) : {};
   const { root } = file;
+  if (root === undefined && isList(file['activities'] ?? file['Activities']))
+    return t(
+      'Đây là tệp của Elsa 2. Hệ thống chỉ đọc định dạng của Elsa 3; đề nghị vẽ lại quy trình.',
+      'This is an Elsa 2 file. Only the format of Elsa 3 can be read; draw the procedure again.',
+    );
   if (!isObject(root) || typeof file['definitionId'] !== 'string' || file['definitionId'] === '')
     return t(
       'Tệp này đọc được nhưng không phải là một quy trình (thiếu mã quy trình hoặc sơ đồ).',

@@ -1,4 +1,5 @@
 using Procedures.Definitions;
+using Procedures.Formats;
 
 namespace Procedures.Checks;
 
@@ -10,6 +11,7 @@ public static class DefinitionChecks
         new Unreadable(),
         new ScriptExpression(),
         new UnknownKind(),
+        new UnknownProperty(),
         new DuplicateIds(),
         new IdsInForm(),
         new UnknownTarget(),
@@ -92,6 +94,8 @@ public static class DefinitionChecks
         IEnumerable<DefinitionCheck> checks
     )
     {
+        if (Elsa2.Wrote(document))
+            return [new("", Elsa2.Sentence, Severity.Error) { Check = new Unreadable().Id }];
         var drawing = new Drawing(document, facts);
         var paths = new JsonPaths(document);
         // Other checks follow the references of terms, so they run only when no term is endless.

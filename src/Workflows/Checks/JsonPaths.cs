@@ -10,9 +10,7 @@ namespace Procedures.Checks;
 internal sealed class JsonPaths(WorkflowDocument document)
 {
     private static readonly string[] Keys = ["id", "code", "label"];
-    private readonly ILookup<string, JsonObject> steps = (
-        document.Json["root"]?["activities"] is JsonNode activities ? Items(activities) : []
-    )
+    private readonly ILookup<string, JsonObject> steps = Items(Property(document.Json["root"], "activities"))
         .OfType<JsonObject>()
         .ToLookup(step => Property(step, "id")?.ToString() ?? "");
 
@@ -22,14 +20,14 @@ internal sealed class JsonPaths(WorkflowDocument document)
             return path;
         JsonNode? at = node is not null
             ? steps[node].FirstOrDefault()
-            : document.Json["customProperties"]?["procedure"];
+            : Property(document.Json["customProperties"], "procedure");
         var found = new StringBuilder();
         foreach (var (name, key) in Split(path))
         {
             if (name.Length > 0)
                 found.Append(found.Length > 0 ? "." : "").Append(name);
             if (name.Length > 0)
-                at = at is JsonObject from ? Property(from, name) : null;
+                at = Property(at, name);
             if (key is null)
                 continue;
             var (index, item) = Item(at, key);
@@ -50,9 +48,9 @@ internal sealed class JsonPaths(WorkflowDocument document)
             if (end < 0)
                 end = path.Length;
             var name = path[at..end];
-            if (end < path.Length && path[end] == '[')
+            // a name in the file may have a bracket of its own
+            if (end < path.Length && path[end] == '[' && path.IndexOf(']', end) is > 0 and var close)
             {
-                var close = path.IndexOf(']', end);
                 yield return (name, path[(end + 1)..close]);
                 at = close + 1 < path.Length && path[close + 1] == '.' ? close + 2 : close + 1;
             }
@@ -68,8 +66,8 @@ internal sealed class JsonPaths(WorkflowDocument document)
     {
         var items = Items(list).ToList();
         var index =
-            key[0] == '#'
-                ? int.Parse(key[1..], CultureInfo.InvariantCulture)
+            key.StartsWith('#') && int.TryParse(key[1..], CultureInfo.InvariantCulture, out var number)
+                ? number
                 : items.FindIndex(item =>
                     item is JsonObject node
                         ? Keys.Any(name => Property(node, name)?.ToString() == key)
@@ -90,8 +88,12 @@ internal sealed class JsonPaths(WorkflowDocument document)
             _ => [],
         };
 
-    private static JsonNode? Property(JsonObject from, string name) =>
-        from.TryGetPropertyValue(name, out var found)
+    private static JsonNode? Property(JsonNode? owner, string name)
+    {
+        if (owner is not JsonObject from)
+            return null;
+        return from.TryGetPropertyValue(name, out var found)
             ? found
             : from.FirstOrDefault(pair => pair.Key.Equals(name, StringComparison.OrdinalIgnoreCase)).Value;
+    }
 }

@@ -12,11 +12,14 @@ internal sealed partial class Unreadable : DefinitionCheck
         drawing
             .Document.Problems
             // An unknown kind and a script have their own checks.
-            .Where(problem =>
-                problem.Check is null
-                && !(problem.Path.EndsWith("].type", StringComparison.Ordinal) && problem.Node is not null)
-            )
-            .Select(problem => Inside(problem) with { Check = Id });
+            .Where(problem => problem.Check is null && Inside(problem).Path != "type")
+            .Select(problem => Inside(problem) with { Check = Id, Severity = SeverityOf(problem) });
+
+    /// <summary>A step's field of an unknown type is read as a text. Earlier releases published such files, so it blocks nothing.</summary>
+    private static Severity SeverityOf(DefinitionProblem problem) =>
+        problem.Node is not null && problem.Path.EndsWith("].type", StringComparison.Ordinal)
+            ? Severity.Warning
+            : problem.Severity;
 
     /// <summary>Makes the problem's path relative to its step, or to the procedure's own properties.</summary>
     internal static DefinitionProblem Inside(DefinitionProblem problem)

@@ -21,6 +21,7 @@ internal readonly record struct Source(
     {
         get
         {
+            OnAsked?.Invoke(Path, name);
             var known = Inputs.IsDefaultOrEmpty ? null : Inputs.FirstOrDefault(each => each.Property == name);
             return this with
             {
@@ -35,6 +36,24 @@ internal readonly record struct Source(
     /// <summary>The inputs that the step's kind declares here. Errors use their labels, because an administrator knows those.</summary>
     internal ImmutableArray<StepInput> Inputs { get; init; }
     private Text? Called { get; init; }
+
+    /// <summary>Gets the path and the name of each property that a reader asks for. A test compares them with the format.</summary>
+    internal Action<string, string>? OnAsked { get; init; }
+
+    /// <summary>The properties as they are written. Brackets in a name would break its path, so the path has others.</summary>
+    public IEnumerable<(string Name, Source Value)> Properties
+    {
+        get
+        {
+            if (!IsObject)
+                yield break;
+            foreach (var property in Json.EnumerateObject())
+            {
+                var step = property.Name.Replace('[', '(').Replace(']', ')');
+                yield return (property.Name, this with { Json = property.Value, Path = $"{Path}.{step}" });
+            }
+        }
+    }
 
     private JsonElement Property(string name)
     {
@@ -230,16 +249,13 @@ internal readonly record struct Source(
         {
             if (!IsObject)
                 return this;
-            var expression = this["expression"];
-            if (!expression.IsObject)
-            {
-                if (
-                    this["type"].Json.ValueKind != JsonValueKind.String
-                    || Property("value").ValueKind == JsonValueKind.Undefined
-                )
-                    return this;
-                expression = this;
-            }
+            var isWrapped = Property("expression").ValueKind == JsonValueKind.Object;
+            var isExpression =
+                Property("type").ValueKind == JsonValueKind.String
+                && Property("value").ValueKind != JsonValueKind.Undefined;
+            if (!isWrapped && !isExpression)
+                return this;
+            var expression = isWrapped ? this["expression"] : this;
             var type = expression["type"].Text ?? "Literal";
             var value = expression["value"];
             switch (type)

@@ -1,50 +1,11 @@
+using Procedures.Formats;
+
 namespace Procedures.Definitions;
 
 /// <summary>Reads terms from a definition.</summary>
 internal static class TermJson
 {
-    private static readonly string[] Names =
-    [
-        "value",
-        "rule",
-        "addMonths",
-        "addDays",
-        "addWorkingDays",
-        "daysBetween",
-        "monthsBetween",
-        "count",
-        "figures",
-        "sum",
-        "min",
-        "max",
-        "minus",
-        "latest",
-        "lastWorkingDayOnOrBefore",
-        "firstWorkingDayOnOrAfter",
-        "dayOfPeriod",
-        "share",
-        "run",
-        "holds",
-        "cap",
-        "needed",
-        "first",
-        "values",
-        "mean",
-        "nextDay",
-        "endOfYear",
-        "plain",
-        "members",
-        "within",
-        "rank",
-        "distinct",
-        "yearsBetween",
-        "reached",
-        "startOfYear",
-        "startOfQuarter",
-        "years",
-        "cases",
-        "records",
-    ];
+    private static readonly string[] Names = [.. TermFormat.Computations.Select(computation => computation.Name)];
 
     public static Term Parse(JsonElement json, string path)
     {

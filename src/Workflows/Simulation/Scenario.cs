@@ -6,7 +6,11 @@ using Procedures.Steps;
 namespace Procedures.Simulation;
 
 /// <summary>A story of a procedure with its dates: run as a test, read as documentation, opened in the simulator. See docs/reference/scenario-format.md.</summary>
-/// <param name="Specification">The row of the specification's table that it covers.</param>
+/// <param name="Specification">The scenario's number, for the reader.</param>
+/// <param name="Name">Its name in Vietnamese.</param>
+/// <param name="Procedure">The id of the procedure.</param>
+/// <param name="Cases">The variants. Each runs on its own.</param>
+/// <param name="En">Its name in English.</param>
 public sealed record Scenario(
     int Specification,
     string Name,
@@ -15,6 +19,14 @@ public sealed record Scenario(
     string? En = null
 )
 {
+    /// <summary>The schema from which an editor completes.</summary>
+    [JsonPropertyName("$schema")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Schema { get; init; }
+
+    /// <summary>The key under which an exception of <see cref="Read"/> may hold the JSON path of the fault.</summary>
+    public const string PathOfFault = "path";
+
     private static readonly JsonSerializerOptions Strict = new(JsonSerializerDefaults.Web)
     {
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
@@ -35,12 +47,13 @@ public sealed record Scenario(
                 throw new FormatException("a scenario has cases, each with what is given and steps");
             if (scenario.Cases.SelectMany(variant => variant.Steps).Any(step => step is null))
                 throw new FormatException("a step of a scenario is empty");
-            foreach (
-                var step in scenario
-                    .Cases.SelectMany(variant => variant.Steps)
-                    .Where(step => step.Do is not null && !ScenarioStep.Kinds.Contains(step.Do))
-            )
-                throw new FormatException($"a scenario has no step “{step.Do}”");
+            foreach (var (index, variant) in scenario.Cases.Index())
+            foreach (var (number, step) in variant.Steps.Index())
+                if (step.Do is not null && !ScenarioStep.Kinds.Contains(step.Do))
+                    throw new FormatException($"a scenario has no step “{step.Do}”")
+                    {
+                        Data = { [PathOfFault] = $"$.cases[{index}].steps[{number}].do" },
+                    };
             foreach (
                 var word in scenario
                     .Cases.SelectMany(variant => variant.Steps)
@@ -58,6 +71,10 @@ public sealed record Scenario(
 }
 
 /// <summary>One variant, run on its own from an empty register.</summary>
+/// <param name="Name">Its name in Vietnamese.</param>
+/// <param name="Given">Where and when it begins.</param>
+/// <param name="Steps">What people do, and what must be true afterwards.</param>
+/// <param name="En">Its name in English.</param>
 public sealed record ScenarioCase(
     string Name,
     ScenarioGiven Given,
@@ -68,6 +85,8 @@ public sealed record ScenarioCase(
 /// <param name="Clock">The day on which it begins, 08:00.</param>
 /// <param name="Unit">A real cell, by its id, in place of the built-in scene; only a host knows it.</param>
 /// <param name="Records">What the register already contains: ratings of earlier years, sanctions.</param>
+/// <param name="Scene">The organisations around the cell.</param>
+/// <param name="Subject">Whom the case is about.</param>
 public sealed record ScenarioGiven(
     DateOnly Clock,
     ScenarioScene? Scene = null,
@@ -95,6 +114,12 @@ public sealed record ScenarioRecord(
 /// <param name="Elsewhere">How many of the cell's last official members are in temporary activity elsewhere.</param>
 /// <param name="CellCommittee">How many of the cell's first official members form its committee.</param>
 /// <param name="FormedAt">What kind of place the cell is at, one of <see cref="Organisations.OrganisationKinds"/>.</param>
+/// <param name="Sectional">A sectional committee is above the cell.</param>
+/// <param name="Delegated">The grassroots committee may admit members by delegation.</param>
+/// <param name="Officials">The number of official members of the cell.</param>
+/// <param name="Probationers">The number of probationary members of the cell.</param>
+/// <param name="Committee">The size of the grassroots committee.</param>
+/// <param name="Standing">The size of the standing committees.</param>
 public sealed record ScenarioScene(
     string Kind = "cell",
     bool Sectional = false,
@@ -121,6 +146,9 @@ public sealed record ScenarioScene(
 /// <param name="Post">A post or seat that the subject also holds, as role@place: "organisation-head@commune", "full-committee@commune".</param>
 /// <param name="Organisation">For a procedure about organisations, the place that the case is about. Null means the cell.</param>
 /// <param name="Expelled">The day from which the subject is no longer a member.</param>
+/// <param name="Name">The name of an applicant.</param>
+/// <param name="JoinDate">The subject is a probationary member who joined on this day.</param>
+/// <param name="Person">In a real cell: the id of a member.</param>
 public sealed record ScenarioSubject(
     string? Name = null,
     DateOnly? BirthDate = null,
@@ -157,15 +185,28 @@ public sealed record ScenarioStep
         "migrate",
     ];
 
+    /// <summary>Moves the clock to 08:00 on this day first.</summary>
     public DateOnly? At { get; init; }
+
+    /// <summary>The command.</summary>
     public string? Do { get; init; }
+
+    /// <summary>The procedure of the case that is meant. Default: the case that was opened last.</summary>
     public string? Case { get; init; }
 
     /// <summary>Selects the recurring case of this period. When a case is opened, sets its period; the default is the current period.</summary>
     public string? Period { get; init; }
+
+    /// <summary>The step to complete or take back.</summary>
     public string? Step { get; init; }
+
+    /// <summary>Default: the first outcome on offer.</summary>
     public string? Outcome { get; init; }
+
+    /// <summary>Values of the form. They replace its examples.</summary>
     public JsonElement? Data { get; init; }
+
+    /// <summary>The counts of a vote. Default: everybody votes in favour.</summary>
     public JsonElement? Vote { get; init; }
 
     /// <summary>The short form of the input for any other step kind, under that kind's own key (<see cref="StepKind.ToldAs"/>).</summary>
@@ -174,10 +215,20 @@ public sealed record ScenarioStep
 
     [JsonIgnore]
     internal JsonElement? ShortForm => Vote ?? OfKind?.Values.Cast<JsonElement?>().FirstOrDefault();
+
+    /// <summary>The states of dossier lines, by code.</summary>
     public JsonElement? Dossier { get; init; }
+
+    /// <summary>The comment on the outcome.</summary>
     public string? Comment { get; init; }
+
+    /// <summary>The step to which the case is returned.</summary>
     public string? ReturnTo { get; init; }
+
+    /// <summary>Who acts, as role@place. Default: the first assignee.</summary>
     public string? By { get; init; }
+
+    /// <summary>False: only the data is sent, without examples.</summary>
     public bool Example { get; init; } = true;
 
     /// <summary>Examples fill only the required fields. The others keep what the form begins with.</summary>
@@ -185,22 +236,56 @@ public sealed record ScenarioStep
 
     /// <summary>For "migrate": the steps that replace removed ones.</summary>
     public ImmutableSortedDictionary<string, string>? Mapping { get; init; }
+
+    /// <summary>For "go": the step or finish node to reach.</summary>
     public string? To { get; init; }
+
+    /// <summary>For "wait": task, mail or deadline. For "go": task.</summary>
     public string? Until { get; init; }
+
+    /// <summary>For "go": the data of forms, by step.</summary>
     public ImmutableSortedDictionary<string, JsonElement>? With { get; init; }
+
+    /// <summary>For "go": the outcomes, by step.</summary>
     public ImmutableSortedDictionary<string, string>? Outcomes { get; init; }
+
+    /// <summary>For "go": the votes, by step.</summary>
     public ImmutableSortedDictionary<string, JsonElement>? Votes { get; init; }
+
+    /// <summary>For "tick": the dossier line.</summary>
     public string? Code { get; init; }
+
+    /// <summary>For "tick": its new state.</summary>
     public string? State { get; init; }
+
+    /// <summary>For "tick": the date of the paper.</summary>
     public DateOnly? PaperDate { get; init; }
+
+    /// <summary>For "extend": the span or step.</summary>
     public string? Deadline { get; init; }
+
+    /// <summary>For "extend" and "wait": by how many working days.</summary>
     public int WorkingDays { get; init; }
+
+    /// <summary>The reason, where the command needs one.</summary>
     public string? Reason { get; init; }
+
+    /// <summary>The day on which it happened.</summary>
     public DateOnly? On { get; init; }
+
+    /// <summary>For "move": the place to which the case moves.</summary>
     public string? Organisation { get; init; }
+
+    /// <summary>For "event": the interrupt to raise.</summary>
     public string? Interrupt { get; init; }
+
+    /// <summary>For "calendar": the days to set.</summary>
     public ImmutableArray<CalendarChange>? Set { get; init; }
+
+    /// <summary>For "calendar": the days to remove.</summary>
     public ImmutableArray<DateOnly>? Remove { get; init; }
+
+    /// <summary>What must be true after this step.</summary>
     public ScenarioExpectation? Expect { get; init; }
 
     /// <summary>The calendar with the days that this step removes and sets.</summary>
@@ -229,37 +314,94 @@ public sealed record CalendarChange(DateOnly Date, bool Off);
 /// <summary>What must hold after a step. Elements are a value or a list of values, as the format says.</summary>
 public sealed record ScenarioExpectation
 {
+    /// <summary>The command is refused: true, or the refusal's code, or a part of its message.</summary>
     public JsonElement? Refused { get; init; }
+
+    /// <summary>The path of one of the refusal's errors.</summary>
     public string? ErrorAt { get; init; }
+
+    /// <summary>The outcome that was taken.</summary>
     public string? Outcome { get; init; }
+
+    /// <summary>Parts of the response's Vietnamese explanation.</summary>
     public JsonElement? Explains { get; init; }
 
     /// <summary>By step: a part of each warning that its untouched form shows.</summary>
     public ImmutableSortedDictionary<string, ImmutableArray<string>>? Warns { get; init; }
+
+    /// <summary>Exactly the steps at which the case waits.</summary>
     public ImmutableArray<string>? WaitsAt { get; init; }
+
+    /// <summary>By step: exactly the outcomes on offer.</summary>
     public ImmutableSortedDictionary<string, ImmutableArray<string>>? Offers { get; init; }
+
+    /// <summary>The day for which the offers are evaluated.</summary>
     public DateOnly? OffersOn { get; init; }
+
+    /// <summary>By step: the prefilled values.</summary>
     public ImmutableSortedDictionary<string, JsonElement>? Form { get; init; }
+
+    /// <summary>The deadlines of steps or spans.</summary>
     public JsonElement? Deadline { get; init; }
+
+    /// <summary>Steps and spans that have no open deadline.</summary>
     public ImmutableArray<string>? NoDeadline { get; init; }
+
+    /// <summary>A deadline that ended late.</summary>
     public ExpectedLateness? Late { get; init; }
+
+    /// <summary>Emails that are among those sent so far.</summary>
     public ImmutableArray<ExpectedMail>? Mails { get; init; }
+
+    /// <summary>By day: the number of reminders.</summary>
     public ImmutableSortedDictionary<string, int>? MailsOn { get; init; }
+
+    /// <summary>running, suspended, finished or withdrawn.</summary>
     public string? State { get; init; }
+
+    /// <summary>The result of the case.</summary>
     public string? Result { get; init; }
+
+    /// <summary>The latest papers with these codes.</summary>
     public JsonElement? Document { get; init; }
+
+    /// <summary>By code: the state of a dossier line.</summary>
     public ImmutableSortedDictionary<string, string>? Dossier { get; init; }
+
+    /// <summary>Properties of the subject's row in the register.</summary>
     public JsonElement? Register { get; init; }
+
+    /// <summary>The subject's latest records.</summary>
     public ImmutableArray<ExpectedRecord>? Records { get; init; }
+
+    /// <summary>The number of members in the cell.</summary>
     public int? Headcount { get; init; }
+
+    /// <summary>The base of a vote of the cell.</summary>
     public ExpectedBase? Base { get; init; }
+
+    /// <summary>The answer of the competence table.</summary>
     public ExpectedCompetence? Competence { get; init; }
+
+    /// <summary>By step: how often it was completed.</summary>
     public ImmutableSortedDictionary<string, int>? Visits { get; init; }
+
+    /// <summary>By step: the working days that its last visit took.</summary>
     public ImmutableSortedDictionary<string, int>? WorkingDaysAt { get; init; }
+
+    /// <summary>The last step was entered after its event date, and is not late for that.</summary>
     public bool? LateEntry { get; init; }
+
+    /// <summary>Parts of sentences in the case's history.</summary>
     public JsonElement? History { get; init; }
+
+    /// <summary>The procedure of a case that the clock has opened since the last step.</summary>
     public string? Opened { get; init; }
+
+    /// <summary>Rules that the case has used.</summary>
     public ImmutableArray<string>? RulesUsed { get; init; }
+
+    /// <summary>Exactly the deadlines that a change of the calendar moves.</summary>
     public ImmutableArray<ExpectedMove>? Moves { get; init; }
 
     /// <summary>By step: values of its latest message to another system.</summary>

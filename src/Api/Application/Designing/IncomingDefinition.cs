@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using Procedures.Api.Application.Designing.Bundles;
 using Procedures.Definitions;
+using Procedures.Formats;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
@@ -44,9 +45,11 @@ public sealed class IncomingDefinition
     ];
     private static readonly HashSet<string> RunHere = ["Literal", "Object", "Condition", "Variable", "Input"];
 
-    private IncomingDefinition(JsonObject json) => Json = json;
+    private readonly WorkflowDocument file;
 
-    public JsonObject Json { get; }
+    private IncomingDefinition(WorkflowDocument file) => this.file = file;
+
+    public JsonObject Json => file.Json;
     public string Name { get; private init; } = "";
     public string? DefinitionId { get; private set; }
 
@@ -94,10 +97,10 @@ public sealed class IncomingDefinition
     )
     {
         (definition, refusal) = (null, null);
-        JsonObject document;
+        WorkflowDocument file;
         try
         {
-            document = WorkflowDocument.Parse(json).Json;
+            file = WorkflowDocument.Parse(json);
         }
         catch (DefinitionException wrong)
         {
@@ -110,10 +113,11 @@ public sealed class IncomingDefinition
                     };
             return false;
         }
+        var document = file.Json;
         if (imported && !IsElsa3(document))
-            refusal = DefinitionRefusals.UnknownFormat;
+            refusal = Naming(DefinitionRefusals.UnknownFormat, file);
         else if (document["root"] is not JsonObject root || Text(root["type"]) is not ElsaFormat.Flowchart)
-            refusal = DefinitionRefusals.NotAFlowchart;
+            refusal = Naming(DefinitionRefusals.NotAFlowchart, file);
         else if (MemberActs.Tidy(Text(document["name"])) is not { Length: > 0 and <= LongestName } name)
             refusal = DefinitionRefusals.NameMissing;
         else if (Activities(root).Count() is > MostSteps and var steps)
@@ -121,15 +125,23 @@ public sealed class IncomingDefinition
         else if (imported && Scripts(root).Take(5).ToArray() is { Length: > 0 } scripts)
             refusal = DefinitionRefusals.Scripts(scripts);
         else
-            definition = new IncomingDefinition(document)
+        {
+            if (imported)
+                ElsaDefaults.Put(root);
+            definition = new IncomingDefinition(file)
             {
                 Name = name,
                 DefinitionId = Text(document["definitionId"]),
                 VersionId = Text(document["id"]),
                 Renamed = imported ? ForeignIds.ReplaceInSteps(document) : [],
             };
+        }
         return definition is not null;
     }
+
+    /// <summary>Says so if the reason for a refusal is that Elsa 2 wrote the file.</summary>
+    private static Refusal Naming(Refusal refusal, WorkflowDocument file) =>
+        Elsa2.Wrote(file) ? refusal with { Sentence = Elsa2.Sentence } : refusal;
 
     /// <summary>Gives the drawing our id, and keeps Elsa's id inside it.</summary>
     public void TakeId(string id)
@@ -174,9 +186,10 @@ public sealed class IncomingDefinition
         return ElsaFormat.Compact(Json);
     }
 
-    /// <summary>What an import changed or what will run differently here.</summary>
+    /// <summary>What an import changed, what it does not know, and what will run differently here.</summary>
     public ImmutableArray<(string? Node, Text Sentence)> Notes() =>
         [
+            .. UnknownProperties.In(file).Select(problem => (problem.Node, problem.Sentence)),
             .. Renamed.Select(step =>
                 (
                     (string?)step.Id,
@@ -308,7 +321,9 @@ public sealed class IncomingDefinition
         Text(document["toolVersion"]) is var tool
         && (tool is null || tool.Split('.')[0] == "3")
         && Text(document["$schema"]) is var schema
-        && (schema is null || schema.Contains("/v3.", StringComparison.Ordinal));
+        && (schema is null || !IsElsaSchema(schema) || schema.Contains("/v3.", StringComparison.Ordinal));
+
+    private static bool IsElsaSchema(string address) => address.Contains("elsaworkflows.io", StringComparison.Ordinal);
 
     /// <summary>Expressions in a language that does not run here, as "step.input (JavaScript)".</summary>
     private static IEnumerable<string> Scripts(JsonObject root) =>

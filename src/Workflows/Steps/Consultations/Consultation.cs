@@ -253,7 +253,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 internal static class ConsultationKind
 {
     /// <summary>These properties belong to the answer, not to the step that asks for it.</summary>
-    private static readonly string[] OfAnswer =
+    internal static readonly string[] OfAnswer =
     [
         "fields",
         "deadline",

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Procedures.Api.Storage.Designing;
+using Procedures.Formats;
 using Procedures.Simulation;
 
 namespace Procedures.Api.Application.Designing.Bundles;
@@ -24,14 +25,15 @@ internal sealed record BundledScenario(BundleItemView View, string Name, string 
         var json = JsonSerializer.Serialize(content);
         var revision = here is null ? "" : Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(here.Json)));
         var view = new BundleItemView($"scenario/{name}", Kind.In(language), name, revision);
+        var unknown = UnknownProperties.InScenario(content).FirstOrDefault()?.Sentence.In(language);
         if (!StoredScenario.IsName(name) || Read(json) is not { } scenario)
-            return new(view with { Fault = Unreadable.In(language) }, name, json);
+            return new(view with { Fault = unknown ?? Unreadable.In(language) }, name, json);
         view = view with
         {
             Name = string.IsNullOrWhiteSpace(scenario.Name) ? name : scenario.Name,
             Exists = here is not null,
             Same = here is not null && JsonElement.DeepEquals(JsonElement.Parse(here.Json), content),
-            Warning = scenario.Cases.Any(variant => variant.Given.Unit is not null) ? InRealCell.In(language) : null,
+            Warning = scenario.Cases.Any(variant => variant.Given.Unit is not null) ? InRealCell.In(language) : unknown,
         };
         return new(view, name, json);
     }

@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Running;
+using Procedures.Formats;
 using Procedures.Running;
 using Procedures.Simulation;
 
@@ -124,19 +125,23 @@ public sealed class ScenarioShelf(ScenarioStore scenarios, SimulatorDesk desk)
     {
         if (given is not { ValueKind: JsonValueKind.Object } json)
             return (null, NoScenario);
+        var whole = Whole(procedure, json, name).ToJsonString();
         try
         {
-            var scenario = Scenario.Read(Whole(procedure, json, name).ToJsonString());
+            var scenario = Scenario.Read(whole);
             return scenario.Cases.Length == 0 ? (null, NoScenario) : (scenario, null);
         }
         catch (FormatException wrong)
         {
+            var reason = UnknownProperties.InScenario(JsonElement.Parse(whole)) is [var unknown, ..]
+                ? new Text($"{unknown.Sentence.Vi} ({unknown.Path})", $"{unknown.Sentence.En} ({unknown.Path})")
+                : new Text(wrong.Message);
             return (
                 null,
                 Refusal.At(
                     "scenario",
                     "unreadable-scenario",
-                    new($"Kịch bản chưa đúng: {wrong.Message}", $"The story is not right: {wrong.Message}")
+                    new($"Kịch bản chưa đúng: {reason.Vi}", $"The story is not right: {reason.En}")
                 )
             );
         }

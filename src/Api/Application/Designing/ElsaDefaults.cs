@@ -1,0 +1,29 @@
+namespace Procedures.Api.Application.Designing;
+
+/// <summary>Adds what the editors need and a person who writes a file by hand may leave out: versions of steps, and ports.</summary>
+internal static class ElsaDefaults
+{
+    public static void Put(JsonObject root)
+    {
+        root["version"] ??= 1;
+        foreach (var activity in IncomingDefinition.Activities(root))
+            activity["version"] ??= 1;
+        foreach (var connection in (root["connections"] as JsonArray ?? []).OfType<JsonObject>())
+        {
+            PutEnd(connection, "source", "Done");
+            PutEnd(connection, "target", "In");
+        }
+    }
+
+    /// <summary>In the flat form, an end is the id of its step, and its port stands beside it.</summary>
+    private static void PutEnd(JsonObject connection, string name, string usualPort)
+    {
+        if (IncomingDefinition.Text(connection[name]) is { } step)
+        {
+            connection.Remove($"{name}Port", out var port);
+            connection[name] = new JsonObject { ["activity"] = step, ["port"] = port };
+        }
+        if (connection[name] is JsonObject end)
+            end["port"] ??= usualPort;
+    }
+}

@@ -1,0 +1,15 @@
+using Procedures.Definitions;
+using Procedures.Formats;
+
+namespace Procedures.Checks;
+
+/// <summary>Finds a property that no reader takes, such as "requierd". Whatever it should have done does not happen.</summary>
+internal sealed class UnknownProperty : DefinitionCheck
+{
+    public override string Id => "unknown-property";
+
+    internal override bool OnlyWarns => true;
+
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing) =>
+        UnknownProperties.In(drawing.Document).Select(problem => Unreadable.Inside(problem) with { Check = Id });
+}

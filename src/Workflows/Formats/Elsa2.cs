@@ -1,0 +1,18 @@
+using Procedures.Definitions;
+
+namespace Procedures.Formats;
+
+/// <summary>Recognises the files of Elsa 2, which cannot be read here.</summary>
+public static class Elsa2
+{
+    public static readonly Text Sentence = new(
+        "Đây là tệp của Elsa 2. Hệ thống chỉ đọc định dạng của Elsa 3; đề nghị vẽ lại quy trình.",
+        "This is an Elsa 2 file. Only the format of Elsa 3 can be read; draw the procedure again."
+    );
+
+    /// <summary>Elsa 2 lists the activities at the top of the file. Elsa 3 has them in a root.</summary>
+    public static bool Wrote(WorkflowDocument document) => Has(document, "activities") && !Has(document, "root");
+
+    private static bool Has(WorkflowDocument document, string name) =>
+        document.Json.Any(property => property.Key.Equals(name, StringComparison.OrdinalIgnoreCase));
+}

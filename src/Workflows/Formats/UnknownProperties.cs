@@ -1,0 +1,89 @@
+using Procedures.Definitions;
+using Procedures.Simulation;
+using Procedures.Steps;
+
+namespace Procedures.Formats;
+
+/// <summary>Finds the properties of a file that no reader takes. Each is a warning whose path starts at the root of the file.</summary>
+public static class UnknownProperties
+{
+    public static ImmutableArray<DefinitionProblem> In(WorkflowDocument procedure)
+    {
+        var file = Root(JsonElement.Parse(procedure.Json.ToJsonString()));
+        Source[] steps = [.. file["root"]["activities"].Items];
+        return [.. Find(ProcedureFormat.File, file).Select(problem => problem with { Node = StepAt(problem.Path) })];
+
+        string? StepAt(string path) =>
+            steps
+                .Where(step => path.StartsWith($"{step.Path}.", StringComparison.Ordinal))
+                .Select(step => step["id"].Text)
+                .FirstOrDefault();
+    }
+
+    public static ImmutableArray<DefinitionProblem> InScenario(JsonElement scenario) =>
+        [.. Find(ScenarioFormat.File, Root(scenario))];
+
+    /// <summary>Finds values that a scenario gives for fields which the step's form does not have. The engine ignores them.</summary>
+    /// <param name="path">where the variant is in its file</param>
+    /// <param name="procedures">those of the cases that ran in it</param>
+    public static IEnumerable<DefinitionProblem> InForms(
+        ScenarioCase variant,
+        string path,
+        IEnumerable<Definition> procedures
+    )
+    {
+        var steps = procedures
+            .SelectMany(procedure => procedure.Nodes.Values)
+            .OfType<HumanStep>()
+            .ToLookup(step => step.Id);
+        return from command in variant.Steps.Index()
+            from form in FormsOf(command.Item)
+            where steps.Contains(form.Step)
+            let data = Root(form.Data) with
+            {
+                Path = $"{path}.steps[{command.Index}].{form.Path}",
+            }
+            from problem in Find(ScenarioFormat.DataOf([.. steps[form.Step]]), data)
+            select problem;
+    }
+
+    private static IEnumerable<(string Step, string Path, JsonElement Data)> FormsOf(ScenarioStep command)
+    {
+        if (command is { Do: "complete", Step: { } completed, Data: { } given })
+            yield return (completed, "data", given);
+        foreach (var (step, data) in command.With ?? ImmutableSortedDictionary<string, JsonElement>.Empty)
+            yield return (step, $"with.{step}", data);
+    }
+
+    /// <summary>What cannot be read is left to the readers, which report it.</summary>
+    private static Source Root(JsonElement json) => new(json, "$", Problems: []);
+
+    private static IEnumerable<DefinitionProblem> Find(Shape format, Source file)
+    {
+        foreach (var (source, shape) in format.ObjectsIn(file))
+        foreach (var (name, value) in source.Properties.Where(written => IsUnknown(written.Name, shape)))
+        {
+            var meant = NearestName.To(name, Candidates(source, shape), strictly: shape.IsOpen);
+            if (meant is not null || !shape.IsOpen)
+                yield return new(value.Path, Sentence(name, meant), Severity.Warning);
+        }
+    }
+
+    /// <summary>Elsa's serialiser adds names such as "$id".</summary>
+    private static bool IsUnknown(string name, ObjectShape shape) => shape.Find(name) is null && !name.StartsWith('$');
+
+    /// <summary>A name is hardly a misspelling of a property that stands beside it. In an open object it never counts as one.</summary>
+    private static IEnumerable<string> Candidates(Source source, ObjectShape shape)
+    {
+        var isPresent = shape.Properties.Select(property => property.Name).ToLookup(name => !source[name].IsNothing);
+        return shape.IsOpen ? isPresent[false] : isPresent[false].Concat(isPresent[true]);
+    }
+
+    private static Text Sentence(string name, string? meant) =>
+        meant is null
+            ? new($"Không có thuộc tính “{name}” ở chỗ này của tệp.", $"The property “{name}” is unknown here.")
+            : new(
+                $"Không có thuộc tính “{name}” ở chỗ này của tệp. Có phải là “{meant}”?",
+                $"The property “{name}” is unknown here. Did you mean “{meant}”?"
+            );
+}
