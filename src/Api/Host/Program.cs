@@ -50,6 +50,8 @@ try
         Console.WriteLine(ProgramVersion.Describe());
         return 0;
     }
+    if (line.Command == CommandList.Check)
+        return CheckCommand.Of(line).Run(Console.Out);
     var builder = WebApplication.CreateBuilder(line.Options);
     if (line.Command is not null)
         builder.Configuration.LiftDatabaseTimeout();

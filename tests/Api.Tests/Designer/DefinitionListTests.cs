@@ -185,6 +185,24 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
             .ShouldBe("WaitAllActive");
     }
 
+    [Fact]
+    public async Task An_import_names_a_misspelt_property_and_adds_what_the_editors_need()
+    {
+        var administrator = await host.AdministratorAsync();
+        var file = Readme
+            .FilesPage.Procedure.Replace("\"required\"", "\"requierd\"")
+            .Replace("""{ "activity": "granted" }""", "\"granted\"");
+
+        var imported = await administrator.PostAsync("/elsa/api/workflow-definitions/import", Body(file)).JsonAsync();
+
+        var note = imported.Items("importNotes").ShouldHaveSingleItem();
+        note.Text("node").ShouldBe("ask");
+        note.GetProperty("text").Text("en").ShouldEndWith("Did you mean “required”?");
+        var root = imported.GetProperty("root");
+        root.Items("activities").ShouldAllBe(step => step.GetProperty("version").GetInt32() == 1);
+        root.Items("connections").ShouldAllBe(line => line.GetProperty("target").Text("port") == "In");
+    }
+
     [Theory]
     [InlineData("utf-8")]
     [InlineData("utf-16")]
@@ -263,6 +281,9 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
         var old = Editing.SmallDrawing("old");
         old["toolVersion"] = "2.14.1.0";
         await ImportAsync(old.ToJsonString()).RefusedAsync("unknown-format");
+        (await ImportAsync("""{ "name": "a", "activities": [] }""").RefusedAsync("not-a-flowchart")).ShouldContain(
+            "Elsa 2"
+        );
 
         var script = Editing.SmallDrawing("script");
         script.Step("decide")["instructions"] = JsonNode.Parse(

@@ -10,6 +10,7 @@ public sealed partial class LinkTests
     private static readonly string[] Pages =
     [
         Path.Combine(Repository.Root, "README.md"),
+        Path.Combine(Repository.Workflows, "README.md"),
         .. Directory.GetFiles(Docs, "*.md", SearchOption.AllDirectories),
     ];
 

@@ -15,6 +15,7 @@ public sealed partial class ReadmeJourneyTests
         await app.Services.SwitchOffAllButAsync("recognition");
 
         await CarryAsync(app.Url);
+        await FilesPage.PublishAndFinishAsync(app.Url);
     }
 
     /// <summary>Runs the script against a demo that nobody has worked with, on its first day.</summary>

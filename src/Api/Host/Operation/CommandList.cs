@@ -7,6 +7,7 @@ namespace Procedures.Api.Host.Operation;
 internal static class CommandList
 {
     public const string Demo = "demo";
+    public const string Check = "check";
     public const string Doctor = "doctor";
     public const string Backup = "backup";
     public const string TestCopy = "test-copy";
@@ -29,6 +30,8 @@ internal static class CommandList
     public const string Empty = "--empty";
     public const string Full = "--full";
     public const string Clock = "--clock";
+    public const string Strict = "--strict";
+    public const string Day = "--day";
     public const string Format = "--format";
     public const string UserName = "--user-name";
     public const string Name = "--name";
@@ -63,6 +66,15 @@ internal static class CommandList
                 Switch(Full, "Create the whole province, with 147,994 members"),
                 Value(Clock, "TIME", "Where the clock starts, such as 2026-01-05T08:00, or \"now\" for real time")
             ),
+            new Command(Check, "Check procedures on disk, run their scenarios and rehearse them. It needs no database")
+            {
+                Switch(Strict, "Let warnings fail too"),
+                Value(
+                    Day,
+                    "DAY",
+                    "The day of the rules and of the rehearsal, such as 2027-03-01. The default is today"
+                ),
+            }.Taking("PATH", "A procedure's file or folder, a scenario, or a folder of procedures"),
             OnDatabase(Doctor, "Say what the installation needs. The exit code is 1 if something is urgent"),
             OnDatabase(Backup, "Write a backup, while the host works").Taking("FILE", "The backup to write"),
             OnDatabase(TestCopy, "Write a backup without restricted cases, keys and passwords, for a test machine")

@@ -34,11 +34,11 @@ internal static class SettingArguments
         return (words, settings);
     }
 
-    /// <summary>A host has settings without a section, such as --contentRoot. In a demo, such a name is a misspelt option.</summary>
+    /// <summary>A host has settings without a section, such as --contentRoot. In a demo or a check, such a name is a misspelt option.</summary>
     private static bool MayBeSetting(string name, Command command)
     {
         if (name.Contains(':', StringComparison.Ordinal) || name == "--urls")
             return true;
-        return name != "--help" && command.Name != CommandList.Demo;
+        return name != "--help" && command.Name is not (CommandList.Demo or CommandList.Check);
     }
 }

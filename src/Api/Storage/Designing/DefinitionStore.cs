@@ -111,7 +111,15 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
             if (IdOf(json) is { } id && referenceData.Current.Definitions.Has(id))
                 continue;
             var document = WorkflowDocument.Parse(json);
-            files.Add(new(path, json, document, document.ToDefinition()));
+            // earlier releases published a file without an id under the empty id
+            if (document.Json["id"] is null && !referenceData.Current.Definitions.Has(""))
+            {
+                document.Json["id"] = $"{document.Json["definitionId"]}-{document.Json["version"] ?? 1}";
+                json = document.Write();
+            }
+            var definition = document.ToDefinition();
+            if (!referenceData.Current.Definitions.Has(definition.VersionId))
+                files.Add(new(path, json, document, definition));
         }
         return files;
     }

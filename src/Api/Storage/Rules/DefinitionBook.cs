@@ -50,7 +50,7 @@ public sealed class DefinitionBook
     ) => (this.versions, this.latest, this.numbers, Switches) = (versions, latest, numbers, switches);
 
     /// <summary>The book as it would be if these versions were published too.</summary>
-    internal DefinitionBook With(IEnumerable<Definition> added)
+    public DefinitionBook With(IEnumerable<Definition> added)
     {
         var allVersions = versions.ToBuilder();
         var allLatest = latest.ToBuilder();

@@ -1,0 +1,99 @@
+using Procedures.Api.Application.Designing.Bundles;
+using Procedures.Api.Application.Designing.Rehearsing;
+using Procedures.Api.Application.Designing.Simulator;
+using Procedures.Api.Storage.Rules;
+using Procedures.Checks;
+using Procedures.Definitions;
+using Procedures.Formats;
+using Procedures.Rules;
+using Procedures.Simulation;
+
+namespace Procedures.Api.Application.Designing.Checking;
+
+/// <summary>The checks, the rehearsal and the scenarios of one procedure file.</summary>
+internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice office)
+{
+    private readonly Definition tried = procedure.Definition;
+    private readonly ReferenceData data = office.With(procedure.Definition);
+
+    /// <summary>How many variants of scenarios were run so far.</summary>
+    public int ScenariosRun { get; private set; }
+
+    /// <summary>What the designer's checks find, and what an import would refuse.</summary>
+    public List<FileProblem> Defects()
+    {
+        var facts = ReferenceDataCache.CheckFacts(data, office.Today);
+        var ofOverrides = office
+            .OverridesIn(tried)
+            .Faults.Select(fault => procedure.File.At($"$.{ProcedureBundle.Property}", Severity.Error, fault.En));
+        List<FileProblem> problems =
+        [
+            .. ofOverrides,
+            .. DefinitionChecks.Defects(procedure.Document, facts).Select(procedure.Locate),
+        ];
+        var hasErrors = problems.Exists(problem => problem.Severity == Severity.Error);
+        if (!hasErrors && !IncomingDefinition.TryRead(procedure.File.Text, imported: true, out _, out var refusal))
+            problems.Add(procedure.File.At("$", Severity.Error, refusal.Sentence.En));
+        return problems;
+    }
+
+    /// <summary>Only a dead end is an error, because only that blocks publishing.</summary>
+    public IEnumerable<FileProblem> Rehearse()
+    {
+        var rehearsal = RehearsalPlaces
+            .SampleSubjects(tried, Simulations.TablesOf(data), office.Today)
+            .Select(subject => new ScenarioGiven(office.Today, Subject: subject))
+            .Select(given => Rehearsal.Of(tried, given, GroundOf(given), data.Definitions.Drawn, default))
+            .FirstOrDefault(opened => opened is not null);
+        if (rehearsal is null)
+            return [NotRehearsed];
+        var gaps = new PaperGaps(tried, office.Press.On(data.Own, office.Today), office.Press.Citations);
+        return from finding in rehearsal.Findings.Concat(gaps.In(rehearsal))
+            let severity = finding.Kind == FindingKind.DeadEnd ? Severity.Error : Severity.Warning
+            select procedure.File.At(procedure.PathOf(finding.Node), severity, $"{finding.Sentence.En} [rehearsal]");
+    }
+
+    public List<FileProblem> Run(ScenarioFile file)
+    {
+        var problems = new List<FileProblem>();
+        foreach (var (index, variant) in file.Scenario!.Cases.Index())
+            problems.AddRange(Run(file, variant, $"$.cases[{index}]"));
+        return problems;
+    }
+
+    private FileProblem NotRehearsed =>
+        procedure.File.At(
+            "$.customProperties.procedure.start",
+            Severity.Warning,
+            "Nobody in the built-in scene can open a case, so nothing was rehearsed. [rehearsal]"
+        );
+
+    private IEnumerable<FileProblem> Run(ScenarioFile file, ScenarioCase variant, string path)
+    {
+        const string NeedsServer = "Not run: only a server knows a real cell or an earlier version. [scenario]";
+        if (variant.Given is not { Unit: null, Version: null })
+            return [file.File.At($"{path}.given", Severity.Warning, NeedsServer)];
+        ScenariosRun++;
+        try
+        {
+            var ground = GroundOf(variant.Given);
+            var run = ScenarioRun.Of(file.Scenario!, variant, ground, data.Definitions.Drawn, checksReplay: false);
+            var failures =
+                from failure in run.Failures
+                let step = $"{path}.steps[{failure.Step - 1}]"
+                select file.File.At(step, Severity.Error, $"{failure.Sentence} [scenario]");
+            var procedures = run.Province.Cases.Select(@case => @case.Definition).Distinct();
+            var unknown = UnknownProperties.InForms(variant, path, procedures);
+            return failures.Concat(unknown.Select(property => file.Locate(property, Severity.Warning)));
+        }
+        catch (Exception wrong)
+            when (wrong is RuleFaultException or FormatException or InvalidOperationException or ArgumentException)
+        {
+            var reason = (wrong as RuleFaultException)?.Sentence.En ?? wrong.Message;
+            return [file.File.At($"{path}.given", Severity.Error, $"{reason} [scenario]")];
+        }
+    }
+
+    private ScenarioGround GroundOf(ScenarioGiven given) =>
+        ScenarioGround.Of(given.Scene ?? new(), given.Subject ?? new(), Simulations.TablesOf(data));
+}

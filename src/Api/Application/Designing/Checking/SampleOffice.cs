@@ -1,0 +1,49 @@
+using Procedures.Api.Application.Designing.Bundles;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Storage.Rules;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Simulation;
+
+namespace Procedures.Api.Application.Designing.Checking;
+
+/// <summary>An office without a database: the built-in scene, with the rules, calendars and templates of a folder.</summary>
+internal sealed class SampleOffice
+{
+    private readonly ReferenceData data;
+    private readonly IReadOnlyList<Definition> procedures;
+
+    /// <param name="procedures">those that the checked one may open or ask about</param>
+    public SampleOffice(ShippedFiles files, IReadOnlyList<Definition> procedures, DateOnly today)
+    {
+        var shipped = files.Shipped;
+        var tables = new SimulationTables(shipped.Competence, shipped.Rules, files.Calendar);
+        data = new(
+            Version: 0,
+            SceneTree.Build(new(), tables).Organisations,
+            new Calendars(files.Calendar, []),
+            shipped.Rules,
+            shipped.Competence,
+            DefinitionBook.Empty,
+            Province: null
+        )
+        {
+            Shipped = shipped,
+        };
+        this.procedures = procedures;
+        Press = new(shipped);
+        Today = today;
+    }
+
+    public PaperPress Press { get; }
+    public DateOnly Today { get; }
+
+    public PendingOverrides OverridesIn(Definition tried) => new(tried, data, Today);
+
+    /// <summary>The reference data as it would be with this procedure published.</summary>
+    public ReferenceData With(Definition tried)
+    {
+        var others = procedures.Where(other => other.Id != tried.Id);
+        return OverridesIn(tried).Applied with { Definitions = DefinitionBook.Empty.With([.. others, tried]) };
+    }
+}

@@ -1,0 +1,56 @@
+using Procedures.Definitions;
+using Procedures.Formats;
+using Procedures.Simulation;
+
+namespace Procedures.Api.Application.Designing.Checking;
+
+/// <summary>A scenario in a file.</summary>
+internal sealed class ScenarioFile
+{
+    public const string Folder = "scenarios";
+
+    public ScenarioFile(JsonFile file)
+    {
+        File = file;
+        if (file.Fault is { } fault)
+        {
+            Problems = [fault];
+            return;
+        }
+        var unknown = UnknownProperties.InScenario(JsonElement.Parse(file.Text));
+        try
+        {
+            Scenario = Scenario.Read(file.Text);
+            Problems = [.. unknown.Select(property => Locate(property, Severity.Warning))];
+        }
+        catch (FormatException wrong)
+        {
+            Problems = unknown.IsEmpty
+                ? [Locate(wrong)]
+                : [.. unknown.Select(property => Locate(property, Severity.Error))];
+        }
+    }
+
+    public JsonFile File { get; }
+
+    /// <summary>Null if it cannot be read.</summary>
+    public Scenario? Scenario { get; }
+
+    /// <summary>What was found while reading.</summary>
+    public IReadOnlyList<FileProblem> Problems { get; }
+
+    public FileProblem Locate(DefinitionProblem unknown, Severity severity) =>
+        File.At(unknown.Path, severity, $"{unknown.Sentence.En} [unknown-property]");
+
+    private FileProblem Locate(FormatException wrong)
+    {
+        if (wrong.InnerException is not JsonException { Path: { } path })
+            return File.At(
+                wrong.Data[Scenario.PathOfFault] as string ?? "$",
+                Severity.Error,
+                $"{wrong.Message} [unreadable]"
+            );
+        const string Hint = "Check its type; a day is written as 2026-02-03.";
+        return File.At(path, Severity.Error, $"The value of {path} cannot be read. {Hint} [unreadable]");
+    }
+}
