@@ -64,7 +64,7 @@ public sealed class CheckCommandTests : IDisposable
     {
         FilesPage.Save(folder);
         var text = File.ReadAllText(folder.File(file));
-        var line = text[..text.IndexOf(right, StringComparison.Ordinal)].Count('\n') + 1;
+        var line = text.AsSpan(0, text.IndexOf(right, StringComparison.Ordinal)).Count('\n') + 1;
         File.WriteAllText(folder.File(file), text.Replace(right, wrong));
 
         var (code, lines) = Check("room-request");
