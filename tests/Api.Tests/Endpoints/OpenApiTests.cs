@@ -191,6 +191,16 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
         schemas["SignInRequest"]!["properties"]!["code"]!["description"].ShouldNotBeNull();
     }
 
+    [Fact]
+    public async Task A_schema_allows_null_where_an_answer_has_it()
+    {
+        var schemas = (await ServedAsync())["components"]!["schemas"]!;
+
+        schemas["FieldView"]!["properties"]!["value"]!["oneOf"].ShouldBeNull("null would match both choices");
+        var result = schemas["CellMeetingsView"]!["properties"]!["results"]!["additionalProperties"]!;
+        result["type"]!.ToJsonString().ShouldContain("null");
+    }
+
     private async Task<JsonObject> ServedAsync() =>
         JsonNode.Parse(await host.Anonymous.GetStringAsync("/openapi/v1.json"))!.AsObject();
 

@@ -10,13 +10,13 @@ public sealed record CalendarRequest(
     int? Organisation,
     [Required] string? Day,
     [Required] string? Kind,
-    string? Name,
+    [Required] string? Name,
     string? NameEn,
     string? DocumentType,
     string? Issuer,
     string? Number,
     string? DocumentDate,
-    string? State,
+    [Required] string? State,
     [Required] string? Reason
 );
 

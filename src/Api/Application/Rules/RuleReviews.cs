@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
@@ -18,7 +19,7 @@ public sealed record ValueToReviewView(string Kind, string Key, string Words, st
 /// <param name="Article">where the text in force says it; null: papers cite the text as a whole</param>
 public sealed record ReviewedValue(string? Kind, string? Key, string? Article);
 
-public sealed record ReviewRequest(IReadOnlyList<ReviewedValue?>? Values);
+public sealed record ReviewRequest([Required] IReadOnlyList<ReviewedValue?>? Values);
 
 /// <param name="Confirmed">values that somebody had confirmed before are not counted</param>
 public sealed record ValuesConfirmed(int Confirmed);

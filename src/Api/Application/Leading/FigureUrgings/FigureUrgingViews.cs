@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Leading;
@@ -41,4 +42,9 @@ public sealed record FigureUrgingPreview(
 /// <param name="Asks">"nothing", "reason" or "new-day"</param>
 /// <param name="Figures">ids from the preview</param>
 /// <param name="Person">one of the preview's receivers</param>
-public sealed record FigureUrgingRequest(IReadOnlyList<string>? Figures, int? Person, string? Message, string? Asks);
+public sealed record FigureUrgingRequest(
+    [Required] IReadOnlyList<string>? Figures,
+    int? Person,
+    string? Message,
+    string? Asks
+);

@@ -22,9 +22,9 @@ internal static class UserEndpoints
 
     public sealed record PostRequest([Required] string? Role, [Required] int? Organisation, DateOnly? From);
 
-    public sealed record EndRequest(DateOnly? To);
+    public sealed record EndRequest([Required] DateOnly? To);
 
-    public sealed record AbsenceRequest(DateOnly? From, DateOnly? To, int? Substitute);
+    public sealed record AbsenceRequest([Required] DateOnly? From, [Required] DateOnly? To, int? Substitute);
 
     public sealed record PasswordRequest(string? Old, [Required] string? New);
 

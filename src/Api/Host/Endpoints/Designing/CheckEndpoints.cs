@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Metadata;
 using Procedures.Api.Application.Designing;
@@ -14,7 +15,7 @@ namespace Procedures.Api.Host.Endpoints.Designing;
 /// </summary>
 internal static class CheckEndpoints
 {
-    public sealed record CheckRequest(JsonElement? Definition);
+    public sealed record CheckRequest([Required] JsonElement? Definition);
 
     public sealed record CheckAnswer(IReadOnlyList<CheckView> Problems);
 

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Host.Http;
@@ -11,13 +12,13 @@ namespace Procedures.Api.Host.Endpoints.Designing;
 /// <summary>What the paper of a step may print, in a drawing that need not be saved yet.</summary>
 internal static class PaperFieldEndpoints
 {
-    public sealed record DraftPaperRequest(JsonElement? Definition, string? Step);
+    public sealed record DraftPaperRequest([Required] JsonElement? Definition, string? Step);
 
     public sealed record DraftPaperField(string Path, TextView Label, TextView Group);
 
     /// <param name="Step">the step that issues the paper</param>
     /// <param name="Index">without a step: its place in the procedure's <c>papers</c></param>
-    public sealed record DraftPreviewRequest(JsonElement? Definition, string? Step = null, int Index = 0);
+    public sealed record DraftPreviewRequest([Required] JsonElement? Definition, string? Step = null, int Index = 0);
 
     public static void MapPaperFields(this IEndpointRouteBuilder routes)
     {

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Host.Http;
@@ -14,7 +15,7 @@ internal static class ReminderPreviewEndpoints
     /// <param name="Row">the reminder's place in the schedule or the preset, from 0</param>
     /// <param name="Outcomes">the outcomes, by step, that lead a case there</param>
     public sealed record DraftReminderRequest(
-        JsonElement? Definition,
+        [Required] JsonElement? Definition,
         string? Of,
         int Row = 0,
         Dictionary<string, string>? Outcomes = null

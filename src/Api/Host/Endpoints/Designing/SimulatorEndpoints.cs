@@ -21,13 +21,18 @@ internal static class SimulatorEndpoints
 {
     /// <param name="Definition">the drawing from the designer; if missing, the version with the given id, or else the published one</param>
     /// <param name="From">run only this many steps, to show the case before the later ones</param>
-    public sealed record SimulateRequest(JsonElement? Definition, string? Version, JsonElement? Scenario, int? From);
+    public sealed record SimulateRequest(
+        JsonElement? Definition,
+        string? Version,
+        [Required] JsonElement? Scenario,
+        int? From
+    );
 
     public sealed record RunRequest(JsonElement? Definition, string? Version);
 
     public sealed record SideRequest(JsonElement? Definition, string? Version);
 
-    public sealed record CompareRequest(SideRequest? Left, SideRequest? Right, JsonElement? Scenario);
+    public sealed record CompareRequest(SideRequest? Left, SideRequest? Right, [Required] JsonElement? Scenario);
 
     public sealed record SaveRequest([Required] JsonElement? Scenario);
 

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Cases;
@@ -40,7 +41,7 @@ internal static class LateWorkEndpoints
 
     /// <param name="People">receivers of the preview, by number</param>
     /// <param name="Asks">"nothing", "reason" or "new-day"</param>
-    public sealed record UrgeRequest(int[]? People, string? Message, string? Asks);
+    public sealed record UrgeRequest([Required] int[]? People, string? Message, string? Asks);
 
     public sealed record UrgedView(int Urged);
 

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Setup;
@@ -19,7 +20,7 @@ internal static class SetupEndpoints
 
     public sealed record TrialRequest(string? Address);
 
-    public sealed record SwitchRequest(IReadOnlyList<string>? Procedures, string? Number, DateOnly? Date);
+    public sealed record SwitchRequest([Required] IReadOnlyList<string>? Procedures, string? Number, DateOnly? Date);
 
     public static void MapSetup(this IEndpointRouteBuilder routes)
     {

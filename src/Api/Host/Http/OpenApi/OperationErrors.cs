@@ -48,7 +48,7 @@ internal sealed class OperationErrors : IOpenApiOperationTransformer
             yield return StatusCodes.Status413PayloadTooLarge;
             yield return StatusCodes.Status415UnsupportedMediaType;
         }
-        if (needsSignIn && refuses && acts)
+        if (needsSignIn && refuses && (acts || hasQuery))
             yield return StatusCodes.Status422UnprocessableEntity;
         yield return StatusCodes.Status429TooManyRequests;
     }

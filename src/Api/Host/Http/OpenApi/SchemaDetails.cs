@@ -61,6 +61,9 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
         {
             if (!schema.Properties!.TryGetValue(property.Name, out var value))
                 continue;
+            // "null or any value" would match null twice, which oneOf forbids
+            if (property.PropertyType == typeof(JsonElement?))
+                value = schema.Properties[property.Name] = new OpenApiSchemaReference(nameof(JsonElement));
             var isRequired = isSent ? MustBeSent(property) : IsAlwaysWritten(property);
             if (isRequired)
                 schema.Required.Add(property.Name);
@@ -68,6 +71,7 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
             if (value is not OpenApiSchema inline)
                 continue;
             AllowAnyProperties(inline);
+            AllowNullElements(inline, (PropertyInfo)property.AttributeProvider!);
             if (isSent)
                 MoveDefaultIntoDescription(inline);
             else
@@ -99,6 +103,15 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
         var isObject = schema.Type?.HasFlag(JsonSchemaType.Object) == true;
         if (isObject && schema is { Properties: null or { Count: 0 }, AdditionalProperties: null })
             schema.AdditionalProperties = new OpenApiSchemaReference(nameof(JsonElement));
+    }
+
+    /// <summary>The framework does not see that the strings in a list or a dictionary may be null.</summary>
+    private static void AllowNullElements(OpenApiSchema schema, PropertyInfo property)
+    {
+        var element = new NullabilityInfoContext().Create(property).GenericTypeArguments.LastOrDefault();
+        var elementSchema = schema.Items ?? schema.AdditionalProperties;
+        if (element?.ReadState == NullabilityState.Nullable && elementSchema is OpenApiSchema inline)
+            inline.Type |= JsonSchemaType.Null;
     }
 
     /// <summary>Generators read a property with a default as one that is always there, and would demand it of the sender.</summary>
