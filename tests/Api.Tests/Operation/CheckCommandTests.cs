@@ -93,6 +93,14 @@ public sealed class CheckCommandTests : IDisposable
     }
 
     [Fact]
+    public void A_refusal_that_stops_a_scenario_is_told_in_English()
+    {
+        FilesPage.Save(folder, scenario: FilesPage.Scenario.Replace("\"Họp chi bộ\"", "null"));
+
+        Check("room-request").Lines.Single(line => line.Contains("was refused")).ShouldContain("Purpose");
+    }
+
+    [Fact]
     public void The_rehearsal_finds_a_step_that_cannot_be_completed()
     {
         const string Never = """

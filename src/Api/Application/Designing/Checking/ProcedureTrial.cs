@@ -81,7 +81,7 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
             var failures =
                 from failure in run.Failures
                 let step = $"{path}.steps[{failure.Step - 1}]"
-                select file.File.At(step, Severity.Error, $"{failure.Sentence} [scenario]");
+                select file.File.At(step, Severity.Error, $"{InEnglish(failure, run)} [scenario]");
             var procedures = run.Province.Cases.Select(@case => @case.Definition).Distinct();
             var unknown = UnknownProperties.InForms(variant, path, procedures);
             return failures.Concat(unknown.Select(property => file.Locate(property, Severity.Warning)));
@@ -92,6 +92,18 @@ internal sealed class ProcedureTrial(ProcedureFile procedure, SampleOffice offic
             var reason = (wrong as RuleFaultException)?.Sentence.En ?? wrong.Message;
             return [file.File.At($"{path}.given", Severity.Error, $"{reason} [scenario]")];
         }
+    }
+
+    /// <summary>A failure quotes the refusal that stopped the run in Vietnamese, as scenarios expect it.</summary>
+    private static string InEnglish(ScenarioFailure failure, ScenarioRun run)
+    {
+        if (run.Refusal is not { } refusal || failure.Sentence.StartsWith("the refusal", StringComparison.Ordinal))
+            return failure.Sentence;
+        var sentence = failure.Sentence;
+        var quoted = refusal.Errors.Values.SelectMany(errors => errors).Append(refusal.Sentence);
+        foreach (var text in quoted.Where(text => text.Vi.Length > 0))
+            sentence = sentence.Replace(text.Vi, text.En, StringComparison.Ordinal);
+        return sentence.TrimEnd();
     }
 
     private ScenarioGround GroundOf(ScenarioGiven given) =>
