@@ -3,11 +3,13 @@ using System.Text.Json;
 namespace Procedures.Tests;
 
 /// <summary>An SMS gateway, or another system, that verifies what it gets with the npm package standardwebhooks.</summary>
-public sealed class GatewayPeer(ChildProcess process) : IAsyncDisposable
+public sealed class GatewayPeer(ChildProcess process, int port) : IAsyncDisposable
 {
     private static readonly string Secret = $"whsec_{Convert.ToBase64String("a secret that only the tests use"u8)}";
 
     private int told;
+
+    public int Port => port;
 
     public static Dictionary<string, string?> Settings(int port) =>
         new()
@@ -29,7 +31,7 @@ public sealed class GatewayPeer(ChildProcess process) : IAsyncDisposable
     {
         var process = ChildProcess.Start("node", [Path.Combine(Repository.Peers, "gateway.mjs"), $"{port}", Secret]);
         await process.LinesAsync(line => line == "ready");
-        return new(process);
+        return new(process, port);
     }
 
     /// <param name="answer">an HTTP status, which the value of Retry-After may follow; or "slow"</param>
@@ -37,6 +39,14 @@ public sealed class GatewayPeer(ChildProcess process) : IAsyncDisposable
     {
         await process.TellAsync(answer);
         await process.LinesAsync(line => line == "heard", ++told);
+    }
+
+    /// <summary>It forgets the requests so far, and takes the next ones.</summary>
+    public async Task ResetAsync()
+    {
+        await AnswerAsync("204");
+        process.TakeLines();
+        told = 0;
     }
 
     /// <summary>Waits for so many requests. Each has an id, and a payload where the signature was right.</summary>

@@ -5,9 +5,15 @@ public static class SmallRating
 {
     public const string Id = "small-rating";
 
-    /// <summary>The shipped procedures and rules with this one beside them, in a folder of one's own.</summary>
-    public static async Task AddToAsync(TemporaryFolder folder)
+    private static readonly Lazy<string> Copy = new(WriteFolder);
+
+    /// <summary>For the setting "Workflows": the shipped procedures and rules with this one beside them.</summary>
+    public static string Folder => Copy.Value;
+
+    private static string WriteFolder()
     {
+        var folder = new TemporaryFolder();
+        AppDomain.CurrentDomain.ProcessExit += (_, _) => folder.Dispose();
         var shipped = Repository.Workflows;
         foreach (var file in Directory.EnumerateFiles(shipped, "*", SearchOption.AllDirectories))
         {
@@ -16,8 +22,9 @@ public static class SmallRating
             File.Copy(file, copy);
         }
         Directory.CreateDirectory(folder.File(Id));
-        await File.WriteAllTextAsync(folder.File(Path.Combine(Id, "workflow.json")), Procedure);
-        await File.WriteAllTextAsync(folder.File(Path.Combine("rules", "small-rating.json")), Rules);
+        File.WriteAllText(folder.File(Path.Combine(Id, "workflow.json")), Procedure);
+        File.WriteAllText(folder.File(Path.Combine("rules", "small-rating.json")), Rules);
+        return folder.Path;
     }
 
     private static string Rule(string id, string content) =>

@@ -16,11 +16,11 @@ public class AccountsHost : AHost
 
     public void Pass(TimeSpan time) => clock.Advance(time);
 
-    /// <summary>An account that no other test uses. The administrator and the clerk are left for tests that name them.</summary>
+    /// <summary>An account that no other test uses. The administrator, the clerk and the second person are left for tests that name them.</summary>
     public string NextUser() =>
         Accounts
             .Select(account => account.Text("userName"))
-            .Except([UserWith("administrator"), UserWith("clerk")])
+            .Except([UserWith("administrator"), UserWith("clerk"), SecondPerson.OfProvince])
             .ElementAt(taken++);
 
     public Task<HttpResponseMessage> TrySignInAsync(string userName, string password = "demo", string? code = null) =>

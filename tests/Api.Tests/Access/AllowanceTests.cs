@@ -7,7 +7,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Access;
 
 /// <summary>One person does not take the machine from the others.</summary>
-public sealed class AllowanceTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class AllowanceTests(AHost host)
 {
     private const string Address = "/api/files?name=quet.pdf";
 

@@ -9,14 +9,16 @@ using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Tests.Access;
 
-public sealed class BearerTests : IAsyncLifetime
+/// <summary>One route that asks for a token. Each test issues its tokens at the time that it finds.</summary>
+public sealed class BearerHost : IAsyncLifetime
 {
-    private readonly byte[] _key = RandomNumberGenerator.GetBytes(AccessTokenKey.LeastOctets);
-    private readonly FakeTimeProvider _clock = new(new DateTimeOffset(2026, 1, 5, 1, 0, 0, 400, TimeSpan.Zero));
     private WebApplication _host = null!;
-    private HttpClient _http = null!;
 
-    private AccessTokens Tokens => _host.Services.GetRequiredService<AccessTokens>();
+    public byte[] Key { get; } = RandomNumberGenerator.GetBytes(AccessTokenKey.LeastOctets);
+    public FakeTimeProvider Clock { get; } = new(new DateTimeOffset(2026, 1, 5, 1, 0, 0, 400, TimeSpan.Zero));
+    public HttpClient Http { get; private set; } = null!;
+
+    internal AccessTokens Tokens => _host.Services.GetRequiredService<AccessTokens>();
 
     public async ValueTask InitializeAsync()
     {
@@ -25,7 +27,7 @@ public sealed class BearerTests : IAsyncLifetime
         builder.Logging.ClearProviders();
         builder
             .Services.AddAuthentication(BearerRegistration.Scheme)
-            .AddProceduresBearer(_ => new AccessTokenKey(_key), _clock);
+            .AddProceduresBearer(_ => new AccessTokenKey(Key), Clock);
         builder.Services.AddAuthorization();
         _host = builder.Build();
         _host.UseAuthentication();
@@ -36,8 +38,19 @@ public sealed class BearerTests : IAsyncLifetime
             )
             .RequireAuthorization();
         await _host.StartAsync();
-        _http = _host.GetTestClient();
+        Http = _host.GetTestClient();
     }
+
+    public async ValueTask DisposeAsync()
+    {
+        Http.Dispose();
+        await _host.DisposeAsync();
+    }
+}
+
+public sealed class BearerTests(BearerHost host) : IClassFixture<BearerHost>
+{
+    private AccessTokens Tokens => host.Tokens;
 
     [Fact]
     public async Task An_issued_token_opens_the_door_for_its_account()
@@ -51,9 +64,9 @@ public sealed class BearerTests : IAsyncLifetime
     public async Task A_token_lasts_eight_hours_and_not_a_second_longer()
     {
         var token = Tokens.Issue("17", "Đảng viên 0123");
-        _clock.Advance(AccessTokens.Lifetime - TimeSpan.FromSeconds(1));
+        host.Clock.Advance(AccessTokens.Lifetime - TimeSpan.FromSeconds(1));
         (await StatusAsync(token)).ShouldBe(HttpStatusCode.OK);
-        _clock.Advance(TimeSpan.FromSeconds(1));
+        host.Clock.Advance(TimeSpan.FromSeconds(1));
         (await StatusAsync(token)).ShouldBe(HttpStatusCode.Unauthorized);
     }
 
@@ -61,7 +74,7 @@ public sealed class BearerTests : IAsyncLifetime
     public async Task A_token_signed_with_another_key_is_refused() =>
         (
             await StatusAsync(
-                new AccessTokens(new AccessTokenKey(RandomNumberGenerator.GetBytes(32)), _clock).Issue("17", "x")
+                new AccessTokens(new AccessTokenKey(RandomNumberGenerator.GetBytes(32)), host.Clock).Issue("17", "x")
             )
         ).ShouldBe(HttpStatusCode.Unauthorized);
 
@@ -115,7 +128,7 @@ public sealed class BearerTests : IAsyncLifetime
     [Fact]
     public async Task Without_a_token_the_answer_says_which_kind_is_wanted_and_with_a_bad_one_not_why()
     {
-        using var without = await _http.GetAsync(new Uri("/", UriKind.Relative));
+        using var without = await host.Http.GetAsync(new Uri("/", UriKind.Relative));
         without.Headers.WwwAuthenticate.ToString().ShouldBe("Bearer");
         using var bad = await GetAsync("nonsense");
         bad.Headers.WwwAuthenticate.ToString().ShouldBe("Bearer error=\"invalid_token\"");
@@ -124,23 +137,17 @@ public sealed class BearerTests : IAsyncLifetime
     [Fact]
     public void A_short_key_is_refused() => Should.Throw<ArgumentException>(() => new AccessTokenKey(new byte[31]));
 
-    public async ValueTask DisposeAsync()
-    {
-        _http.Dispose();
-        await _host.DisposeAsync();
-    }
-
     private string Forge(string issuer, string audience, string algorithm)
     {
-        var key = algorithm == SecurityAlgorithms.HmacSha256 ? _key : [.. _key, .. _key];
+        var key = algorithm == SecurityAlgorithms.HmacSha256 ? host.Key : [.. host.Key, .. host.Key];
         return new JsonWebTokenHandler().CreateToken(
             new SecurityTokenDescriptor
             {
                 Issuer = issuer,
                 Audience = audience,
                 Claims = new Dictionary<string, object> { [AccountClaims.Account] = "17" },
-                NotBefore = _clock.GetUtcNow().UtcDateTime.AddMinutes(-1),
-                Expires = _clock.GetUtcNow().UtcDateTime.AddHours(1),
+                NotBefore = host.Clock.GetUtcNow().UtcDateTime.AddMinutes(-1),
+                Expires = host.Clock.GetUtcNow().UtcDateTime.AddHours(1),
                 SigningCredentials = new SigningCredentials(new SymmetricSecurityKey(key), algorithm),
             }
         );
@@ -156,6 +163,6 @@ public sealed class BearerTests : IAsyncLifetime
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, "/");
         request.Headers.TryAddWithoutValidation("Authorization", "Bearer " + token);
-        return await _http.SendAsync(request);
+        return await host.Http.SendAsync(request);
     }
 }

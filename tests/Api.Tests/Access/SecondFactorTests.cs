@@ -6,12 +6,12 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Access;
 
-public sealed class SqliteSecondFactorTests(AccountsHost host) : SecondFactorTests(host), IClassFixture<AccountsHost>;
+[Collection<WithOwnAccounts>]
+public sealed class SqliteSecondFactorTests(AccountsHost host) : SecondFactorTests(host);
 
 [Trait("needs", "postgres")]
-public sealed class PostgresSecondFactorTests(PostgresAccountsHost host)
-    : SecondFactorTests(host),
-        IClassFixture<PostgresAccountsHost>;
+[Collection<WithOwnAccountsOnPostgres>]
+public sealed class PostgresSecondFactorTests(PostgresAccountsHost host) : SecondFactorTests(host);
 
 /// <summary>Every right code here comes from oathtool.</summary>
 public abstract class SecondFactorTests(AccountsHost host)

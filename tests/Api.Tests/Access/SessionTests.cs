@@ -9,12 +9,12 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Access;
 
-public sealed class SqliteSessionTests(AccountsHost host) : SessionTests(host), IClassFixture<AccountsHost>;
+[Collection<WithOwnAccounts>]
+public sealed class SqliteSessionTests(AccountsHost host) : SessionTests(host);
 
 [Trait("needs", "postgres")]
-public sealed class PostgresSessionTests(PostgresAccountsHost host)
-    : SessionTests(host),
-        IClassFixture<PostgresAccountsHost>;
+[Collection<WithOwnAccountsOnPostgres>]
+public sealed class PostgresSessionTests(PostgresAccountsHost host) : SessionTests(host);
 
 /// <summary>Sessions on the server, and what the audit log says of sign-ins.</summary>
 public abstract class SessionTests(AccountsHost host)

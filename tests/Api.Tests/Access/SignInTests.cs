@@ -7,10 +7,12 @@ using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Records;
 
 namespace Procedures.Api.Tests.Access;
 
-public sealed class SignInTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class SignInTests(AHost host)
 {
     [Fact]
     public async Task A_wrong_name_and_a_wrong_password_get_the_same_answer()
@@ -27,7 +29,7 @@ public sealed class SignInTests(AHost host) : IClassFixture<AHost>
     [Fact]
     public async Task Repeated_failures_lock_the_account_where_they_were_made_even_for_the_right_password()
     {
-        var name = host.UserWith("clerk");
+        var name = TheRecords.SecretaryOf(24);
         var known = await PortalSession.SignInAsync(host, name);
         for (var i = 0; i < Guesses.MostAtOnePlace; i++)
             await host
@@ -83,7 +85,7 @@ public sealed class SignInTests(AHost host) : IClassFixture<AHost>
             Sentence.Normalize(NormalizationForm.FormD),
             Sentence.Replace("ớ", "ơ\u0301", StringComparison.Ordinal),
         ];
-        var name = host.UserWith("committee-secretary");
+        var name = TheRecords.SecretaryOf(25);
         var accounts = host.Factory.Services.GetRequiredService<AccountStore>();
         var account = (await accounts.FindAsync(name)).ShouldNotBeNull();
 

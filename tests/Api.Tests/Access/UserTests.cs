@@ -290,7 +290,7 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
     public async Task The_same_request_with_the_same_key_is_done_once()
     {
         // on its first day an office needs no second person
-        await using var office = new Begin.AccountsInBulkTests.Office();
+        await using var office = new Begin.AnOffice();
         await office.InitializeAsync();
         var http = office.Administrator;
         var person = await SomebodyWithoutAccountAsync(http);

@@ -6,10 +6,9 @@ using Procedures.Organisations;
 namespace Procedures.Api.Tests.Begin;
 
 /// <summary>Posts and accounts for a whole office at once.</summary>
-public sealed class AccountsInBulkTests(AccountsInBulkTests.Office office) : IClassFixture<AccountsInBulkTests.Office>
+[Collection<WithSampleOffice>]
+public sealed class AccountsInBulkTests(AnOffice office)
 {
-    public sealed class Office : AnOffice;
-
     private static object Row(int person) =>
         SampleRegister
             .Posts.Where(post => post.Person.Value == person)
@@ -24,7 +23,7 @@ public sealed class AccountsInBulkTests(AccountsInBulkTests.Office office) : ICl
     [Fact]
     public async Task Scenario_19_accounts_for_the_12_posts_as_slips_and_after_a_second_print_the_first_passwords_are_dead()
     {
-        await using var own = new Office();
+        await using var own = new AnOffice();
         await own.InitializeAsync();
         object all = new { way = "slip", rows = SampleRegister.Posts.Select(post => Row(post.Person.Value)) };
 

@@ -8,7 +8,8 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Begin;
 
 /// <summary>How an office that has never seen the program is led through its first day.</summary>
-public sealed class BeginTests
+[Collection<WithSampleOffice>]
+public sealed class BeginTests(AnOffice shared)
 {
     private sealed class EmptyOffice(IReadOnlyDictionary<string, string?>? settings = null) : AnOffice
     {
@@ -91,9 +92,7 @@ public sealed class BeginTests
     [Fact]
     public async Task The_API_counts_and_sets_a_first_day_for_pilots_and_refuses_an_unknown_one()
     {
-        await using var office = new Office();
-        await office.InitializeAsync();
-        var http = office.Administrator;
+        var http = shared.Administrator;
         const string Address = "/api/begin/first-days/thematic-meeting";
         var day = $"{SampleRegister.Today.Year + 1}-05-20";
         var ward = SampleRegister.At("52.202").Value;
@@ -110,7 +109,7 @@ public sealed class BeginTests
         (await OpensAsync("")).ShouldBe(3);
 
         await http.PostAsJsonAsync(Address, new { }).JsonAsync();
-        (await office.Services.GetRequiredService<FirstDayStore>().RolloutsAsync()).ShouldBeEmpty();
+        (await shared.Services.GetRequiredService<FirstDayStore>().RolloutsAsync()).ShouldBeEmpty();
     }
 
     private sealed class Office(IReadOnlyDictionary<string, string?>? settings = null) : AnOffice

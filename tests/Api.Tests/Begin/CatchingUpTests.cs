@@ -7,6 +7,7 @@ using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Setup;
+using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -14,7 +15,7 @@ using Procedures.Running;
 namespace Procedures.Api.Tests.Begin;
 
 /// <summary>Deadlines that passed before the program opened the case.</summary>
-public sealed class CatchingUpTests
+public sealed class CatchingUpTests(SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     private static async Task<TimersHost> BeginAsync(string day, params string[] procedures)
     {
@@ -27,6 +28,9 @@ public sealed class CatchingUpTests
         return host;
     }
 
+    /// <summary>All procedures have begun on this day. The tests only read.</summary>
+    private Task<TimersHost> FirstMorningAsync(string day) => scenes.OnceAsync(() => BeginAsync(day), day);
+
     private static Deadline DeadlineOfWork(CaseState @case) =>
         @case.Deadlines[@case.WorkItems.Values.First().Deadline!.Value];
 
@@ -35,7 +39,7 @@ public sealed class CatchingUpTests
     [InlineData("2027-06-25")]
     public async Task On_the_first_morning_no_work_of_any_procedure_is_late(string day)
     {
-        await using var host = await BeginAsync(day);
+        var host = await FirstMorningAsync(day);
 
         var dueDays = new List<DateOnly>();
         foreach (var procedure in host.Get<DefinitionStore>().Published)
@@ -73,7 +77,7 @@ public sealed class CatchingUpTests
     [Fact]
     public async Task A_statutory_deadline_keeps_its_day_and_the_case_says_that_it_passed_before_the_opening()
     {
-        await using var host = await BeginAsync("2027-06-25", "recognition");
+        var host = await FirstMorningAsync("2027-06-25");
         // her probation ended on 16-2-2027
         var row = (await host.CasesAsync("recognition")).Single(row => row.SubjectPerson == new PersonId(14));
         var viewer = Viewer.Of(

@@ -6,7 +6,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Begin;
 
 /// <summary>What is delivered switched off, until an administrator has entered the order.</summary>
-public sealed class SwitchTests(SwitchTests.Office office) : IClassFixture<SwitchTests.Office>
+[Collection<WithSampleOffice>]
+public sealed class SwitchTests(SwitchTests.Office office, AnOffice withoutKey) : IClassFixture<SwitchTests.Office>
 {
     public sealed class Office : AnOffice
     {
@@ -95,9 +96,7 @@ public sealed class SwitchTests(SwitchTests.Office office) : IClassFixture<Switc
     [Fact]
     public async Task Its_stories_are_told_while_it_is_off_and_without_a_key_for_backups_it_stays_so()
     {
-        await using var other = new AnOffice();
-        await other.InitializeAsync();
-        await other
+        await withoutKey
             .Administrator.PostAsJsonAsync(
                 "/api/begin/switches",
                 new
@@ -108,11 +107,11 @@ public sealed class SwitchTests(SwitchTests.Office office) : IClassFixture<Switc
                 }
             )
             .ProblemAsync(422, "no-backup-key");
-        var definitions = other.Services.GetRequiredService<ReferenceDataCache>().Current.Definitions;
+        var definitions = withoutKey.Services.GetRequiredService<ReferenceDataCache>().Current.Definitions;
         (definitions.IsOff(Procedure), definitions.Latest(Procedure), definitions.LatestDrawn(Procedure)?.Id).ShouldBe(
             (true, null, Procedure)
         );
-        var told = await other
+        var told = await withoutKey
             .Administrator.PostAsJsonAsync(
                 $"/api/procedures/{Procedure}/simulate",
                 new

@@ -18,7 +18,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Campaigns;
 
-public abstract class CampaignTests
+public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     /// <param name="join">the test has started a host on its database before</param>
     private protected abstract Task<TimersHost> StartAsync(ICommandWatch? watch = null, bool join = false);
@@ -26,8 +26,7 @@ public abstract class CampaignTests
     [Fact]
     public async Task A_launch_opens_one_case_for_each_cell_of_the_scope_with_what_the_campaign_gives_it()
     {
-        await using var host = await StartAsync();
-        var campaign = await ACampaign.LaunchedAsync(host);
+        var (host, campaign) = await SharedLaunchAsync();
 
         var opened = await host.CasesAsync(CampaignProcedures.Congress);
         opened.Length.ShouldBe(ACampaign.Cells - ACampaign.Small);
@@ -148,8 +147,13 @@ public abstract class CampaignTests
     [Fact]
     public async Task The_limits_of_the_milestones_come_one_after_the_other()
     {
-        await using var host = await StartAsync();
-        var campaign = await ACampaign.PlannedAsync(host, heldBy: "2026-02-01", scheduledBy: "2026-02-02");
+        var (host, _) = await SharedLaunchAsync();
+        var campaign = await ACampaign.PlannedAsync(
+            host,
+            heldBy: "2026-02-01",
+            scheduledBy: "2026-02-02",
+            about: DemoProvince.DelegatedCell
+        );
         (await campaign.LaunchAsync())
             .ShouldBeOfType<RunResult.Refused>()
             .Refusal.Sentence.Vi.ShouldBe("Hạn của có lịch phải trước hạn của đã đại hội.");
@@ -324,8 +328,7 @@ public abstract class CampaignTests
     [Fact]
     public async Task A_unit_sees_its_own_rows_and_nobody_elses()
     {
-        await using var host = await StartAsync();
-        var campaign = await ACampaign.LaunchedAsync(host);
+        var (host, campaign) = await SharedLaunchAsync();
         var secretary = campaign.As(Roles.CellSecretary, DemoProvince.MainCell);
         (await campaign.BoardAsync(secretary)).Total.Scope.ShouldBe(1);
         (await campaign.ListAsync("all", secretary)).Single().Organisation.Id.ShouldBe(DemoProvince.MainCell.Value);
@@ -650,31 +653,32 @@ public abstract class CampaignTests
     [Theory, InlineData(5), InlineData(2)]
     public async Task A_launch_that_dies_at_any_command_goes_on_and_opens_each_case_once(int block)
     {
-        await using (var first = await StartAsync())
-            (await (await ACampaign.PlannedAsync(first)).LaunchAsync()).ShouldBeOfType<RunResult.Done>();
         // each host dies a little later than the one before, until one comes through
-        for (var (command, isOver) = (1, false); !isOver; command += 9)
+        for (var command = 1; ; command += 9)
         {
+            command.ShouldBeLessThan(400);
             var watch = new Faults.DeadFromCommand();
-            await using var host = await StartAsync(watch, join: true);
+            await using var host = await StartAsync(watch, join: command > 1);
+            if (command == 1)
+                (await (await ACampaign.PlannedAsync(host)).LaunchAsync()).ShouldBeOfType<RunResult.Done>();
             host.Get<Launching>().Block = block;
             watch.Arm(command);
             try
             {
                 await host.Get<Launching>().RunAsync();
-                isOver = true;
             }
             catch (Exception) when (watch.Died)
             {
                 // the next one goes on
+                continue;
             }
-            command.ShouldBeLessThan(400);
+            watch.Arm(int.MaxValue);
+            var cases = await host.CasesAsync(CampaignProcedures.Congress);
+            cases.Select(row => row.Organisation).ShouldBeUnique();
+            cases.Length.ShouldBe(ACampaign.Cells - ACampaign.Small);
+            await VerifyAsync(host);
+            return;
         }
-        await using var last = await StartAsync(join: true);
-        var cases = await last.CasesAsync(CampaignProcedures.Congress);
-        cases.Select(row => row.Organisation).ShouldBeUnique();
-        cases.Length.ShouldBe(ACampaign.Cells - ACampaign.Small);
-        await VerifyAsync(last);
     }
 
     [Fact]
@@ -763,6 +767,13 @@ public abstract class CampaignTests
         );
     }
 
+    /// <summary>For the tests that change nothing in a launched campaign.</summary>
+    private async Task<(TimersHost Host, ACampaign Campaign)> SharedLaunchAsync()
+    {
+        var host = await scenes.OnceAsync(() => StartAsync());
+        return (host, await scenes.OnceAsync(() => ACampaign.LaunchedAsync(host)));
+    }
+
     /// <summary>The register says from now on that it belongs there.</summary>
     private static async Task MoveCellAsync(TimersHost host, OrganisationId cell, OrganisationId to)
     {
@@ -797,19 +808,19 @@ public abstract class CampaignTests
     }
 }
 
-public sealed class SqliteCampaignTests : CampaignTests, IDisposable
+public sealed class SqliteCampaignTests(SharedScenes scenes, TemporaryFolder folder)
+    : CampaignTests(scenes),
+        IClassFixture<TemporaryFolder>
 {
-    private readonly TemporaryFolder folder = new();
+    private readonly string file = folder.File($"{Guid.NewGuid():N}.db");
 
     private protected override Task<TimersHost> StartAsync(ICommandWatch? watch, bool join) =>
-        TimersHost.StartAsync(watch: watch, probationers: true, join: join, sqlite: folder.File("campaigns.db"));
-
-    public void Dispose() => folder.Dispose();
+        TimersHost.StartAsync(watch: watch, probationers: true, join: join, sqlite: file);
 }
 
 [Trait("needs", "postgres")]
 [Trait("part", "storage")]
-public sealed class PostgresCampaignTests(PostgresServer server) : CampaignTests
+public sealed class PostgresCampaignTests(SharedScenes scenes, PostgresServer server) : CampaignTests(scenes)
 {
     private string? database;
 

@@ -10,21 +10,21 @@ using Procedures.Api.Portal.WorkItems.Inbox;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Campaigns;
 
 /// <summary>What the board of the congresses shows beside its figures, with the shipped procedures.</summary>
-public sealed class CongressBoardTests
+public sealed class CongressBoardTests(SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     private static Task<TimersHost> StartAsync() => TimersHost.StartAsync("2027-03-01T08:00", congresses: true);
 
     [Fact]
     public async Task A_commune_fills_in_the_days_of_its_cells_in_one_table_and_reads_what_was_refused()
     {
-        await using var host = await StartAsync();
-        var year = await ACongressYear.LaunchedAsync(host);
+        var (host, year) = await SharedYearAsync();
         var officer = year.Campaign.As(Roles.OrganisationOfficer, DemoProvince.Commune);
         var board = await year.Campaign.BoardAsync(officer);
         board
@@ -128,8 +128,7 @@ public sealed class CongressBoardTests
     [Fact]
     public async Task Its_columns_stand_in_the_order_in_which_a_cell_comes_to_them_on_the_page_and_in_the_workbook()
     {
-        await using var host = await StartAsync();
-        var year = await ACongressYear.LaunchedAsync(host);
+        var (host, year) = await SharedYearAsync();
         var board = await year.Campaign.BoardAsync();
         string[] columns =
         [
@@ -170,6 +169,13 @@ public sealed class CongressBoardTests
                 own
             );
         (await SheetOf(own)).ShouldContain("Hạn nhiệm kỳ");
+    }
+
+    /// <summary>For the tests that stay on the day of the launch. Only one of them may enter days.</summary>
+    private async Task<(TimersHost Host, ACongressYear Year)> SharedYearAsync()
+    {
+        var host = await scenes.OnceAsync(StartAsync);
+        return (host, await scenes.OnceAsync(() => ACongressYear.LaunchedAsync(host)));
     }
 
     private static async Task<string> SheetOf(Stream file)

@@ -7,6 +7,7 @@ using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Timers;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -16,29 +17,27 @@ namespace Procedures.Api.Tests.Campaigns;
 
 /// <summary>What the specification of a congress tells of several cells at once, with the shipped procedures. Scenarios are called by their numbers.</summary>
 [Trait("speed", "slow")]
-public sealed class CongressYearTests
+public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     private static Task<TimersHost> StartAsync() => TimersHost.StartAsync("2027-03-01T08:00", congresses: true);
 
     [Fact]
     public async Task Scenario_19_no_cell_of_a_commune_meets_before_its_pilot()
     {
-        await using var host = await StartAsync();
-        var year = await ACongressYear.LaunchedAsync(host);
-        await year.ScheduleAsync(DemoProvince.MainCell, "2027-04-17", pilot: true);
-        var other = await year.OfAsync(DemoProvince.OneAccountCell);
+        var (_, year) = await SharedYearAsync();
+        await year.ScheduleAsync(DemoProvince.GrassrootsCell, "2027-04-17", pilot: true);
+        var other = await year.OfAsync(DemoProvince.AbsentSecretaryCell);
         Errors(await year.TryAsync(other.Id, "schedule", new { plannedOn = "2027-04-10" }))
             .ShouldBe([
                 "Ngày 10/04/2027 trước đại hội điểm của Đảng bộ xã Mẫu 01 (17/04/2027). Đồng chí chọn ngày sau đó.",
             ]);
-        await year.ScheduleAsync(DemoProvince.OneAccountCell, "2027-04-17");
+        await year.ScheduleAsync(DemoProvince.AbsentSecretaryCell, "2027-04-17");
     }
 
     [Fact]
     public async Task A_campaign_fills_in_the_new_term_and_its_limit_and_the_cell_whoever_follows_it()
     {
-        await using var host = await StartAsync();
-        var year = await ACongressYear.LaunchedAsync(host);
+        var (host, year) = await SharedYearAsync();
         var @case = await year.OfAsync(DemoProvince.MainCell);
         var item = @case.WorkItems.Values.Single();
         var prefill = (await host.Get<CaseDryRun>().OfferAsync(@case, item.Id, TimersHost.Officer)).Prefill;
@@ -86,11 +85,10 @@ public sealed class CongressYearTests
     [Fact]
     public async Task A_dossier_that_was_sent_back_counts_as_returned_until_the_congress_is_approved()
     {
-        await using var host = await StartAsync();
-        var year = await ACongressYear.LaunchedAsync(host);
-        await year.ScheduleAsync(DemoProvince.MainCell, "2027-05-15");
-        await year.BringAsync(DemoProvince.MainCell, "approval");
-        var id = (await year.OfAsync(DemoProvince.MainCell)).Id;
+        var (host, year) = await SharedYearAsync();
+        await year.ScheduleAsync(DemoProvince.DelegatedCell, "2027-05-15");
+        await year.BringAsync(DemoProvince.DelegatedCell, "approval");
+        var id = (await year.OfAsync(DemoProvince.DelegatedCell)).Id;
         (
             await host.Runner.HandleAsync(
                 id,
@@ -101,7 +99,7 @@ public sealed class CongressYearTests
             )
         ).ShouldBeOfType<RunResult.Done>();
         (await year.Campaign.BoardAsync()).Total.Results[1].ShouldBe(1);
-        await year.BringAsync(DemoProvince.MainCell, "congress");
+        await year.BringAsync(DemoProvince.DelegatedCell, "congress");
         (await year.Campaign.BoardAsync()).Total.Results[1].ShouldBe(0);
     }
 
@@ -250,8 +248,7 @@ public sealed class CongressYearTests
     [Fact]
     public async Task Scenario_11_a_cell_that_became_too_small_is_proposed_to_leave_the_scope()
     {
-        await using var host = await StartAsync();
-        var year = await ACongressYear.LaunchedAsync(host);
+        var (host, year) = await SharedYearAsync();
         (await year.Campaign.ListAsync("excluded")).Single().Organisation.Id.ShouldBe(DemoProvince.TinyCell.Value);
         await year.DoAsync(
             (await year.OfAsync(DemoProvince.OneAccountCell)).Id,
@@ -318,8 +315,7 @@ public sealed class CongressYearTests
     [InlineData(true)] // though one of the nine is in temporary activity elsewhere
     public async Task Scenario_11_a_cell_of_nine_elects_a_committee_and_one_of_eight_does_not(bool elects)
     {
-        await using var host = await StartAsync();
-        var year = await ACongressYear.LaunchedAsync(host);
+        var (host, year) = await SharedYearAsync();
         var cell = elects ? DemoProvince.CellOfNine : DemoProvince.CellOfEight;
         await year.ScheduleAsync(cell, "2027-05-15");
         var @case = await year.OfAsync(cell);
@@ -338,6 +334,13 @@ public sealed class CongressYearTests
                 )
         ).Prefill;
         prefill.GetProperty("withCommittee").GetBoolean().ShouldBe(elects);
+    }
+
+    /// <summary>For the tests that stay on the day of the launch. Each has a cell of its own.</summary>
+    private async Task<(TimersHost Host, ACongressYear Year)> SharedYearAsync()
+    {
+        var host = await scenes.OnceAsync(StartAsync);
+        return (host, await scenes.OnceAsync(() => ACongressYear.LaunchedAsync(host)));
     }
 
     /// <summary>How many women the cell has elected to its committee.</summary>

@@ -7,6 +7,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Ratings;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
 using Procedures.Tests;
@@ -14,15 +15,15 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Campaigns;
 
 /// <summary>One campaign that opens a case for every member and one for every organisation.</summary>
-public abstract class RatingCampaignTests
+public abstract class RatingCampaignTests(SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     private protected abstract Task<TimersHost> StartAsync();
 
     [Fact]
     public async Task Members_and_organisations_have_a_board_each_and_who_is_not_rated_a_record_that_says_why()
     {
-        await using var host = await StartAsync();
-        var year = await ARatingYear.LaunchedAsync(host);
+        var (host, year) = await SharedYearAsync();
+        await year.LaunchAsync();
 
         var members = await host.CasesAsync(RatingProcedures.Member);
         var organisations = await host.CasesAsync(RatingProcedures.Organisation);
@@ -51,8 +52,7 @@ public abstract class RatingCampaignTests
     [Fact]
     public async Task The_year_has_one_campaign()
     {
-        await using var host = await StartAsync();
-        await ARatingYear.PlannedAsync(host);
+        var (host, _) = await SharedYearAsync();
         (await ARatingYear.OpenAsync(host))
             .ShouldBeOfType<RunResult.Refused>()
             .Refusal.Sentence.Vi.ShouldStartWith("Kỳ năm 2026 của");
@@ -133,6 +133,13 @@ public abstract class RatingCampaignTests
         (await host.StateAsync(year.Id)).WorkItems.Values.Single().Step.ShouldBe("report");
     }
 
+    /// <summary>A planned campaign. Only one test may launch it.</summary>
+    private async Task<(TimersHost Host, ARatingYear Year)> SharedYearAsync()
+    {
+        var host = await scenes.OnceAsync(StartAsync);
+        return (host, await scenes.OnceAsync(() => ARatingYear.PlannedAsync(host)));
+    }
+
     private static async Task<int> RecordsAsync(TimersHost host, string reason)
     {
         var count = 0;
@@ -160,13 +167,14 @@ public abstract class RatingCampaignTests
     }
 }
 
-public sealed class SqliteRatingCampaignTests : RatingCampaignTests
+public sealed class SqliteRatingCampaignTests(SharedScenes scenes) : RatingCampaignTests(scenes)
 {
     private protected override Task<TimersHost> StartAsync() => TimersHost.StartAsync(probationers: true);
 }
 
 [Trait("needs", "postgres")]
-public sealed class PostgresRatingCampaignTests(PostgresServer server) : RatingCampaignTests
+public sealed class PostgresRatingCampaignTests(SharedScenes scenes, PostgresServer server)
+    : RatingCampaignTests(scenes)
 {
     private protected override async Task<TimersHost> StartAsync() =>
         await TimersHost.StartAsync(postgres: await server.NewDatabaseAsync(), probationers: true);

@@ -7,6 +7,7 @@ using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Designer;
+using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Portal;
 using Procedures.Api.Tests.Seeds;
 using Procedures.Running;
@@ -18,7 +19,8 @@ namespace Procedures.Api.Tests.Demo;
 /// Names, papers and what people typed may stay Vietnamese.
 /// </summary>
 [Trait("speed", "slow")]
-public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper output) : IClassFixture<LivedInHost>
+[Collection<WithLivedInDemo>]
+public sealed partial class EnglishPageTests(LivedInHost host, ITestOutputHelper output)
 {
     private static readonly string[] Readers =
     [

@@ -10,7 +10,8 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Demo;
 
 /// <summary>The doors and the bar of the demo. WelcomeJourney walks through them in a browser.</summary>
-public sealed class StartPageTests(LivedInHost host) : IClassFixture<LivedInHost>
+[Collection<WithLivedInDemo>]
+public sealed class StartPageTests(LivedInHost host)
 {
     [Fact]
     public async Task The_designer_opens_in_one_press()

@@ -7,9 +7,9 @@ using Procedures.Organisations;
 namespace Procedures.Api.Tests.Designer;
 
 /// <summary>A procedure moves from one installation to another with what it needs.</summary>
+[Collection<WithOwnProcedures>]
 public sealed class BundleTests(AHost exporting, BundleTests.OtherOffice importing)
-    : IClassFixture<AHost>,
-        IClassFixture<BundleTests.OtherOffice>
+    : IClassFixture<BundleTests.OtherOffice>
 {
     public sealed class OtherOffice : AHost;
 

@@ -6,7 +6,8 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Designer;
 
-public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class DefinitionListTests(AHost host)
 {
     private static StringContent Body(string json) => new(json, Encoding.UTF8, "application/json");
 
@@ -285,12 +286,12 @@ public sealed class DefinitionListTests(AHost host) : IClassFixture<AHost>
             "Elsa 2"
         );
 
-        var script = Editing.SmallDrawing("script");
+        var script = Editing.SmallDrawing("scripted");
         script.Step("decide")["instructions"] = JsonNode.Parse(
             """{ "expression": { "type": "JavaScript", "value": "getVariable('x')" } }"""
         );
         (await ImportAsync(script.ToJsonString()).RefusedAsync("script-expressions")).ShouldContain("JavaScript");
-        (await administrator.GetAsync("/elsa/api/workflow-definitions?SearchTerm=script").JsonAsync())
+        (await administrator.GetAsync("/elsa/api/workflow-definitions?SearchTerm=scripted").JsonAsync())
             .Items()
             .ShouldBeEmpty();
     }

@@ -7,7 +7,8 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Designer;
 
-public sealed class DescriptorTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class DescriptorTests(AHost host)
 {
     [Fact]
     public async Task Every_kind_of_step_is_described_in_both_languages_with_its_inputs_and_ports()

@@ -4,7 +4,8 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Designer;
 
-public sealed class DraftTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class DraftTests(AHost host)
 {
     [Fact]
     public async Task A_draft_is_saved_again_and_again_and_no_case_begins_with_it()

@@ -2,7 +2,8 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Designer;
 
-public sealed class EditingEndpointTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class EditingEndpointTests(AHost host)
 {
     [Fact]
     public async Task Of_two_who_open_a_procedure_the_second_sees_who_has_it_and_may_take_it_over()

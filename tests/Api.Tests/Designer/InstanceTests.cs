@@ -3,7 +3,8 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Designer;
 
-public sealed class InstanceTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class InstanceTests(AHost host)
 {
     private const string Person = "Nguyễn Thị Không Lộ Tên";
 

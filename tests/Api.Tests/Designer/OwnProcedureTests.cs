@@ -6,7 +6,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Designer;
 
 /// <summary>A first procedure of an office's own: from a pattern to its last day in use.</summary>
-public sealed class OwnProcedureTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class OwnProcedureTests(AHost host)
 {
     private async Task PublishAsync(string id, Action<JsonObject>? edit = null, string? pattern = null)
     {
@@ -110,7 +111,7 @@ public sealed class OwnProcedureTests(AHost host) : IClassFixture<AHost>
     [Fact]
     public async Task A_procedure_that_is_not_used_any_more_begins_no_case_lets_the_running_ones_go_on_and_may_be_used_again()
     {
-        await PublishAsync("short-lived");
+        await PublishAsync("short-lived", drawing => drawing["name"] = "Đơn dùng ít ngày");
         var (administrator, secretary) = (await host.AdministratorAsync(), await host.AsAsync(host.Secretary));
         var running = await AskedAsync("short-lived", "Việc nhà");
 
@@ -135,8 +136,8 @@ public sealed class OwnProcedureTests(AHost host) : IClassFixture<AHost>
             .Items()
             .Select(entry => entry.Text("sentence"))
             .ToArray();
-        told.ShouldContain("Thôi dùng quy trình Xét đơn nghỉ.");
-        told.ShouldContain("Dùng lại quy trình Xét đơn nghỉ.");
+        told.ShouldContain("Thôi dùng quy trình Đơn dùng ít ngày.");
+        told.ShouldContain("Dùng lại quy trình Đơn dùng ít ngày.");
 
         async Task<IEnumerable<string>> OfferedAsync() =>
             (await secretary.GetAsync("/api/procedures").JsonAsync()).Items().Select(row => row.Text("id"));

@@ -7,7 +7,8 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Designer;
 
 /// <summary>A drawing that comes without places gets some, so that everybody sees the same.</summary>
-public sealed class PlacingTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class PlacingTests(AHost host)
 {
     /// <summary>The room that a step with a long name gets in other editors.</summary>
     private const int RoomWidth = 420;

@@ -5,7 +5,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Designer;
 
 /// <summary>The rehearsal before publishing, in the demo's own cells.</summary>
-public sealed class RehearsalTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class RehearsalTests(AHost host)
 {
     [Fact]
     public async Task A_dead_end_blocks_every_way_of_publishing_until_it_is_fixed()
@@ -97,7 +98,12 @@ public sealed class RehearsalTests(AHost host) : IClassFixture<AHost>
     }
 
     [Fact, Trait("part", "ways")]
-    public Task No_shipped_procedure_has_a_dead_end_in_the_demo() => ShippedRehearsals.ShouldPassAsync(host);
+    public async Task No_shipped_procedure_has_a_dead_end_in_the_demo()
+    {
+        await using var untouched = new AHost();
+        await untouched.InitializeAsync();
+        await ShippedRehearsals.ShouldPassAsync(untouched);
+    }
 
     private static JsonObject WithWait(JsonObject drawing, bool required)
     {

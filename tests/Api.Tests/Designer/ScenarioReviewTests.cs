@@ -5,7 +5,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Designer;
 
 /// <summary>A draft breaks scenarios. The preview says how, and an update fits them to the draft.</summary>
-public sealed class ScenarioReviewTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnCases>]
+public sealed class ScenarioReviewTests(AHost host)
 {
     private const string Story = """
         { "given": { "clock": "2026-01-05" }, "steps": [

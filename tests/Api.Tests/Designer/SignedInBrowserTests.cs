@@ -5,7 +5,8 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Designer;
 
-public sealed class SignedInBrowserTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class SignedInBrowserTests(AHost host)
 {
     private string Administrator => host.UserWith("administrator");
 

@@ -5,7 +5,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Designer;
 
 /// <summary>What Elsa Studio makes of a drawing, and its pages as far as they need no browser.</summary>
-public sealed class StudioTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class StudioTests(AHost host)
 {
     [Fact]
     public async Task The_pages_of_Elsa_Studio_are_for_administrators()

@@ -8,7 +8,8 @@ using static Procedures.Api.Tests.Signing.TheOffice;
 namespace Procedures.Api.Tests.Documents;
 
 /// <summary>A sign that no font has is reported before its paper is issued.</summary>
-public sealed class MissingSignTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnBooks>]
+public sealed class MissingSignTests(AHost host)
 {
     private const string Report = "ký tự không in được";
 

@@ -238,9 +238,9 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
         );
 }
 
-public sealed class SqlitePaperNumberingTests(AHost host) : PaperNumberingTests(host), IClassFixture<AHost>;
+[Collection<WithOwnBooks>]
+public sealed class SqlitePaperNumberingTests(AHost host) : PaperNumberingTests(host);
 
 [Trait("needs", "postgres")]
-public sealed class PostgresPaperNumberingTests(APostgresHost host)
-    : PaperNumberingTests(host),
-        IClassFixture<APostgresHost>;
+[Collection<WithOwnBooksOnPostgres>]
+public sealed class PostgresPaperNumberingTests(APostgresHost host) : PaperNumberingTests(host);

@@ -218,15 +218,16 @@ public abstract class PaperRegisterTests(AHost host)
     }
 }
 
-public sealed class SqlitePaperRegisterTests(AHost host) : PaperRegisterTests(host), IClassFixture<AHost>;
+[Collection<WithOwnBooks>]
+public sealed class SqlitePaperRegisterTests(AHost host) : PaperRegisterTests(host);
 
 [Trait("needs", "postgres")]
-public sealed class PostgresPaperRegisterTests(APostgresHost host)
-    : PaperRegisterTests(host),
-        IClassFixture<APostgresHost>;
+[Collection<WithOwnBooksOnPostgres>]
+public sealed class PostgresPaperRegisterTests(APostgresHost host) : PaperRegisterTests(host);
 
 /// <summary>Numbers begin anew with each term of the committee.</summary>
-public sealed class PaperTermTests(AHost host) : IClassFixture<AHost>
+[Collection<WithChangingRegister>]
+public sealed class PaperTermTests(AHost host)
 {
     [Fact]
     public async Task A_new_term_begins_with_01_and_the_book_of_the_last_one_closes_without_a_gap()

@@ -4,27 +4,23 @@ using System.Text.Json;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Infrastructure;
 
 namespace Procedures.Api.Tests.Documents;
 
 /// <summary>A paper leaves the program as a page or a Word file, is signed, and comes back by its code and as a photo.</summary>
-public sealed class PaperWayTests(PaperWayTests.AVotedCase host) : IClassFixture<PaperWayTests.AVotedCase>
+[Collection<WithOwnCases>]
+public sealed class PaperWayTests(AHost host, SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     private const string Minutes = "cell-vote-1";
 
     /// <summary>An admission whose cell has voted; its resolution waits for the secretary.</summary>
-    public sealed class AVotedCase : AHost
-    {
-        private Task<(string Case, string Item, string UserName)>? voted;
-
-        public Task<(string Case, string Item, string UserName)> VotedAsync() => voted ??= VoteAsync();
-
-        private async Task<(string Case, string Item, string UserName)> VoteAsync()
+    private Task<(string Case, string Item, string UserName)> VotedAsync() =>
+        scenes.OnceAsync(async () =>
         {
-            var (userName, _, item) = await this.UntilAsync("cell-resolution");
+            var (userName, _, item) = await host.UntilAsync("cell-resolution");
             return (item.GetProperty("case").Text("id"), item.Text("id"), userName);
-        }
-    }
+        });
 
     private static async Task<string> LocationAsync(HttpClient client, string address)
     {
@@ -36,7 +32,7 @@ public sealed class PaperWayTests(PaperWayTests.AVotedCase host) : IClassFixture
     [Fact]
     public async Task The_code_of_a_paper_opens_its_step_after_the_sign_in()
     {
-        var (@case, item, userName) = await host.VotedAsync();
+        var (@case, item, userName) = await VotedAsync();
         (await LocationAsync(host.Anonymous, $"/q/{@case}/{Minutes}")).ShouldEndWith(
             $"/sign-in?to=%2Fq%2F{@case}%2F{Minutes}"
         );
@@ -53,7 +49,7 @@ public sealed class PaperWayTests(PaperWayTests.AVotedCase host) : IClassFixture
     [Fact]
     public async Task A_paper_is_taken_as_a_Word_file_by_who_may_read_it()
     {
-        var (@case, _, userName) = await host.VotedAsync();
+        var (@case, _, userName) = await VotedAsync();
         var answer = await (await host.AsAsync(userName)).GetAsync($"/api/cases/{@case}/papers/{Minutes}/word");
         answer.StatusCode.ShouldBe(HttpStatusCode.OK);
         (answer.Content.Headers.ContentType!.MediaType, answer.Content.Headers.ContentDisposition!.FileName).ShouldBe(
@@ -67,7 +63,7 @@ public sealed class PaperWayTests(PaperWayTests.AVotedCase host) : IClassFixture
     [Fact]
     public async Task A_paper_is_taken_as_a_PDF_file_with_its_code()
     {
-        var (@case, _, userName) = await host.VotedAsync();
+        var (@case, _, userName) = await VotedAsync();
 
         var answer = await (await host.AsAsync(userName)).GetAsync($"/api/cases/{@case}/papers/{Minutes}/pdf");
 
@@ -81,7 +77,7 @@ public sealed class PaperWayTests(PaperWayTests.AVotedCase host) : IClassFixture
     [Fact]
     public async Task The_case_file_has_every_paper_on_the_page_that_its_contents_name()
     {
-        var (@case, _, userName) = await host.VotedAsync();
+        var (@case, _, userName) = await VotedAsync();
         var client = await host.AsAsync(userName);
         var papers = (await client.GetAsync($"/api/cases/{@case}").JsonAsync()).Items("papers").ToList();
 
@@ -104,7 +100,7 @@ public sealed class PaperWayTests(PaperWayTests.AVotedCase host) : IClassFixture
     [InlineData($"papers/{Minutes}/pdf")]
     public async Task Another_cell_gets_no_PDF_file(string file)
     {
-        var (@case, _, _) = await host.VotedAsync();
+        var (@case, _, _) = await VotedAsync();
         var stranger = await host.AsAsync(host.UserWith("cell-secretary", notAt: host.Cell));
 
         await stranger.GetAsync($"/api/cases/{@case}/{file}").ProblemAsync(404, "not-found");
@@ -113,7 +109,7 @@ public sealed class PaperWayTests(PaperWayTests.AVotedCase host) : IClassFixture
     [Fact]
     public async Task A_photo_of_the_signed_sheet_lies_on_the_papers_own_line()
     {
-        var (@case, _, userName) = await host.VotedAsync();
+        var (@case, _, userName) = await VotedAsync();
         var client = await host.AsAsync(userName);
         var photo = (
             await client

@@ -9,7 +9,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Documents;
 
 /// <summary>A paper that is written at its step, as the checks and the simulator see the draft.</summary>
-public sealed class PaperWordingTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class PaperWordingTests(AHost host)
 {
     private static JsonNode Drawing(string text, string pattern = "decision") =>
         JsonNode.Parse(

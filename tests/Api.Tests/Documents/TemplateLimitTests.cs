@@ -15,7 +15,8 @@ namespace Procedures.Api.Tests.Documents;
 
 /// <summary>Templates that cannot be compiled, would print without escaping, or would never end.</summary>
 [Trait("speed", "slow")]
-public sealed class TemplateLimitTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class TemplateLimitTests(AHost host)
 {
     private const string Decision = "/api/rules/template/admission-decision";
 

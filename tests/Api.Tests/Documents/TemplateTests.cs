@@ -9,7 +9,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Documents;
 
 /// <summary>An administrator words papers and mails anew, over the same routes as every other rule.</summary>
-public sealed class TemplateTests(AnOffice office) : IClassFixture<AnOffice>
+[Collection<WithSampleOffice>]
+public sealed class TemplateTests(AnOffice office)
 {
     private const string Decision = "/api/rules/template/admission-decision",
         Morning = "/api/rules/mail/morning";

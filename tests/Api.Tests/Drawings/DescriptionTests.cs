@@ -10,7 +10,8 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Drawings;
 
 /// <summary>A procedure as a Word file and a PDF file.</summary>
-public sealed class DescriptionTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class DescriptionTests(AHost host)
 {
     private Task<HttpClient> SecretaryAsync() => host.AsAsync(host.UserWith("cell-secretary"));
 

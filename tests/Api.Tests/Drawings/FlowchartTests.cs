@@ -12,7 +12,8 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Drawings;
 
-public sealed class FlowchartTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnCases>]
+public sealed class FlowchartTests(AHost host)
 {
     private ViewContext Context =>
         host
@@ -157,7 +158,7 @@ public sealed class FlowchartTests(AHost host) : IClassFixture<AHost>
     [Fact]
     public async Task A_link_on_the_page_of_a_case_unfolds_all_but_the_secret_steps()
     {
-        var address = $"/cases/{(await host.OpenAdmissionAsync("Người xin vào Đảng 781")).Text("id")}";
+        var address = $"/cases/{(await host.OpenAdmissionAsync()).Text("id")}";
         var page = await Visitor.AtAsync(host, host.Secretary, address);
         page.Page.QuerySelector("#on-phone-readmission-check").ShouldBeNull();
 

@@ -4,7 +4,8 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>The names of the contract, one by one.</summary>
-public sealed class CaseShapeTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class CaseShapeTests(AHost host)
 {
     private static void Has(JsonElement json, params string[] names)
     {

@@ -4,7 +4,8 @@ using Procedures.Api.Tests.Designer;
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>What was typed into a case can be read by who may know it, and by nobody else.</summary>
-public sealed class ContentTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnCases>]
+public sealed class ContentTests(AHost host)
 {
     private static JsonElement[] Told(JsonElement content) =>
         [

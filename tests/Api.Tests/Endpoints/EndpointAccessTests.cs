@@ -2,7 +2,8 @@ using Microsoft.AspNetCore.Authorization;
 
 namespace Procedures.Api.Tests.Endpoints;
 
-public sealed class EndpointAccessTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class EndpointAccessTests(AHost host)
 {
     /// <summary>The framework's own, which cannot say it: the fallback policy asks for a sign-in.</summary>
     private static readonly string[] OfTheFramework = ["Fallback {**path:file}", "Blazor Opaque Redirection"];

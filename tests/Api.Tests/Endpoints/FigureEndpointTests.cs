@@ -4,7 +4,8 @@ using Procedures.Api.Tests.Designer;
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>The figures and a leader's first page in the demo province, over HTTP.</summary>
-public sealed class FigureEndpointTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class FigureEndpointTests(AHost host)
 {
     private const string Officer = "tochuc.xa01";
 

@@ -1,7 +1,8 @@
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>The forms of the level above over HTTP: who sees which, who locks them, and what is said to who may not.</summary>
-public sealed class FormEndpointTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class FormEndpointTests(AHost host)
 {
     [Fact]
     public async Task Each_sees_the_forms_of_his_own_organisation_and_below_and_who_keeps_no_members_locks_nothing()

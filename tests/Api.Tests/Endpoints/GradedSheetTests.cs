@@ -8,22 +8,8 @@ namespace Procedures.Api.Tests.Endpoints;
 /// <summary>A host that knows <see cref="SmallRating"/> and its rules.</summary>
 public sealed class ARatingHost : AHost
 {
-    private readonly TemporaryFolder workflows = new();
-
-    protected override IReadOnlyDictionary<string, string?> Settings
-    {
-        get
-        {
-            SmallRating.AddToAsync(workflows).GetAwaiter().GetResult();
-            return new Dictionary<string, string?> { ["Workflows"] = workflows.Path };
-        }
-    }
-
-    public override async ValueTask DisposeAsync()
-    {
-        await base.DisposeAsync();
-        workflows.Dispose();
-    }
+    protected override IReadOnlyDictionary<string, string?> Settings =>
+        new Dictionary<string, string?> { ["Workflows"] = SmallRating.Folder };
 }
 
 /// <summary>A cell rates its people at one sitting, on one sheet: points, ballots with several grades, and the list that decides with its quota.</summary>

@@ -265,7 +265,9 @@ public abstract partial class InboxTests(AHost host)
     }
 }
 
-public sealed class SqliteInboxTests(AHost host) : InboxTests(host), IClassFixture<AHost>;
+[Collection<WithOwnBooks>]
+public sealed class SqliteInboxTests(AHost host) : InboxTests(host);
 
 [Trait("needs", "postgres")]
-public sealed class PostgresInboxTests(APostgresHost host) : InboxTests(host), IClassFixture<APostgresHost>;
+[Collection<WithOwnBooksOnPostgres>]
+public sealed class PostgresInboxTests(APostgresHost host) : InboxTests(host);

@@ -1,7 +1,8 @@
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>Withdrawals, moves and events ask for what was drawn for them, and take it.</summary>
-public sealed class InterruptTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnCases>]
+public sealed class InterruptTests(AHost host)
 {
     [Fact]
     public async Task A_withdrawal_says_what_it_asks_for_refuses_what_does_not_fit_and_takes_what_does()

@@ -3,7 +3,8 @@ using System.Text.Json;
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>A vote stands on the base that was counted; who reads it is told when the register has come to say otherwise.</summary>
-public sealed class LateBaseTests(AHost host) : IClassFixture<AHost>
+[Collection<WithChangingRegister>]
+public sealed class LateBaseTests(AHost host)
 {
     [Fact]
     public async Task A_departure_that_is_typed_after_the_meeting_is_told_beside_the_vote_and_changes_nothing_of_it()

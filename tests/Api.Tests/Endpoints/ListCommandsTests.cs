@@ -108,6 +108,30 @@ public sealed class ListCommandsTests(ACountedHost host) : IClassFixture<ACounte
     }
 
     [Fact]
+    public async Task A_page_of_deadlines()
+    {
+        var queries = host.Host.Get<CaseQueries>();
+        async Task<(int Rows, int Cases, int Commands)> ListAsync(int size)
+        {
+            var (page, commands) = await host.Counted.OfAsync(() =>
+                queries.DeadlinesAsync(host.Secretary, new DeadlineQuery(Size: size), Language.Vietnamese)
+            );
+            page.Items.ShouldAllBe(row => row.Case.Number.Length > 0 && row.Deadline.Explanation.Length > 0);
+            return (page.Items.Count, page.Items.Select(row => row.Case.Id).Distinct().Count(), commands);
+        }
+        await ListAsync(50);
+        var one = await ListAsync(1);
+        var many = await ListAsync(50);
+        one.Rows.ShouldBe(1);
+        many.Rows.ShouldBeGreaterThan(
+            1,
+            "the demo begins with a recognition open for each probationer whose time is near"
+        );
+        many.Cases.ShouldBeGreaterThan(3);
+        many.Commands.ShouldBe(one.Commands);
+    }
+
+    [Fact]
     public async Task A_page_of_cases()
     {
         var province = host.Holding(Roles.ProvincialOrganisationOfficer, DemoProvince.Province);

@@ -5,7 +5,8 @@ using Procedures.Api.Tests.Timers;
 
 namespace Procedures.Api.Tests.Endpoints;
 
-public sealed class LongRemarkTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnCases>]
+public sealed class LongRemarkTests(AHost host)
 {
     private const string Limit = "10.000 ký tự";
     private static readonly string Longest = new('a', 10_000);

@@ -5,7 +5,8 @@ using Procedures.Api.Tests.Designer;
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>Sheets with hundreds of rows: typed once for all, sent whole, and written together.</summary>
-public sealed class LongSheetTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnCases>]
+public sealed class LongSheetTests(AHost host)
 {
     private const int Fields = 15;
 

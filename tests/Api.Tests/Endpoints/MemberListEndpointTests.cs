@@ -1,7 +1,8 @@
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>The list of members as a workbook, over HTTP.</summary>
-public sealed class MemberListEndpointTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class MemberListEndpointTests(AHost host)
 {
     [Fact]
     public async Task A_secretary_takes_his_cell_nobody_takes_what_he_may_not_and_many_people_need_a_purpose()

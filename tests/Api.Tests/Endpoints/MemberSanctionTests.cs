@@ -9,7 +9,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>Who reads of a sanction on a member's page: for everybody else the page is as if there had never been one.</summary>
-public sealed class MemberSanctionTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class MemberSanctionTests(AHost host)
 {
     [Fact]
     public async Task One_in_force_is_read_by_the_secretary_and_the_committee_one_that_has_lapsed_by_the_inspection_commission_alone()

@@ -4,7 +4,8 @@ using Procedures.Api.Tests.Designer;
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>Whom a case is opened about: when he was born, and whether somebody of his name and birthday is he.</summary>
-public sealed class OpeningTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnCases>]
+public sealed class OpeningTests(AHost host)
 {
     [Theory]
     [InlineData("31/2/1998", "Ngày sinh: ngày 31/02/1998 không có trong lịch.")]

@@ -94,7 +94,9 @@ public abstract class ProposalTests(AHost host)
     }
 }
 
-public sealed class SqliteProposalTests(AHost host) : ProposalTests(host), IClassFixture<AHost>;
+[Collection<WithOwnBooks>]
+public sealed class SqliteProposalTests(AHost host) : ProposalTests(host);
 
 [Trait("needs", "postgres")]
-public sealed class PostgresProposalTests(APostgresHost host) : ProposalTests(host), IClassFixture<APostgresHost>;
+[Collection<WithOwnBooksOnPostgres>]
+public sealed class PostgresProposalTests(APostgresHost host) : ProposalTests(host);

@@ -5,7 +5,8 @@ using Procedures.Api.Tests.Designer;
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>A member's page tells how he was rated: what he said of himself, the votes, the decision, and what a complaint changed.</summary>
-public sealed class RatingStoryTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class RatingStoryTests(AHost host)
 {
     [Fact]
     public async Task A_complaint_changes_the_grade_and_the_page_of_the_member_says_how()

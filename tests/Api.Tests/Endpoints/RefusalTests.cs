@@ -4,7 +4,8 @@ using System.Text.Json;
 
 namespace Procedures.Api.Tests.Endpoints;
 
-public sealed class RefusalTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnCases>]
+public sealed class RefusalTests(AHost host)
 {
     private async Task<(HttpClient Client, JsonElement Item)> IntakeAsync()
     {
@@ -165,7 +166,7 @@ public sealed class RefusalTests(AHost host) : IClassFixture<AHost>
     public async Task What_nobody_types_into_is_shown_whatever_was_typed_beside_it()
     {
         var client = await host.AsAsync(host.Secretary);
-        var item = (await client.GetAsync("/api/work-items?box=mine").JsonAsync())
+        var item = (await client.GetAsync("/api/work-items?box=mine&step=recognition/open-recognition").JsonAsync())
             .Items()
             .First(each => each.GetProperty("step").Text("id") == "open-recognition")
             .Text("id");

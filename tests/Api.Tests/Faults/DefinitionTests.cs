@@ -9,7 +9,8 @@ using Procedures.Api.Tests.Storage;
 namespace Procedures.Api.Tests.Faults;
 
 /// <summary>A drawing that cannot run is not published, nothing can be started with it, and it says why.</summary>
-public sealed class DefinitionTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class DefinitionTests(AHost host)
 {
     private static readonly string Another = LeaveProcedure
         .Json.Replace("\"leave-1\"", "\"broken-1\"", StringComparison.Ordinal)

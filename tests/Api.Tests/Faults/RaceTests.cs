@@ -9,7 +9,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Faults;
 
 /// <summary>Two who act at once, one who clicks twice, a tab left open since yesterday.</summary>
-public sealed class RaceTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnCases>]
+public sealed class RaceTests(AHost host)
 {
     private readonly Officials officials = new(host.Anonymous);
 

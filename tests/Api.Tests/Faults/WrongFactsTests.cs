@@ -4,7 +4,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Faults;
 
 /// <summary>What cannot be true is refused at its field, in a sentence, and what was typed is kept.</summary>
-public sealed class WrongFactsTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnCases>]
+public sealed class WrongFactsTests(AHost host)
 {
     private readonly Officials officials = new(host.Anonymous);
 

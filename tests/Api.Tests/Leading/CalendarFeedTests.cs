@@ -8,12 +8,12 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Leading;
 
-public sealed class SqliteCalendarFeedTests(LivedInHost host) : CalendarFeedTests(host), IClassFixture<LivedInHost>;
+[Collection<WithLivedInDemo>]
+public sealed class SqliteCalendarFeedTests(LivedInHost host) : CalendarFeedTests(host);
 
 [Trait("needs", "postgres")]
-public sealed class PostgresCalendarFeedTests(LivedInPostgresHost host)
-    : CalendarFeedTests(host),
-        IClassFixture<LivedInPostgresHost>;
+[Collection<WithLivedInDemoOnPostgres>]
+public sealed class PostgresCalendarFeedTests(LivedInPostgresHost host) : CalendarFeedTests(host);
 
 public abstract class CalendarFeedTests(AHost host)
 {

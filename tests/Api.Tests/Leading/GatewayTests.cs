@@ -3,6 +3,7 @@ using Procedures.Api.Application.Mailing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Timers;
 using Procedures.Tests;
 
@@ -10,10 +11,8 @@ namespace Procedures.Api.Tests.Leading;
 
 /// <summary>The cell's secretary has a phone and no mail address. His first reminder is due on 30-1-2026.</summary>
 [Trait("speed", "slow")]
-public sealed class GatewayTests(PostgresServer postgres)
+public sealed class GatewayTests(PostgresServer postgres, SharedScenes scenes) : IClassFixture<SharedScenes>
 {
-    private readonly int port = Repository.FreePort();
-
     [Fact]
     public Task A_message_is_signed_says_only_a_count_and_a_day_and_leaves_once() => SendsOnceAsync(null);
 
@@ -23,7 +22,8 @@ public sealed class GatewayTests(PostgresServer postgres)
     [Fact]
     public async Task A_gateway_that_was_away_for_a_week_gets_only_the_latest_message()
     {
-        await using var host = await StartAsync();
+        var port = Repository.FreePort();
+        await using var host = await StartAsync(port);
         (await SendAsync(host)).ShouldBe(("queued", 0));
         await host.MoveToAsync("2026-02-06T08:00");
         await using var gateway = await GatewayPeer.StartAsync(port);
@@ -38,36 +38,44 @@ public sealed class GatewayTests(PostgresServer postgres)
     }
 
     [Theory]
-    [InlineData("429 120", 120, 0)]
-    [InlineData("307 120", 120, 0)]
-    [InlineData("500", 60, 1)]
-    [InlineData("slow", 60, 1)]
+    [InlineData("429 120", "307 120", 120, 0)]
+    [InlineData("500", "slow", 60, 1)]
     public async Task A_message_that_is_not_taken_comes_again_after_a_pause_with_the_same_id(
-        string answer,
+        string firstAnswer,
+        string secondAnswer,
         int pause,
         int countedTries
     )
     {
-        await using var gateway = await GatewayPeer.StartAsync(port);
-        await using var host = await StartAsync();
-        await gateway.AnswerAsync(answer);
-        (await SendAsync(host)).ShouldBe(("queued", countedTries));
-        await gateway.AnswerAsync("204");
+        var gateway = await SharedGatewayAsync();
+        await using var host = await StartAsync(gateway.Port);
+        await ComesAgainAsync(firstAnswer);
+        // the second reminder brings another message
+        await host.MoveToAsync("2026-02-06T08:00");
+        await ComesAgainAsync(secondAnswer);
 
-        (await SendAsync(host, afterSeconds: pause - 1)).State.ShouldBe("queued");
-        (await SendAsync(host, afterSeconds: 2)).State.ShouldBe("accepted");
+        async Task ComesAgainAsync(string answer)
+        {
+            await gateway.ResetAsync();
+            await gateway.AnswerAsync(answer);
+            (await SendAsync(host)).ShouldBe(("queued", countedTries), answer);
+            await gateway.AnswerAsync("204");
 
-        (await gateway.RequestsAsync(2))
-            .CountBy(request => request.Text("id"))
-            .ShouldHaveSingleItem()
-            .Value.ShouldBe(2);
+            (await SendAsync(host, afterSeconds: pause - 1)).State.ShouldBe("queued", answer);
+            (await SendAsync(host, afterSeconds: 2)).State.ShouldBe("accepted", answer);
+
+            (await gateway.RequestsAsync(2))
+                .CountBy(request => request.Text("id"))
+                .ShouldHaveSingleItem(answer)
+                .Value.ShouldBe(2, answer);
+        }
     }
 
     [Fact]
     public async Task A_number_that_the_gateway_refuses_fails()
     {
-        await using var gateway = await GatewayPeer.StartAsync(port);
-        await using var host = await StartAsync();
+        var gateway = await SharedGatewayAsync();
+        await using var host = await StartAsync(gateway.Port);
         await gateway.AnswerAsync("422");
 
         (await SendAsync(host)).ShouldBe(("bounced", 1));
@@ -107,8 +115,8 @@ public sealed class GatewayTests(PostgresServer postgres)
 
     private async Task SendsOnceAsync(string? database)
     {
-        await using var gateway = await GatewayPeer.StartAsync(port);
-        await using var host = await StartAsync(database);
+        var gateway = await SharedGatewayAsync();
+        await using var host = await StartAsync(gateway.Port, database);
 
         await Task.WhenAll(SendAsync(host), SendAsync(host));
 
@@ -122,7 +130,14 @@ public sealed class GatewayTests(PostgresServer postgres)
             );
     }
 
-    private async Task<TimersHost> StartAsync(string? database = null)
+    private async Task<GatewayPeer> SharedGatewayAsync()
+    {
+        var gateway = await scenes.OnceAsync(() => GatewayPeer.StartAsync(Repository.FreePort()));
+        await gateway.ResetAsync();
+        return gateway;
+    }
+
+    private static async Task<TimersHost> StartAsync(int port, string? database = null)
     {
         // the gateway refuses a signature that is not of its own time
         var host = await TimersHost.StartAsync(

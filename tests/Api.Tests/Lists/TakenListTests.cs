@@ -10,7 +10,8 @@ using Procedures.Organisations;
 namespace Procedures.Api.Tests.Lists;
 
 /// <summary>Every list as a workbook, over HTTP and from its page.</summary>
-public sealed class TakenListTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class TakenListTests(AHost host)
 {
     /// <summary>Members and papers are given out by who keeps their books; there is no campaign here.</summary>
     private static readonly string[] NotHis = ["members", "papers", "campaign", "campaign-cases"];

@@ -3,16 +3,20 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Records;
 
 namespace Procedures.Api.Tests.Meetings;
 
-/// <summary>The main cell chooses its topic on 5-1-2026 and deals with it in the regular meeting of January.</summary>
-public sealed class CombinedMeetingTests(AHost host) : IClassFixture<AHost>
+/// <summary>A cell chooses its topic on 5-1-2026 and deals with it in the regular meeting of January.</summary>
+[Collection<WithShippedProcedures>]
+public sealed class CombinedMeetingTests(AHost host)
 {
+    private static readonly string Secretary = TheRecords.SecretaryOf(24);
+
     [Fact]
     public async Task A_thematic_meeting_is_held_with_a_tick_and_an_answer_on_the_regular_one()
     {
-        var secretary = await host.AsAsync(host.Secretary);
+        var secretary = await host.AsAsync(Secretary);
         var quarter = await CaseAsync(secretary, "thematic-meeting");
         var choose = await ItemAsync(secretary, quarter);
         var writer = choose
@@ -39,7 +43,7 @@ public sealed class CombinedMeetingTests(AHost host) : IClassFixture<AHost>
         line.Text("item").ShouldStartWith("Sinh hoạt chuyên đề: ");
         line.GetProperty("asks").Text("id").ShouldBe("actions");
         var page = WebUtility.HtmlDecode(
-            await (await PortalSession.SignInAsync(host, host.Secretary)).GetAsync($"/work-items/{regular.Text("id")}")
+            await (await PortalSession.SignInAsync(host, Secretary)).GetAsync($"/work-items/{regular.Text("id")}")
         );
         page.ShouldContain(line.Text("item"));
         page.ShouldContain("Việc sẽ làm theo chuyên đề");

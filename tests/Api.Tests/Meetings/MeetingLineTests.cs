@@ -7,7 +7,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Meetings;
 
 /// <summary>On 5-1-2026 a member of the main cell leaves for a neighbouring one, and the meeting of January is still to be entered.</summary>
-public sealed class MeetingLineTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class MeetingLineTests(AHost host)
 {
     private const int Member = 18,
         Neighbour = 6;

@@ -1,16 +1,20 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Records;
 
 namespace Procedures.Api.Tests.Meetings;
 
-/// <summary>The January meeting of the main cell, entered on 5-1-2026.</summary>
-public sealed class MeetingSheetTests(AHost host) : IClassFixture<AHost>
+/// <summary>The January meeting of a cell, entered on 5-1-2026.</summary>
+[Collection<WithShippedProcedures>]
+public sealed class MeetingSheetTests(AHost host)
 {
+    private static readonly string Secretary = TheRecords.SecretaryOf(25);
+
     [Fact]
     public async Task A_meeting_is_entered_once_by_whoever_is_first_and_counts_in_the_figures()
     {
-        var secretary = await host.AsAsync(host.Secretary);
+        var secretary = await host.AsAsync(Secretary);
         var january = (await secretary.GetAsync("/api/cases?procedure=cell-meeting").JsonAsync()).Items().Single();
         var opened = await secretary.GetAsync($"/api/cases/{january.Text("id")}").JsonAsync();
         (await FiguresAsync(secretary)).GetProperty("held").GetProperty("part").GetInt32().ShouldBe(0);

@@ -5,16 +5,20 @@ using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Records;
 
 namespace Procedures.Api.Tests.Meetings;
 
 /// <summary>The topic of the quarter is ticked on the agenda of January's meeting, without the answer that it asks for.</summary>
-public sealed class UnrecordedLineTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class UnrecordedLineTests(AHost host)
 {
+    private static readonly string Secretary = TheRecords.SecretaryOf(30);
+
     [Fact]
     public async Task A_line_that_cannot_be_recorded_with_its_meeting_is_reported_and_stays_open()
     {
-        var secretary = await host.AsAsync(host.Secretary);
+        var secretary = await host.AsAsync(Secretary);
         var choose = await FirstItemAsync(secretary, "thematic-meeting");
         var writer = choose
             .GetProperty("form")
@@ -60,7 +64,7 @@ public sealed class UnrecordedLineTests(AHost host) : IClassFixture<AHost>
         (await FirstItemAsync(secretary, "thematic-meeting")).Text("id").ShouldBe(line.Text("id"));
 
         WorkItemKey.TryParse(line.Text("id"), out var key).ShouldBeTrue();
-        var browser = await PortalSession.SignInAsync(host, host.Secretary);
+        var browser = await PortalSession.SignInAsync(host, Secretary);
         var page = WebUtility.HtmlDecode(
             await browser.GetAsync(
                 $"/cases/{answer.GetProperty("case").Text("id")}?done=completed&unrecorded={PickedItems.Write([key])}"

@@ -10,7 +10,8 @@ namespace Procedures.Api.Tests.Operation;
 
 /// <summary>What whoever keeps the server sees from outside: whether a host can work, how much it does, who asks it.</summary>
 [Trait("speed", "slow")]
-public sealed class WatchingTests
+[Collection<WithShippedProcedures>]
+public sealed class WatchingTests(AHost host)
 {
     private const string Key = "a key of this test",
         Applicant = "Người xin vào Đảng Qxw";
@@ -44,12 +45,8 @@ public sealed class WatchingTests
     }
 
     [Fact]
-    public async Task Numbers_are_not_there_until_somebody_asks_for_them()
-    {
-        await using var app = await AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true" });
-        using var http = app.Client();
-        (await http.GetAsync("/metrics")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
-    }
+    public async Task Numbers_are_not_there_until_somebody_asks_for_them() =>
+        (await host.Anonymous.GetAsync("/metrics")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
 
     [Fact, Trait("part", "operation")]
     public async Task A_collector_is_sent_numbers_and_traces_without_addresses_and_names()

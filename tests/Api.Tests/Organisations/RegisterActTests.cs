@@ -17,10 +17,9 @@ using Procedures.Organisations;
 namespace Procedures.Api.Tests.Organisations;
 
 /// <summary>Organisations and members edited by hand over the real host.</summary>
-public sealed class RegisterActTests(RegisterActTests.Host host) : IClassFixture<RegisterActTests.Host>
+[Collection<WithChangingRegister>]
+public sealed class RegisterActTests(AHost host)
 {
-    public sealed class Host : AHost;
-
     private Task<HttpClient> OfficerAsync() => host.AsAsync(host.UserWith("provincial-organisation-officer"));
 
     private static object Somebody(string name, int cell, string born = "25/09/1961") =>

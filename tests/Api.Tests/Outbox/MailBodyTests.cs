@@ -3,11 +3,13 @@ using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Timers;
+using Procedures.Running;
 
 namespace Procedures.Api.Tests.Mail;
 
-public class MailBodyTests
+public class MailBodyTests(SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     private const string Start = "2026-02-13T08:00";
     private static readonly DateOnly ReceivedOn = new(2026, 2, 13);
@@ -15,7 +17,7 @@ public class MailBodyTests
     [Fact]
     public async Task A_late_statutory_deadline_tells_those_above_what_whose_how_late_why_and_what_to_do()
     {
-        var (handler, above, @case) = await LateAsync(SmallProcedures.Ceremony);
+        var (handler, above, @case) = (await MailsAsync()).Late;
         var text = above.Text;
         foreach (
             var said in new[]
@@ -44,7 +46,7 @@ public class MailBodyTests
     [Fact]
     public async Task Html_and_plain_text_say_the_same_and_ask_nothing_of_the_mail_program()
     {
-        var (handler, above, _) = await LateAsync(SmallProcedures.Ceremony);
+        var (handler, above, _) = (await MailsAsync()).Late;
         foreach (var mail in new[] { handler, above })
         {
             var page = new HtmlParser().ParseDocument(mail.Html!);
@@ -65,7 +67,7 @@ public class MailBodyTests
     [Fact]
     public async Task A_need_to_know_step_is_a_number_and_a_day_and_nothing_else()
     {
-        var (handler, above, _) = await LateAsync(SmallProcedures.SecretCeremony);
+        var (handler, above, _) = (await MailsAsync()).SecretLate;
         handler.Subject.ShouldBe("Quá hạn 1 ngày làm việc: Bước nội bộ (TM 2026/0001)");
         foreach (var mail in new[] { handler, above })
         foreach (var secret in new[] { "Lễ kết nạp", "Người xin vào Đảng 014", "quá hạn phải có văn bản" })
@@ -75,23 +77,36 @@ public class MailBodyTests
     [Fact]
     public async Task A_notice_says_its_text_and_leads_to_the_case()
     {
-        await using var host = await TimersHost.StartAsync(Start);
-        var @case = await host.ReceivedAsync(ReceivedOn, "<b>Người</b> & xin 015");
-        var mail = await ReadAsync(host, (await host.EnvelopesAsync())[0]);
-        mail.Subject.ShouldBe("Chi bộ đã nhận quyết định – TL 2026/0001");
+        var (mail, @case) = (await MailsAsync()).Notice;
+        mail.Subject.ShouldBe("Chi bộ đã nhận quyết định – TL 2026/0002");
         mail.Text.ShouldContain("Chi bộ đã nhận quyết định kết nạp <b>Người</b> & xin 015 ngày 13/02/2026.");
         mail.Html!.ShouldNotContain("<b>");
-        mail.Text.ShouldContain($"Mở hồ sơ: https://quytrinh.example/cases/{@case.Id}");
+        mail.Text.ShouldContain($"Mở hồ sơ: https://quytrinh.example/cases/{@case}");
         mail.Text.ShouldContain("đề nghị không trả lời thư này");
     }
 
-    private static async Task<(RenderedMail Handler, RenderedMail Above, string Case)> LateAsync(string procedure)
+    private sealed record LateMails(RenderedMail Handler, RenderedMail Above, CaseId Case);
+
+    private sealed record Mails(LateMails Late, LateMails SecretLate, (RenderedMail Mail, CaseId Case) Notice);
+
+    private Task<Mails> MailsAsync() => scenes.OnceAsync(WriteMailsAsync);
+
+    private static async Task<Mails> WriteMailsAsync()
     {
         await using var host = await TimersHost.StartAsync(Start);
-        var @case = await host.ReceivedAsync(ReceivedOn, procedure: procedure);
+        var ordinary = await host.ReceivedAsync(ReceivedOn);
+        var secret = await host.ReceivedAsync(ReceivedOn, procedure: SmallProcedures.SecretCeremony);
+        var withMarkup = await host.ReceivedAsync(ReceivedOn, "<b>Người</b> & xin 015");
+        var notice = await ReadAsync(host, (await host.EnvelopesAsync()).First(mail => mail.Case == withMarkup.Id));
         await host.MoveToAsync("2026-04-06T08:00");
-        var late = (await host.EnvelopesAsync()).Where(mail => mail.Kind == MailKinds.Reminder).TakeLast(2).ToArray();
-        return (await ReadAsync(host, late[0]), await ReadAsync(host, late[1]), @case.Id.ToString());
+        var reminders = (await host.EnvelopesAsync()).Where(mail => mail.Kind == MailKinds.Reminder).ToArray();
+        return new(await LateAsync(ordinary.Id), await LateAsync(secret.Id), (notice, withMarkup.Id));
+
+        async Task<LateMails> LateAsync(CaseId @case)
+        {
+            var last = reminders.Where(mail => mail.Case == @case).TakeLast(2).ToArray();
+            return new(await ReadAsync(host, last[0]), await ReadAsync(host, last[1]), @case);
+        }
     }
 
     /// <summary>As it stands in the outbox before a morning's mail tells it.</summary>

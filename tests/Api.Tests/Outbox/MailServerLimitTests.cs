@@ -54,27 +54,36 @@ public sealed class MailServerLimitTests(ITestOutputHelper log) : IAsyncLifetime
         took.Days.ShouldBe(4, "which is longer than a refused mail is tried");
     }
 
-    [Theory]
-    [InlineData("content", "554 5.2.0 SubmissionQuotaExceededException")]
-    [InlineData("recipient", QuotaSpent)]
-    [InlineData("sender", "550 Not from this address")]
-    [InlineData("recipient", "553 5.7.1 Sender address rejected")]
-    [InlineData("content", TooFast)]
-    public async Task A_fault_of_the_server_is_noted_and_all_mails_wait_until_it_is_gone(string at, string reply)
+    [Fact]
+    public async Task A_fault_of_the_server_is_noted_and_all_mails_wait_until_it_is_gone()
     {
-        await StartAsync(mails: 10);
-        await server.RefuseAllAsync(at, reply);
+        (string At, string Reply)[] faults =
+        [
+            ("content", "554 5.2.0 SubmissionQuotaExceededException"),
+            ("recipient", QuotaSpent),
+            ("sender", "550 Not from this address"),
+            ("recipient", "553 5.7.1 Sender address rejected"),
+            ("content", TooFast),
+        ];
+        await StartAsync(mails: 0);
+        foreach (var (round, (at, reply)) in faults.Index())
+        {
+            await host.QueueAsync(await host.ReceivedAsync(host.Clock.Today, $"Người xin vào Đảng 10{round}"), 10);
+            await server.RefuseAllAsync(at, reply);
+            var connectionsBefore = server.Connections;
 
-        (await host.Sender.SendDueAsync()).ShouldBe(new OutboxRun(0, 0, Waiting: 10, Failed: 0));
-        (await host.Sender.SendDueAsync()).ShouldBe(OutboxRun.Nothing);
-        (await FaultAsync()).ShouldBe(reply);
-        (await MostAttemptsAsync()).ShouldBe(0);
+            (await host.Sender.SendDueAsync()).ShouldBe(new OutboxRun(0, 0, Waiting: 10, Failed: 0), reply);
+            (await host.Sender.SendDueAsync()).ShouldBe(OutboxRun.Nothing, reply);
+            (await FaultAsync()).ShouldBe(reply);
+            var waiting = (await host.EnvelopesAsync()).Where(mail => mail.State == "queued");
+            waiting.Max(mail => mail.Attempts).ShouldBe(0, reply);
 
-        await server.TakeAllAsync();
-        server.Connections.ShouldBe(1);
-        await SendAllAsync(every: Minute);
-        await EachArrivedOnceAsync(10);
-        (await FaultAsync()).ShouldBeNull();
+            await server.TakeAllAsync();
+            server.Connections.ShouldBe(connectionsBefore + 1, reply);
+            await SendAllAsync(every: Minute);
+            await EachArrivedOnceAsync(10 * (round + 1));
+            (await FaultAsync()).ShouldBeNull(reply);
+        }
     }
 
     [Fact]

@@ -6,7 +6,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Own;
 
 /// <summary>Posts and competence as an administrator keeps them: by forms, at once wherever they are chosen, from a day on.</summary>
-public sealed class OwnPostTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class OwnPostTests(AHost host)
 {
     private static object Entered(object? typed, string from = "2026-01-05") =>
         new

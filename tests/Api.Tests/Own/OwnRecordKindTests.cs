@@ -167,9 +167,9 @@ public abstract class OwnRecordKindTests(AHost host)
     }
 }
 
-public sealed class OwnRecordKindOnSqliteTests(AHost host) : OwnRecordKindTests(host), IClassFixture<AHost>;
+[Collection<WithOwnBooks>]
+public sealed class OwnRecordKindOnSqliteTests(AHost host) : OwnRecordKindTests(host);
 
 [Trait("needs", "postgres")]
-public sealed class OwnRecordKindOnPostgresTests(APostgresHost host)
-    : OwnRecordKindTests(host),
-        IClassFixture<APostgresHost>;
+[Collection<WithOwnBooksOnPostgres>]
+public sealed class OwnRecordKindOnPostgresTests(APostgresHost host) : OwnRecordKindTests(host);

@@ -6,7 +6,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Own;
 
 /// <summary>On 5-1-2026 the text in force is 294-QĐ/TW, from 1-7-2025. Some values still rest on 232-QĐ/TW.</summary>
-public sealed class RuleReviewTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnBooks>]
+public sealed class RuleReviewTests(AHost host)
 {
     private const string Reviews = "/api/rules/reviews";
     private const string InForce = "294-QĐ/TW, 26-5-2025";

@@ -7,7 +7,8 @@ using static Procedures.Api.Tests.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Portal;
 
-public sealed class FirstPageTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class FirstPageTests(AHost host)
 {
     [Theory]
     [InlineData("bithu.thon1", "/my-cell", "Chi bộ, Việc của tôi, Báo việc, Đảng viên")]

@@ -5,7 +5,8 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Portal;
 
-public sealed partial class GuideTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed partial class GuideTests(AHost host)
 {
     [Fact]
     public void Every_name_that_the_guide_quotes_begins_a_text_of_a_page_or_a_drawing()

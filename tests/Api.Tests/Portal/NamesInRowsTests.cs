@@ -5,7 +5,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Portal;
 
 /// <summary>On 5-1-2026 an officer of the commune draws up a new cell.</summary>
-public sealed class NamesInRowsTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class NamesInRowsTests(AHost host)
 {
     [Fact]
     public async Task Whoever_was_looked_up_for_a_row_stands_there_by_name_and_nobody_else_is_told()

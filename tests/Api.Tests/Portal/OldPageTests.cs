@@ -7,7 +7,8 @@ using Procedures.Api.Tests.Records;
 namespace Procedures.Api.Tests.Portal;
 
 /// <summary>Pages that were opened before somebody signed in, signed in anew or sent their form, and are used after it.</summary>
-public sealed class OldPageTests(AHost host) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class OldPageTests(AHost host)
 {
     private const string Clerk = "vanthu.trungtam";
     private const string Hold = "/papers/hold?organisation=3&series=QĐ/ĐU";

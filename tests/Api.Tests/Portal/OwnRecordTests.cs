@@ -5,7 +5,8 @@ using Procedures.Api.Tests.Records;
 namespace Procedures.Api.Tests.Portal;
 
 /// <summary>A member who has an account and no post.</summary>
-public sealed class OwnRecordTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class OwnRecordTests(AHost host)
 {
     private const string User = "giupdo.thon1";
     private const int Person = 4;

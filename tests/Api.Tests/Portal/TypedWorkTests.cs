@@ -6,7 +6,8 @@ using Procedures.Api.Tests.Endpoints;
 namespace Procedures.Api.Tests.Portal;
 
 /// <summary>What is typed into a step is kept: while typing, over an error, beside a second window, when somebody else has signed in.</summary>
-public sealed partial class TypedWorkTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnCases>]
+public sealed partial class TypedWorkTests(AHost host)
 {
     private static readonly string Letter = "NQ-PC";
 

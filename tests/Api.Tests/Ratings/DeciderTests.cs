@@ -6,10 +6,12 @@ using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Campaigns;
+using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -17,40 +19,19 @@ using Procedures.Running;
 namespace Procedures.Api.Tests.Ratings;
 
 /// <summary>Who manages a leader's post decides on him: the commune, or the province where the register says so.</summary>
-public sealed class DeciderTests
+public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScenes>
 {
+    private static readonly MemberRecord LeaderOfCommune = TheRatingOf2026.MembersOf(DemoProvince.MainCell)[10];
+    private static readonly MemberRecord LeaderOfProvince = TheRatingOf2026.MembersOf(DemoProvince.MainCell)[11];
+
     [Theory, InlineData(false), InlineData(true)]
     public async Task The_officer_of_who_decides_starts_the_case_and_steers_it_while_others_work_on_it(
         bool managedAbove
     )
     {
-        var (cell, since) = (DemoProvince.MainCell, new DateOnly(2025, 7, 1));
-        var leader = TheRatingOf2026.MembersOf(cell)[10];
-        await using var host = await TimersHost.StartAsync("2026-12-10T08:00", register: seed =>
-            seed with
-            {
-                Positions =
-                [
-                    .. seed.Positions,
-                    new Position(900_000, leader.Id, leader.Name, cell, Roles.OrganisationHead, since),
-                ],
-                MemberRecords = managedAbove
-                    ?
-                    [
-                        (
-                            leader,
-                            new(
-                                0,
-                                RecordKinds.PostManagement,
-                                since,
-                                null,
-                                JsonSerializer.SerializeToElement(new { by = "Tỉnh ủy" })
-                            )
-                        ),
-                    ]
-                    : [],
-            }
-        );
+        var cell = DemoProvince.MainCell;
+        var leader = managedAbove ? LeaderOfProvince : LeaderOfCommune;
+        var host = await HostAsync(WithLeaders, nameof(WithLeaders));
         var (commune, province) = (
             TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune),
             TimersHost.As(Roles.ProvincialOrganisationOfficer, DemoProvince.Province)
@@ -123,18 +104,9 @@ public sealed class DeciderTests
     {
         foreach (var vacant in (bool[])[false, true])
         {
-            await using var host = await TimersHost.StartAsync("2026-12-10T08:00", register: seed =>
-                seed with
-                {
-                    Positions =
-                    [
-                        .. seed.Positions.Where(post =>
-                            !vacant
-                            || (post.Role, post.Organisation) != (Roles.OrganisationOfficer, DemoProvince.Commune)
-                        ),
-                    ],
-                }
-            );
+            var host = vacant
+                ? await HostAsync(WithoutOfficer, nameof(WithoutOfficer))
+                : await HostAsync(WithLeaders, nameof(WithLeaders));
             var head = Viewer.Of(
                 "",
                 TimersHost.As(Roles.OrganisationHead, DemoProvince.Commune).Person!.Value,
@@ -151,5 +123,28 @@ public sealed class DeciderTests
                 .Contains(DemoProvince.MainCell)
                 .ShouldBe(vacant);
         }
+    }
+
+    private Task<TimersHost> HostAsync(Func<RegisterSeed, RegisterSeed> register, string name) =>
+        scenes.OnceAsync(() => TimersHost.StartAsync("2026-12-10T08:00", register: register), name);
+
+    private static RegisterSeed WithLeaders(RegisterSeed seed)
+    {
+        var since = new DateOnly(2025, 7, 1);
+        var byProvince = JsonSerializer.SerializeToElement(new { by = "Tỉnh ủy" });
+        return seed with
+        {
+            Positions = [.. seed.Positions, PostOf(LeaderOfCommune, 900_000), PostOf(LeaderOfProvince, 900_001)],
+            MemberRecords = [(LeaderOfProvince, new(0, RecordKinds.PostManagement, since, null, byProvince))],
+        };
+
+        Position PostOf(MemberRecord leader, int id) =>
+            new(id, leader.Id, leader.Name, leader.Cell, Roles.OrganisationHead, since);
+    }
+
+    private static RegisterSeed WithoutOfficer(RegisterSeed seed)
+    {
+        var officer = (Roles.OrganisationOfficer, DemoProvince.Commune);
+        return seed with { Positions = [.. seed.Positions.Where(post => (post.Role, post.Organisation) != officer)] };
     }
 }

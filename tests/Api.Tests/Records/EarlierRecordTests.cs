@@ -5,7 +5,8 @@ using Procedures.Api.Tests.Ways;
 
 namespace Procedures.Api.Tests.Records;
 
-public sealed class SqliteEarlierRecordTests(AHost host) : EarlierRecordTests(host), IClassFixture<AHost>;
+[Collection<WithOwnProcedures>]
+public sealed class SqliteEarlierRecordTests(AHost host) : EarlierRecordTests(host);
 
 [Trait("needs", "postgres"), Trait("part", "storage")]
 public sealed class PostgresEarlierRecordTests(APostgresHost host)

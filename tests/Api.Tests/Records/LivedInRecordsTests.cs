@@ -12,17 +12,20 @@ using static Procedures.Api.Tests.Records.TheRecords;
 namespace Procedures.Api.Tests.Records;
 
 /// <summary>The demo with the cases of some months.</summary>
-public sealed class LivedInRecordsTests(LivedInHost host) : IClassFixture<LivedInHost>
+[Collection<WithLivedInDemo>]
+public sealed class LivedInRecordsTests(LivedInHost host)
 {
     [Fact, Trait("part", "storage")]
     public async Task No_paper_of_the_demo_changes_with_templates_names_and_rules_of_a_past_day()
     {
-        var before = await host.PrintAllAsync(stored: false);
+        await using var own = new LivedInHost();
+        await own.InitializeAsync();
+        var before = await own.PrintAllAsync(stored: false);
         before.Count.ShouldBeGreaterThan(50);
 
-        await host.ChangeEverythingAsync(await host.AsAsync(Administrator));
+        await own.ChangeEverythingAsync(await own.AsAsync(Administrator));
         // the demo has frozen its papers at its start, so they are frozen once more after the changes
-        var thawed = await host.Get<IDatabase>()
+        var thawed = await own.Get<IDatabase>()
             .WriteAsync([
                 new Statement(
                     "insert into papers_to_freeze select distinct case_id, 0 from papers where case_id is not null"
@@ -30,11 +33,11 @@ public sealed class LivedInRecordsTests(LivedInHost host) : IClassFixture<LivedI
                 new Statement("delete from frozen_papers where at >= (select max(until) from anchors)").With(),
             ]);
         thawed[^1].ShouldBeGreaterThan(50);
-        await host.Get<FrozenPapers>().FreezeWaitingAsync();
+        await own.Get<FrozenPapers>().FreezeWaitingAsync();
 
-        (await host.CountAsync("select count(*) from papers_to_freeze")).ShouldBe(0);
-        (await host.PrintAllAsync(stored: true)).ShouldBeAs(before);
-        await host.ShouldVerifyAsync();
+        (await own.CountAsync("select count(*) from papers_to_freeze")).ShouldBe(0);
+        (await own.PrintAllAsync(stored: true)).ShouldBeAs(before);
+        await own.ShouldVerifyAsync();
     }
 
     [Fact]

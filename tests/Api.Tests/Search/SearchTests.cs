@@ -9,7 +9,8 @@ using Procedures.Api.Tests.Seeds;
 
 namespace Procedures.Api.Tests.Search;
 
-public sealed class SqliteSearchTests(LivedInHost host) : SearchTests(host), IClassFixture<LivedInHost>;
+[Collection<WithLivedInDemo>]
+public sealed class SqliteSearchTests(LivedInHost host) : SearchTests(host);
 
 [Trait("needs", "postgres"), Trait("part", "province")]
 public sealed class PostgresSearchTests(LivedInPostgresHost host)

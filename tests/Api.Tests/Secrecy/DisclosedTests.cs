@@ -4,7 +4,8 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Secrecy;
 
-public sealed class DisclosedTests
+[Collection<WithOwnProcedures>]
+public sealed class DisclosedTests(AHost host)
 {
     /// <summary>Nominees are known to who prepares them until the congress has met.</summary>
     private const string Procedure = """
@@ -30,8 +31,6 @@ public sealed class DisclosedTests
     [Fact]
     public async Task Nominees_are_read_by_others_once_the_congress_has_met_and_not_before()
     {
-        await using var host = new AHost();
-        await host.InitializeAsync();
         await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(Procedure, publish: true);
         var (secretary, officer) = (
             await host.AsAsync(host.Secretary),

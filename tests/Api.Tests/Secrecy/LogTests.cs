@@ -16,54 +16,27 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Secrecy;
 
-public sealed class SqliteLogTests : LogTests
-{
-    protected override AHost Host { get; } = new();
-}
+[Collection<WithOwnBooks>]
+public sealed class SqliteLogTests(AHost shared) : LogTests(shared);
 
 [Trait("needs", "postgres")]
-public sealed class PostgresLogTests(PostgresServer server) : LogTests
+[Collection<WithOwnBooksOnPostgres>]
+public sealed class PostgresLogTests(APostgresHost shared, PostgresServer server) : LogTests(shared)
 {
-    protected override AHost Host { get; } = new APostgresHost(server);
+    protected override AHost NewHost() => new APostgresHost(server);
 }
 
-/// <summary>The audit log and the access log of an office with one restricted case.</summary>
-public abstract class LogTests : IAsyncLifetime
+/// <summary>The audit log and the access log of an office with one restricted case. Whoever reads a whole log takes a host of their own.</summary>
+public abstract class LogTests(AHost shared) : OnSharedOrOwnHost(shared)
 {
     private HttpClient inspector = null!;
     private string @case = "";
 
-    protected abstract AHost Host { get; }
-
-    public async ValueTask InitializeAsync()
-    {
-        await Host.InitializeAsync();
-        await Get<DefinitionStore>().ImportAsync(RestrictedProcedure.Json, publish: true);
-        inspector = await Host.AsAsync(WaysIn.Insider);
-        var opened = await inspector
-            .PostAsJsonAsync(
-                "/api/cases",
-                new
-                {
-                    procedure = RestrictedProcedure.Id,
-                    organisation = Host.Cell,
-                    subject = new { kind = "member", id = 16 },
-                }
-            )
-            .JsonAsync();
-        @case = $"/api/cases/{opened.Text("id")}";
-        await CompleteAsync("reason", "accept");
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        await Host.DisposeAsync();
-        GC.SuppressFinalize(this);
-    }
-
     [Fact]
     public async Task Verify_notices_a_row_that_was_changed_or_removed_and_the_anchor_a_chain_that_was_written_anew()
     {
+        await TakeOwnHostAsync();
+        await OpenCaseAsync();
         await (await WaysIn.OfAsync(Host)).ResetPassword().ApprovedAsync(Host);
         // The host's own first anchor comes before this one, and what its jobs write at 08:00 comes after it.
         var dawn = Instant.StartOf(new DateOnly(2026, 1, 5)) + TimeSpan.FromHours(5);
@@ -104,6 +77,7 @@ public abstract class LogTests : IAsyncLifetime
     [Fact]
     public async Task The_head_reads_who_has_looked_also_after_the_case_has_closed()
     {
+        await OpenCaseAsync();
         await CompleteAsync("finding", "done");
         var head = await Host.AsAsync("chunhiem.trungtam");
 
@@ -124,6 +98,8 @@ public abstract class LogTests : IAsyncLifetime
     [Fact]
     public async Task A_secretary_reads_the_entries_about_his_own_committee_and_every_publication()
     {
+        await TakeOwnHostAsync();
+        await OpenCaseAsync();
         var ways = await WaysIn.OfAsync(Host);
         await ways.ResetPassword().ApprovedAsync(Host);
         await ways.PublishAsync("admission", drawing => drawing["name"] = "Kết nạp").JsonAsync();
@@ -143,6 +119,8 @@ public abstract class LogTests : IAsyncLifetime
     [Fact]
     public async Task Reading_many_members_counts_like_taking_a_list_and_reading_them_again_does_not()
     {
+        await TakeOwnHostAsync();
+        await OpenCaseAsync();
         var officer = await Host.AsAsync("chuyenvien.tinh");
         var person = new PersonId(await WaysIn.PersonAsync(Host, "chuyenvien.tinh"));
         var reader = Viewer.Of("", person, "", "", Get<ReferenceDataCache>().Current.Directory, new(2026, 1, 5));
@@ -156,6 +134,25 @@ public abstract class LogTests : IAsyncLifetime
 
         (await ActsAsync(SecondPerson.OfProvince)).ShouldBe(["members-read"]);
         (await Get<ExportLogStore>().SinceAsync(new DateOnly(2026, 1, 5), default)).Single().People.ShouldBe(500);
+    }
+
+    private async Task OpenCaseAsync()
+    {
+        await Get<DefinitionStore>().ImportAsync(RestrictedProcedure.Json, publish: true);
+        inspector = await Host.AsAsync(WaysIn.Insider);
+        var opened = await inspector
+            .PostAsJsonAsync(
+                "/api/cases",
+                new
+                {
+                    procedure = RestrictedProcedure.Id,
+                    organisation = Host.Cell,
+                    subject = new { kind = "member", id = 16 },
+                }
+            )
+            .JsonAsync();
+        @case = $"/api/cases/{opened.Text("id")}";
+        await CompleteAsync("reason", "accept");
     }
 
     private T Get<T>()

@@ -7,7 +7,8 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Secrecy;
 
-public sealed class RestrictedPublicationTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnCases>]
+public sealed class RestrictedPublicationTests(AHost host)
 {
     private const string Procedure = $"/api/designer/procedures/{RestrictedProcedure.Id}";
 

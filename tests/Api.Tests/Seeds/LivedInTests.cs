@@ -27,7 +27,8 @@ public sealed class LivedInPostgresHost(PostgresServer server) : AHost
         new Dictionary<string, string?> { ["Demo:LivedIn"] = "true", ["Database:Postgres"] = connection };
 }
 
-public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host), IClassFixture<LivedInHost>
+[Collection<WithLivedInDemo>]
+public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host)
 {
     [Fact, Trait("part", "faults")]
     public async Task A_host_that_is_killed_in_the_past_carries_on_where_it_was_and_does_not_begin_again()
@@ -99,9 +100,8 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host), I
     }
 }
 
-public sealed class LivedInPostgresTests(LivedInPostgresHost host)
-    : LivedInTests(host),
-        IClassFixture<LivedInPostgresHost>;
+[Collection<WithLivedInDemoOnPostgres>]
+public sealed class LivedInPostgresTests(LivedInPostgresHost host) : LivedInTests(host);
 
 public abstract class LivedInTests(AHost host)
 {

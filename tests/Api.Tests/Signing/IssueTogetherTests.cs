@@ -83,9 +83,9 @@ public abstract class IssueTogetherTests(AHost host)
     }
 }
 
-public sealed class SqliteIssueTogetherTests(AHost host) : IssueTogetherTests(host), IClassFixture<AHost>;
+[Collection<WithOwnBooks>]
+public sealed class SqliteIssueTogetherTests(AHost host) : IssueTogetherTests(host);
 
 [Trait("needs", "postgres")]
-public sealed class PostgresIssueTogetherTests(APostgresHost host)
-    : IssueTogetherTests(host),
-        IClassFixture<APostgresHost>;
+[Collection<WithOwnBooksOnPostgres>]
+public sealed class PostgresIssueTogetherTests(APostgresHost host) : IssueTogetherTests(host);

@@ -7,7 +7,8 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Simulator;
 
 /// <summary>The checks that need the host: rules in force, competence, posts.</summary>
-public sealed class CheckTests(AHost host, ITestOutputHelper output) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class CheckTests(AHost host, ITestOutputHelper output)
 {
     private const string Address = "/api/designer/checks";
 

@@ -7,7 +7,8 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Simulator;
 
 /// <summary>An administrator tries a procedure out over HTTP: in the built-in scene and in a real cell of the demo province.</summary>
-public sealed class SimulatorTests(AHost host, ITestOutputHelper output) : IClassFixture<AHost>
+[Collection<WithShippedProcedures>]
+public sealed class SimulatorTests(AHost host, ITestOutputHelper output)
 {
     private const string Address = "/api/procedures/admission/simulate";
 

@@ -7,7 +7,8 @@ using Procedures.Api.Tests.Records;
 
 namespace Procedures.Api.Tests.Starting;
 
-public sealed class StartPageTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class StartPageTests(AHost host)
 {
     private const string Offered = ".chooser label strong";
 

@@ -5,7 +5,8 @@ using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Statistics;
 
-public sealed class StepStatisticsTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class StepStatisticsTests(AHost host)
 {
     private async Task CasesAsync(string procedure, Action<JsonObject>? edit = null)
     {

@@ -10,7 +10,8 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Storage;
 
 /// <summary>Cases that one completion writes beside its own: both stand, or neither does.</summary>
-public sealed class BesideTests(AHost host) : IClassFixture<AHost>
+[Collection<WithOwnProcedures>]
+public sealed class BesideTests(AHost host)
 {
     private static string Drawn(string id, string prefix, string step) =>
         $$"""

@@ -7,6 +7,7 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Faults;
+using Procedures.Api.Tests.Infrastructure;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -17,7 +18,7 @@ namespace Procedures.Api.Tests.Timers;
 /// A change of the calendar: seen before it is made, carried into every case that it moves and into no other, taken back. A decision received on 5-1-2026
 /// is due on 13-2-2026 because Saturday 10-1 is worked; without that row the thirtieth working day lies after Tết (scenario 3).
 /// </summary>
-public abstract class CalendarChangeTests
+public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<SharedScenes>
 {
     private protected const string FirstMorning = "2026-01-05T08:00";
 
@@ -114,7 +115,7 @@ public abstract class CalendarChangeTests
     [Fact]
     public async Task A_day_of_an_organisation_moves_its_cases_and_those_below_and_no_others()
     {
-        await using var host = await StartAsync();
+        var host = await scenes.OnceAsync(() => StartAsync());
         var acts = host.Get<CalendarCommands>();
         var @case = await host.ReceivedAsync(ReceivedOn);
 
@@ -205,7 +206,7 @@ public abstract class CalendarChangeTests
     [Fact]
     public async Task A_row_needs_a_reason_and_a_document_unless_it_is_assumed_and_a_right()
     {
-        await using var host = await StartAsync();
+        var host = await scenes.OnceAsync(() => StartAsync());
         var acts = host.Get<CalendarCommands>();
         var (_, refused) = await acts.PreviewAsync(
             Administrator(host),
@@ -250,7 +251,7 @@ public abstract class CalendarChangeTests
     }
 }
 
-public sealed class SqliteCalendarChangeTests : CalendarChangeTests
+public sealed class SqliteCalendarChangeTests(SharedScenes scenes) : CalendarChangeTests(scenes)
 {
     private protected override Task<TimersHost> StartAsync(ICommandWatch? watch = null, string clock = FirstMorning) =>
         TimersHost.StartAsync(clock, watch: watch);
@@ -299,7 +300,8 @@ public sealed class SqliteCalendarChangeTests : CalendarChangeTests
 }
 
 [Trait("needs", "postgres")]
-public sealed class PostgresCalendarChangeTests(PostgresServer server) : CalendarChangeTests
+public sealed class PostgresCalendarChangeTests(SharedScenes scenes, PostgresServer server)
+    : CalendarChangeTests(scenes)
 {
     private protected override async Task<TimersHost> StartAsync(
         ICommandWatch? watch = null,

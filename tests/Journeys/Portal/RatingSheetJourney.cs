@@ -15,10 +15,8 @@ public sealed class RatingSheetJourney(Browser browser)
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_cell_is_rated_on_one_sheet_and_decided_on_one_list(int width)
     {
-        using var folder = new TemporaryFolder();
-        await SmallRating.AddToAsync(folder);
         await using var app = await AppHost.StartAsync(
-            new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = folder.Path }
+            new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = SmallRating.Folder }
         );
         using var onlooker = new Onlooker(app.Url);
         foreach (var name in Names)
