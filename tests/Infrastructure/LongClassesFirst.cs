@@ -7,7 +7,7 @@ using Xunit.v3;
 
 namespace Procedures.Tests;
 
-/// <summary>Marks a class whose tests take many minutes, one after the other.</summary>
+/// <summary>Marks a class or a collection whose tests take minutes, one after the other.</summary>
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class StartsFirstAttribute : Attribute;
 

@@ -7,7 +7,8 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>An administrator changes a shipped procedure.</summary>
 [Trait("needs", "browser")]
-public sealed class ChangeJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
+[Collection<WithOwnDrafts>]
+public sealed class ChangeJourney(Browser browser, DemoApp shared)
 {
     [Theory, InlineData(true), InlineData(false, Traits = ["part", "designer"])]
     public async Task An_approval_is_inserted_and_published_in_20_clicks(bool updatesScenarios)

@@ -6,7 +6,8 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 [Trait("needs", "browser")]
-public sealed class DesignerPagesJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithOwnDrafts>]
+public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
 {
     [Theory]
     [InlineData(1280)]

@@ -5,7 +5,8 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>A large procedure is read and changed on its diagram.</summary>
 [Trait("needs", "browser")]
-public sealed class DiagramJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
+[Collection<WithOwnDrawings>]
+public sealed class DiagramJourney(Browser browser, DemoApp shared)
 {
     private const string Discipline = "member-discipline";
 

@@ -4,7 +4,8 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 [Trait("needs", "browser")]
-public sealed class DraftJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithOwnDrafts>]
+public sealed class DraftJourney(Browser browser, DemoApp app)
 {
     [Fact]
     public async Task Two_browsers_that_save_the_same_draft_are_told_and_lose_nothing()

@@ -16,10 +16,11 @@ internal sealed class Drawer(IPage page)
     public ILocator SaveState => page.Locator(".saving");
     public ILocator Inspector => page.Locator(".inspector");
 
+    /// <summary>He is signed in, and has no page open yet.</summary>
     public static async Task<Drawer> AtAsync(Browser browser, string url, int width = 1280)
     {
         var official = await Official.AtAsync(browser, url, width);
-        await official.SignInAsync(Accounts.Administrator);
+        await official.BecomeAsync(Accounts.Administrator);
         return new(official.Page);
     }
 

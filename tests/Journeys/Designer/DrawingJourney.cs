@@ -5,7 +5,8 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 [Trait("needs", "browser")]
-public sealed class DrawingJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithOwnDrawings>]
+public sealed class DrawingJourney(Browser browser, DemoApp app)
 {
     [Fact]
     public async Task A_procedure_is_drawn_with_the_mouse_from_an_empty_canvas()

@@ -5,7 +5,8 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys.Designer;
 
 [Trait("needs", "browser")]
-public sealed class ElsaImportJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithOwnDrawings>]
+public sealed class ElsaImportJourney(Browser browser, DemoApp app)
 {
     [Fact]
     public async Task A_file_drawn_with_Elsa_becomes_a_draft_and_says_what_is_left_to_decide()

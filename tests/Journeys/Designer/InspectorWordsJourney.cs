@@ -5,7 +5,8 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>The inspector of a shipped procedure and of its steps shows names, and neither ids nor JSON.</summary>
 [Trait("needs", "browser")]
-public sealed class InspectorWordsJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
+[Collection<WithOwnDrafts>]
+public sealed class InspectorWordsJourney(Browser browser, DemoApp shared)
 {
     [Fact]
     public async Task Every_fifth_step_of_a_large_drawing_reads_in_Vietnamese() =>

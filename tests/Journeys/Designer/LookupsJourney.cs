@@ -5,7 +5,8 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>What the properties tell while somebody draws: who holds a post, when a deadline falls and who is reminded; and what those who draw tell each other. Monday 5-1-2026; Saturday 10-1 is worked.</summary>
 [Trait("needs", "browser")]
-public sealed class LookupsJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithOwnDrafts>]
+public sealed class LookupsJourney(Browser browser, DemoApp app)
 {
     [Fact]
     public async Task A_post_shows_who_holds_it_today_in_one_unit_and_in_another_and_where_nobody_does()

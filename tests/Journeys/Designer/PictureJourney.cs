@@ -8,7 +8,8 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>The flowchart leaves the designer: as a picture, as a file, on paper.</summary>
 [Trait("needs", "browser")]
-public sealed class PictureJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithOwnDrawings>]
+public sealed class PictureJourney(Browser browser, DemoApp app)
 {
     private static readonly XNamespace Svg = "http://www.w3.org/2000/svg";
 

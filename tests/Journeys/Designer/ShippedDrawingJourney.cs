@@ -6,7 +6,8 @@ namespace Procedures.Journeys.Designer;
 
 /// <summary>A shipped drawing opens with nothing to mend, reads in Vietnamese, and is drawn by another BPMN tool.</summary>
 [Trait("needs", "browser")]
-public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared) : IClassFixture<DemoApp>
+[Collection<WithOwnDrawings>]
+public sealed class ShippedDrawingJourney(Browser browser, DemoApp shared)
 {
     [Fact]
     public async Task A_large_drawing_is_read_and_exported() =>

@@ -20,9 +20,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_scan_is_uploaded_and_a_step_that_parked_is_repaired_by_an_administrator(int width)
     {
-        var (demo, folder) = await ScanProcedure.StartAsync();
-        using var _ = folder;
-        await using var running = demo;
+        await using var demo = await ScanProcedure.StartAsync();
         var official = await (await Official.AtAsync(browser, demo.Url, width)).SignInAsync(Accounts.CellSecretary);
         var page = official.Page;
         await page.GotoAsync("/cases/start/scan");
@@ -87,7 +85,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.SendAsync();
         await Assertions.Expect(page.Locator(".note.late")).ToContainTextAsync("Hồ sơ có lỗi");
 
-        await official.SignInAsync(Accounts.Administrator);
+        await official.BecomeAsync(Accounts.Administrator);
         await page.GotoAsync("/administration/trouble");
         await LookAsync(page);
         await page.Locator("main table a").First.ClickAsync();
@@ -112,7 +110,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await official.CarryAsync(id);
         await page.GotoAsync($"/cases/{id}");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Đã nhận");
-        await official.SignInAsync(Accounts.Administrator);
+        await official.BecomeAsync(Accounts.Administrator);
         await page.GotoAsync("/administration/trouble");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Không có hồ sơ nào có lỗi");
     }
@@ -224,7 +222,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
         await LookAsync(page);
 
         // the secretary of the body that will decide extends the statutory span
-        await official.SignInAsync("bithu.xa01");
+        await official.BecomeAsync("bithu.xa01");
         await page.GotoAsync($"/cases/{id}");
         await page.GetByRole(AriaRole.Link, new() { Name = "Gia hạn:" }).ClickAsync();
         await page.GetByLabel("Gia hạn thêm (ngày làm việc)").FillAsync("31");
@@ -283,7 +281,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
             .Split('\n')
             .First(line => line.Contains("Mẫu", StringComparison.Ordinal))
             .Trim();
-        await official.SignInAsync(Accounts.Administrator);
+        await official.BecomeAsync(Accounts.Administrator);
         await page.GotoAsync($"/cases/{id}/move");
         await page.GetByLabel("Tên tổ chức và tên xã").FillAsync("thôn 3");
         await page.LeaveAsync(() => page.Keyboard.PressAsync("Enter"));

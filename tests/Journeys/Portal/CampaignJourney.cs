@@ -10,12 +10,10 @@ public sealed class CampaignJourney(Browser browser)
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task An_officer_launches_a_campaign_and_reminds_the_units_that_are_late(int width)
     {
-        var (demo, folder) = await DemoApp.StartWithAsync(
-            (CampaignProcedures.Campaign, CampaignProcedures.CampaignJson()),
-            (CampaignProcedures.Congress, CampaignProcedures.CongressJson())
+        await using var app = await DemoApp.StartWithAsync(
+            CampaignProcedures.CongressJson(),
+            CampaignProcedures.CampaignJson()
         );
-        using var files = folder;
-        await using var app = demo;
         var (officer, id) = await OpenAsync(app.Url);
         var official = await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(officer);
         var page = official.Page;
@@ -58,7 +56,7 @@ public sealed class CampaignJourney(Browser browser)
         await CheckAsync(page, null, width);
 
         // below a grassroots committee there are no units: its late cells are ticked one by one
-        await official.SignInAsync("tochuc.trungtam");
+        await official.BecomeAsync("tochuc.trungtam");
         await page.GotoAsync($"/campaigns/{id}");
         await CheckAsync(page, null, width);
         await page.Locator("input.pick").First.CheckAsync();
@@ -66,7 +64,7 @@ public sealed class CampaignJourney(Browser browser)
         await official.PressAsync("Gửi 1 thư");
         await Assertions.Expect(page.GetByText("Đã gửi 1 thư nhắc.")).ToBeVisibleAsync();
 
-        await official.SignInAsync(Accounts.CellSecretary);
+        await official.BecomeAsync(Accounts.CellSecretary);
         await page.GotoAsync($"/campaigns/{id}");
         await CheckAsync(page, null, width);
         await Assertions.Expect(page.Locator(".steps li").First).ToContainTextAsync("Có lịch");

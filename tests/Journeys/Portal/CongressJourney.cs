@@ -5,16 +5,16 @@ namespace Procedures.Journeys.Portal;
 /// <summary>In the evening after a congress its secretary types the counts from the signed papers.</summary>
 [Trait("needs", "browser")]
 [Trait("speed", "quick")]
-public sealed class CongressJourney(Browser browser)
+[Collection<WithShortInboxes>]
+public sealed class CongressJourney(Browser browser, DemoApp app)
 {
     private const string OrganisationOfficer = "tochuc.trungtam";
 
     [Fact]
     public async Task A_congress_with_a_tie_and_a_second_ballot_is_counted_and_its_minutes_are_printed()
     {
-        await using var app = await DemoApp.StartAsync();
-        var official = await Official.AtAsync(browser, app.Url);
-        await official.SignInAsync(OrganisationOfficer);
+        var official = await Official.AtAsync(browser, await app.UrlAsync());
+        await official.BecomeAsync(OrganisationOfficer);
         var page = official.Page;
         var congress = await official.StartAsync("branch-congress", cell: 4);
         await official.BringAsync(congress, until: "elect-committee");

@@ -1,11 +1,16 @@
+using Microsoft.Extensions.DependencyInjection;
+using Procedures.Api.Storage.Designing;
+
 namespace Procedures.Journeys.Portal;
 
-/// <summary>The demo of one class of journeys. They run one after the other, so none takes a number from another. It starts with the first page.</summary>
+/// <summary>The demo of one class or collection of journeys. They run one after the other, so none takes a number from another. It starts with the first page.</summary>
 public sealed class DemoApp : IAsyncDisposable
 {
     private readonly Lazy<Task<AppHost>> _running = new(StartAsync);
 
     public async Task<string> UrlAsync() => (await _running.Value).Url;
+
+    public async Task PublishAsync(string drawing) => await PublishAsync(await _running.Value, drawing);
 
     /// <summary>A demo of one's own, for who moves the clock.</summary>
     public static Task<AppHost> StartAsync() =>
@@ -16,14 +21,18 @@ public sealed class DemoApp : IAsyncDisposable
             }
         );
 
-    /// <summary>A demo with the shipped procedures and some more, on a folder that goes away with the returned owner.</summary>
-    public static Task<(AppHost App, TemporaryFolder Folder)> StartWithAsync(
-        params (string Name, string Json)[] procedures
-    ) => StartOnAsync(null, procedures);
+    /// <summary>A demo of one's own, in which these drawings are published too.</summary>
+    public static async Task<AppHost> StartWithAsync(params string[] drawings)
+    {
+        var app = await StartAsync();
+        foreach (var drawing in drawings)
+            await PublishAsync(app, drawing);
+        return app;
+    }
 
-    /// <summary>The same on another first day than the demo's own.</summary>
+    /// <summary>A demo that is seeded on another first day with more procedures, on a folder that goes away with the returned owner.</summary>
     public static async Task<(AppHost App, TemporaryFolder Folder)> StartOnAsync(
-        string? day,
+        string day,
         params (string Name, string Json)[] procedures
     )
     {
@@ -41,8 +50,7 @@ public sealed class DemoApp : IAsyncDisposable
             await File.WriteAllTextAsync(folder.File(Path.Combine(name, "workflow.json")), json);
         }
         var settings = new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = folder.Path };
-        if (day is not null)
-            settings["Clock:Start"] = $"{day}T08:00";
+        settings["Clock:Start"] = $"{day}T08:00";
         return (await AppHost.StartAsync(settings), folder);
     }
 
@@ -51,6 +59,9 @@ public sealed class DemoApp : IAsyncDisposable
         if (_running.IsValueCreated)
             await (await _running.Value).DisposeAsync();
     }
+
+    private static async Task PublishAsync(AppHost app, string drawing) =>
+        await app.Services.GetRequiredService<DefinitionStore>().ImportAsync(drawing, publish: true);
 }
 
 /// <summary>Accounts of the demo's main scene.</summary>

@@ -4,7 +4,8 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>The forms of a half-year that is over: what nobody knows is written down once, then the figures are locked.</summary>
 [Trait("needs", "browser")]
-public sealed class FormsJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithShortInboxes>]
+public sealed class FormsJourney(Browser browser, DemoApp app)
 {
     [Theory]
     [InlineData(1280, "Đảng bộ khu Trung tâm xã Mẫu 01", Traits = ["part", "desk"])]
@@ -13,7 +14,7 @@ public sealed class FormsJourney(Browser browser, DemoApp app) : IClassFixture<D
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;
-        await official.SignInAsync("tochuc.xa01");
+        await official.BecomeAsync("tochuc.xa01");
         await page.GotoAsync("/figures/forms?period=2025-H2&form=3");
         await page.GetByRole(AriaRole.Link, new() { Name = unit, Exact = true }).ClickAsync();
 

@@ -4,7 +4,8 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>Somebody is heard before he is decided about: what is missing for his absence is said, and what only a deferral needs stands below it. With script, and on a phone without it.</summary>
 [Trait("needs", "browser")]
-public sealed class HearingJourney(Browser browser)
+[Collection<WithOwnCases>]
+public sealed class HearingJourney(Browser browser, DemoApp app)
 {
     private const string Json = """
         { "id": "heard-1", "definitionId": "heard", "name": "Nghe trình bày", "version": 1, "isLatest": true, "isPublished": true, "variables": [], "inputs": [], "outputs": [], "outcomes": [], "options": {},
@@ -27,17 +28,16 @@ public sealed class HearingJourney(Browser browser)
     [Fact]
     public async Task A_secretary_records_who_was_heard_and_is_told_what_an_absence_needs()
     {
-        var (app, folder) = await DemoApp.StartWithAsync(("heard", Json));
-        using var gone = folder;
-        await using var running = app;
-        await HearAsync(await Official.AtAsync(browser, app.Url), "Ngô Thị An");
-        await HearAsync(await Official.AtAsync(browser, app.Url, 360, javaScript: false), "Ngô Văn Dũng");
+        await app.PublishAsync(Json);
+        var url = await app.UrlAsync();
+        await HearAsync(await Official.AtAsync(browser, url), "Đỗ Thị Lan");
+        await HearAsync(await Official.AtAsync(browser, url, 360, javaScript: false), "Đỗ Văn Minh");
     }
 
     private static async Task HearAsync(Official official, string name)
     {
         var page = official.Page;
-        await official.SignInAsync(Accounts.CellSecretary);
+        await official.BecomeAsync(Accounts.CellSecretary);
         await official.OpenAsync(await official.ItemAsync(await official.StartAsync("Nghe trình bày", name)));
         await page.ShouldFitItsWidthAsync();
         await Assertions.Expect(page.GetByText("Đã mời 0/3 lần")).ToBeVisibleAsync();

@@ -4,7 +4,8 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>A list is taken away as Excel from its own page, which stays as it was filtered.</summary>
 [Trait("needs", "browser")]
-public sealed class ListJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithShortInboxes>]
+public sealed class ListJourney(Browser browser, DemoApp app)
 {
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_secretary_takes_the_members_whom_he_has_found_and_an_administrator_reads_it_in_the_protocol(
@@ -13,7 +14,7 @@ public sealed class ListJourney(Browser browser, DemoApp app) : IClassFixture<De
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;
-        await official.SignInAsync(Accounts.CellSecretary);
+        await official.BecomeAsync(Accounts.CellSecretary);
         await page.GotoAsync("/members?state=official");
         var download = await page.RunAndWaitForDownloadAsync(() =>
             page.GetByRole(AriaRole.Button, new() { Name = "Tải về Excel" }).ClickAsync()
@@ -21,7 +22,7 @@ public sealed class ListJourney(Browser browser, DemoApp app) : IClassFixture<De
         download.SuggestedFilename.ShouldStartWith("dang-vien_chi-bo-thon-1_");
         new Uri(page.Url).PathAndQuery.ShouldBe("/members?state=official");
 
-        await official.SignInAsync(Accounts.Administrator);
+        await official.BecomeAsync(Accounts.Administrator);
         await page.GotoAsync("/administration/protocol");
         await page.GetByRole(AriaRole.Link, new() { Name = "Danh sách đã tải về" }).ClickAsync();
         await Assertions

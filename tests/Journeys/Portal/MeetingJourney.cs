@@ -4,15 +4,15 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>A cell secretary tells of the monthly meeting on his phone. Every tap is counted: the whole must take no more than three minutes.</summary>
 [Trait("needs", "browser")]
-public sealed class MeetingJourney(Browser browser, ITestOutputHelper log)
+[Collection<WithShortInboxes>]
+public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelper log)
 {
     private int taps;
 
     [Fact]
     public async Task All_came_and_the_meeting_is_entered_with_eight_taps()
     {
-        await using var demo = await DemoApp.StartAsync();
-        var page = await AtTheMeetingAsync(demo.Url);
+        var page = await AtTheMeetingAsync(await app.UrlAsync(), "bithu.o21");
         await TapAsync(Choice(page.Locator("main"), "90 phút"));
         await TapAsync(page.Locator("[data-all]"));
         await Assertions.Expect(page.Locator("[data-sum]")).ToContainTextAsync("Có mặt");
@@ -31,8 +31,7 @@ public sealed class MeetingJourney(Browser browser, ITestOutputHelper log)
     [Fact]
     public async Task Two_are_absent_and_the_sum_follows_every_tap()
     {
-        await using var demo = await DemoApp.StartAsync();
-        var page = await AtTheMeetingAsync(demo.Url);
+        var page = await AtTheMeetingAsync(await app.UrlAsync(), "bithu.o22");
         await TapAsync(Choice(page.Locator("main"), "90 phút"));
         await TapAsync(page.Locator("[data-all]"));
         var rows = page.Locator(".roll > li[data-counts=always]");
@@ -56,7 +55,7 @@ public sealed class MeetingJourney(Browser browser, ITestOutputHelper log)
     {
         await using var demo = await DemoApp.StartAsync();
         await HoldJanuaryAsync(demo.Url, "Dọn đường thôn", "Rà soát hộ nghèo");
-        var page = await AtTheMeetingAsync(demo.Url);
+        var page = await AtTheMeetingAsync(demo.Url, Accounts.CellSecretary);
         await TapAsync(Choice(page.Locator("main"), "90 phút"));
         await TapAsync(page.Locator("[data-all]"));
         var rows = page.Locator(".roll > li[data-counts=always]");
@@ -84,9 +83,9 @@ public sealed class MeetingJourney(Browser browser, ITestOutputHelper log)
     }
 
     /// <summary>The secretary has his January meeting before him, two days after it.</summary>
-    private async Task<IPage> AtTheMeetingAsync(string url)
+    private async Task<IPage> AtTheMeetingAsync(string url, string secretary)
     {
-        var official = await (await Official.AtAsync(browser, url, 360)).SignInAsync(Accounts.CellSecretary);
+        var official = await (await Official.AtAsync(browser, url, 360)).SignInAsync(secretary);
         var page = official.Page;
         await TapAsync(page.Locator("main a", new() { HasText = "Sinh hoạt chi bộ" }).First);
         await Assertions.Expect(page.Locator("[data-meeting]")).ToBeVisibleAsync();

@@ -38,7 +38,7 @@ internal sealed class Official(IPage page, string url)
     }
 
     /// <summary>Takes the seat of somebody. The page stays where it is.</summary>
-    private async Task BecomeAsync(string user)
+    public async Task BecomeAsync(string user)
     {
         if (_user != user)
             await PostSignInAsync(user);

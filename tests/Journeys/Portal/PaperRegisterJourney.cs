@@ -4,14 +4,15 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>A clerk keeps the register of papers: one comes from elsewhere, and the numbers before it get their word.</summary>
 [Trait("needs", "browser")]
-public sealed class PaperRegisterJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithOwnCases>]
+public sealed class PaperRegisterJourney(Browser browser, DemoApp app)
 {
     [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_paper_from_elsewhere_leaves_a_gap_that_is_closed_with_a_word(int width)
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
         var page = official.Page;
-        await official.SignInAsync(Accounts.CellSecretary);
+        await official.BecomeAsync(Accounts.CellSecretary);
         await page.GotoAsync("/papers/note");
         await page.GetByLabel("Sổ", new() { Exact = true }).FillAsync($"KH/CB{width}");
         await page.GetByLabel("Số", new() { Exact = true }).FillAsync("3");
@@ -34,7 +35,7 @@ public sealed class PaperRegisterJourney(Browser browser, DemoApp app) : IClassF
     {
         var url = await app.UrlAsync();
         var official = await Official.AtAsync(browser, url, width);
-        await official.SignInAsync(Accounts.CellSecretary);
+        await official.BecomeAsync(Accounts.CellSecretary);
         var slow = await official.StartAdmissionAsync($"Người xin vào Đảng {width}1");
         var quick = await official.StartAdmissionAsync($"Người xin vào Đảng {width}2");
         await official.BringAsync(slow, until: "verification-letters");

@@ -4,13 +4,14 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>What comes out of the printer, as the browser lays it out.</summary>
 [Trait("needs", "browser")]
-public sealed class PrintJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithOwnCases>]
+public sealed class PrintJourney(Browser browser, DemoApp app)
 {
     [Fact]
     public async Task A_printed_case_holds_what_is_folded_and_its_whole_drawing()
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync());
-        await official.SignInAsync(Accounts.CellSecretary);
+        await official.BecomeAsync(Accounts.CellSecretary);
         var page = official.Page;
         await page.GotoAsync($"/cases/{await official.StartAdmissionAsync("Người xin vào Đảng 131")}");
         var folded = page.Locator("details.why ol.progress li").Last;

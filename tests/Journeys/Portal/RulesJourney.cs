@@ -4,7 +4,8 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>The law changes the share of a vote: it is entered from a day on, far enough ahead to leave the votes of other journeys alone.</summary>
 [Trait("needs", "browser")]
-public sealed class RulesJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithShortInboxes>]
+public sealed class RulesJourney(Browser browser, DemoApp app)
 {
     [Fact]
     public async Task Two_thirds_become_three_quarters_from_a_day_with_a_document()

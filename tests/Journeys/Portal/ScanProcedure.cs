@@ -21,6 +21,6 @@ internal static class ScanProcedure
             { "source": { "activity": "read", "port": "done" }, "target": { "activity": "taken", "port": "In" } } ] } }
         """;
 
-    /// <summary>A demo with it, on a folder that goes away with the returned owner.</summary>
-    public static Task<(AppHost App, TemporaryFolder Folder)> StartAsync() => DemoApp.StartWithAsync(("scan", Json));
+    /// <summary>A demo with it.</summary>
+    public static Task<AppHost> StartAsync() => DemoApp.StartWithAsync(Json);
 }

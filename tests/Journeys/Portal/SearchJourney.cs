@@ -4,7 +4,8 @@ using Procedures.Api.Host.Demo;
 namespace Procedures.Journeys.Portal;
 
 [Trait("needs", "browser")]
-public sealed class SearchJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithShortInboxes>]
+public sealed class SearchJourney(Browser browser, DemoApp app)
 {
     [Theory]
     [InlineData("bithu.thon1", 16)]

@@ -4,7 +4,8 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>Two members are equal in a ranking and in a poll. Each time the page asks who is chosen, and why.</summary>
 [Trait("needs", "browser")]
-public sealed class SelectionJourney(Browser browser)
+[Collection<WithOwnCases>]
+public sealed class SelectionJourney(Browser browser, DemoApp app)
 {
     private const string Json = """
         { "id": "selection-1", "definitionId": "selection", "name": "Chọn người", "version": 1,
@@ -32,12 +33,11 @@ public sealed class SelectionJourney(Browser browser)
     [Fact]
     public async Task A_tie_is_settled_on_a_phone_without_script()
     {
-        var (app, folder) = await DemoApp.StartWithAsync(("selection", Json));
-        using var gone = folder;
-        await using var running = app;
-        var official = await Official.AtAsync(browser, app.Url, 360, javaScript: false);
+        await app.PublishAsync(Json);
+        var url = await app.UrlAsync();
+        var official = await Official.AtAsync(browser, url, 360, javaScript: false);
         var page = official.Page;
-        await official.SignInAsync(Accounts.CellSecretary);
+        await official.BecomeAsync(Accounts.CellSecretary);
         var id = await official.StartAsync("Chọn người", "Người Mẫu 1");
         await official.DoAsync(await official.ItemAsync(id));
 
@@ -57,7 +57,7 @@ public sealed class SelectionJourney(Browser browser)
         await ChooseSecondAsync(official, "Cần 5/9 phiếu; được giới thiệu");
 
         // the ranking repeats names and points, so only those who work on the case read it
-        var above = await (await Official.AtAsync(browser, app.Url)).SignInAsync("chuyenvien.tinh");
+        var above = await (await Official.AtAsync(browser, url)).SignInAsync("chuyenvien.tinh");
         (await EventsAsync(official, id)).ShouldContain("\"reserve\"");
         var forOthers = await EventsAsync(above, id);
         forOthers.ShouldContain("\"rank\"");

@@ -4,7 +4,8 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>A cell hands out cards at one meeting: one line of the inbox, one page, and each member's own case. With script, and on a phone without it.</summary>
 [Trait("needs", "browser")]
-public sealed class SheetJourney(Browser browser)
+[Collection<WithOwnCases>]
+public sealed class SheetJourney(Browser browser, DemoApp app)
 {
     private const string Json = """
         { "id": "cards-1", "definitionId": "cards", "name": "Phát thẻ", "version": 1, "isLatest": true, "isPublished": true, "variables": [], "inputs": [], "outputs": [], "outcomes": [], "options": {},
@@ -24,12 +25,11 @@ public sealed class SheetJourney(Browser browser)
     [Fact]
     public async Task A_secretary_hands_out_the_cards_of_a_meeting_on_one_sheet()
     {
-        var (app, folder) = await DemoApp.StartWithAsync(("cards", Json));
-        using var gone = folder;
-        await using var running = app;
-        await HandOutAsync(await Official.AtAsync(browser, app.Url), "Ngô Thị An", "Ngô Thị Bình", "Ngô Thị Chi");
+        await app.PublishAsync(Json);
+        var url = await app.UrlAsync();
+        await HandOutAsync(await Official.AtAsync(browser, url), "Ngô Thị An", "Ngô Thị Bình", "Ngô Thị Chi");
         await HandOutAsync(
-            await Official.AtAsync(browser, app.Url, 360, javaScript: false),
+            await Official.AtAsync(browser, url, 360, javaScript: false),
             "Ngô Văn Dũng",
             "Ngô Văn Giang",
             "Ngô Văn Hòa"

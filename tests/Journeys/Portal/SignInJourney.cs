@@ -4,7 +4,8 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 [Trait("needs", "browser")]
-public sealed class SignInJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithShortInboxes>]
+public sealed class SignInJourney(Browser browser, DemoApp app)
 {
     [Fact]
     public async Task A_wrong_password_is_answered_in_words_and_keeps_the_name()

@@ -5,7 +5,8 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>A paper is taken as a Word file, and its signed sheet comes back as a photo from a telephone.</summary>
 [Trait("needs", "browser")]
-public sealed class SignedPaperJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithOwnCases>]
+public sealed class SignedPaperJourney(Browser browser, DemoApp app)
 {
     /// <summary>The smallest picture there is.</summary>
     private static readonly byte[] Photo = Convert.FromBase64String(
@@ -19,7 +20,7 @@ public sealed class SignedPaperJourney(Browser browser, DemoApp app) : IClassFix
         var desk = await (await Official.AtAsync(browser, url, 1280)).SignInAsync(Accounts.CellSecretary);
         var id = await desk.StartAdmissionAsync("Người xin vào Đảng 151");
         await desk.BringAsync(id, until: "cell-resolution");
-        await desk.SignInAsync(Accounts.CellSecretary);
+        await desk.BecomeAsync(Accounts.CellSecretary);
         await desk.Page.GotoAsync($"/cases/{id}/papers/cell-vote-1");
         var file = await desk.Page.RunAndWaitForDownloadAsync(() =>
             desk.Page.GetByRole(AriaRole.Link, new() { Name = "Tải về Word" }).ClickAsync()

@@ -3,7 +3,8 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 [Trait("needs", "browser")]
-public sealed class StepJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithOwnCases>]
+public sealed class StepJourney(Browser browser, DemoApp app)
 {
     [Fact]
     public async Task An_intake_with_an_error_is_refused_at_the_field_and_corrected_without_typing_anything_twice()
@@ -56,7 +57,7 @@ public sealed class StepJourney(Browser browser, DemoApp app) : IClassFixture<De
     public async Task Rows_are_added_and_left_out_without_script()
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), javaScript: false);
-        await official.SignInAsync(Accounts.CellSecretary);
+        await official.BecomeAsync(Accounts.CellSecretary);
         var id = await official.StartAdmissionAsync("Người xin vào Đảng 103");
         await official.BringAsync(id, until: "cv");
         var page = official.Page;

@@ -4,7 +4,8 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>The words of a paper are changed on the paper itself, a number goes in from the list, and an example is looked at before it is entered.</summary>
 [Trait("needs", "browser")]
-public sealed class TemplateJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithShortInboxes>]
+public sealed class TemplateJourney(Browser browser, DemoApp app)
 {
     [Fact]
     public async Task A_decision_says_more_from_a_day_on()

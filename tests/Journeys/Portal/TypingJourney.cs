@@ -5,7 +5,8 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>Nothing that somebody types is lost, and nobody else finds it.</summary>
 [Trait("needs", "browser")]
-public sealed partial class TypingJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithShortInboxes>]
+public sealed partial class TypingJourney(Browser browser, DemoApp app)
 {
     [Fact]
     public async Task What_is_typed_outlives_the_session_and_whoever_sits_down_next()

@@ -3,7 +3,8 @@ using Microsoft.Playwright;
 namespace Procedures.Journeys.Portal;
 
 [Trait("needs", "browser")]
-public sealed class VoteJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithOwnCases>]
+public sealed class VoteJourney(Browser browser, DemoApp app)
 {
     [Fact]
     public async Task Thirteen_of_twenty_is_one_short_and_the_sheet_says_so_while_typing()
@@ -71,7 +72,7 @@ public sealed class VoteJourney(Browser browser, DemoApp app) : IClassFixture<De
     private async Task<Official> AtTheVoteAsync(string applicant, bool javaScript)
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), javaScript: javaScript);
-        await official.SignInAsync(Accounts.CellSecretary);
+        await official.BecomeAsync(Accounts.CellSecretary);
         var id = await official.StartAdmissionAsync(applicant);
         await official.BringAsync(id, until: "cell-vote");
         await official.OpenAsync(await official.ItemAsync(id));

@@ -6,7 +6,8 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>From the first page to the form that is sent. Each press counts as a tap, and so does each field that is typed into.</summary>
 [Trait("needs", "browser")]
-public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutputHelper log) : IClassFixture<DemoApp>
+[Collection<WithShortInboxes>]
+public sealed class WhatHappenedJourney(Browser browser, DemoApp app, ITestOutputHelper log)
 {
     private const string Officer = "tochuc.xa01";
     private readonly Effort effort = new();

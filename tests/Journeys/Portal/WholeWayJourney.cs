@@ -4,7 +4,8 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>What the walker cannot see without a browser.</summary>
 [Trait("needs", "browser")]
-public sealed class WholeWayJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithOwnCases>]
+public sealed class WholeWayJourney(Browser browser, DemoApp app)
 {
     [Fact]
     public async Task On_a_phone_a_step_asks_for_what_is_missing_and_leads_to_the_next_own_step()
@@ -100,7 +101,7 @@ public sealed class WholeWayJourney(Browser browser, DemoApp app) : IClassFixtur
     private async Task<Official> AtFirstStepAsync(string applicant)
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), Widths.Phone);
-        await official.SignInAsync(Accounts.CellSecretary);
+        await official.BecomeAsync(Accounts.CellSecretary);
         await official.OpenAsync(await official.ItemAsync(await official.StartAdmissionAsync(applicant)));
         return official;
     }

@@ -1,0 +1,20 @@
+namespace Procedures.Journeys.Portal;
+
+// The classes of a collection share one demo, and their journeys run one after the other in any order.
+// There are several collections, so that journeys still run side by side.
+
+/// <summary>Each journey opens its own cases in the main cell, and may carry them through the cell's vote.</summary>
+[CollectionDefinition, StartsFirst]
+public sealed class WithOwnCases : ICollectionFixture<DemoApp>;
+
+/// <summary>Few cases are opened here, so an inbox stays short. A changed rule or template begins years later.</summary>
+[CollectionDefinition, StartsFirst]
+public sealed class WithShortInboxes : ICollectionFixture<DemoApp>;
+
+/// <summary>Each journey draws or imports its own procedure. Admission and discipline keep their shipped drawings.</summary>
+[CollectionDefinition, StartsFirst]
+public sealed class WithOwnDrawings : ICollectionFixture<DemoApp>;
+
+/// <summary>Each journey edits the draft of a new procedure. No shipped procedure gets a draft.</summary>
+[CollectionDefinition, StartsFirst]
+public sealed class WithOwnDrafts : ICollectionFixture<DemoApp>;
