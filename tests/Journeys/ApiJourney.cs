@@ -6,7 +6,8 @@ using Procedures.Journeys.Portal;
 namespace Procedures.Journeys;
 
 /// <summary>An engineer meets the API: on its reference page, in the manual's script, and through a generated client.</summary>
-public sealed partial class ApiJourney(Browser browser, DemoApp app) : IClassFixture<DemoApp>
+[Collection<WithOwnDrawings>]
+public sealed partial class ApiJourney(Browser browser, DemoApp app)
 {
     [Fact]
     [Trait("needs", "browser")]
