@@ -1,6 +1,8 @@
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Backup;
@@ -55,6 +57,10 @@ public static class StorageRegistration
                 )
         );
         services.AddSingleton<IDatabase>(Store);
+        services.AddSingleton(provider => new LockWatch(
+            configuration["Database:Postgres"]!,
+            provider.GetService<ILogger<LockWatch>>() ?? NullLogger<LockWatch>.Instance
+        ));
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton(_ => new ShippedFiles(workflows, configuration["Province"]));
         services.AddSingleton(provider => new CaseClock(Time(provider), CaseClock.Parse(configuration["Clock:Start"])));
@@ -196,6 +202,9 @@ public static class StorageRegistration
     /// <summary>Brings the database up to date and reads what the host keeps in memory. Before the first request.</summary>
     public static async Task PrepareStorageAsync(this IServiceProvider services, CancellationToken cancel = default)
     {
+        // the migration may already have to wait for a silent host
+        if (Store(services) is PostgresStore)
+            services.GetRequiredService<LockWatch>().Start();
         await Store(services).MigrateAsync(cancel);
         await services.GetRequiredService<DatabaseEncryption>().UnlockAsync(cancel);
         var settings = services.GetRequiredService<SettingStore>();

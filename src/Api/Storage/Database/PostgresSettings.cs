@@ -5,7 +5,10 @@ namespace Procedures.Api.Storage.Database;
 /// <summary>Completes the operator's connection string. Of two values for one key, the later one counts.</summary>
 public static class PostgresSettings
 {
-    // A host takes 30 connections with its scheduler's, so three hosts fit into PostgreSQL's default of 100.
+    /// <summary>Begins the name of every session.</summary>
+    internal const string Product = "procedures";
+
+    // A host takes 31 connections with those of its scheduler and its lock watch, so three hosts fit into PostgreSQL's default of 100.
     private const string Pool = "Maximum Pool Size=25";
     private const string SchedulerPool = "Maximum Pool Size=5";
 
@@ -19,10 +22,25 @@ public static class PostgresSettings
     // On large tables PostgreSQL overrates small queries and compiles them each time. That takes far longer than to run them.
     private const string NoCompiling = "set jit = off";
 
-    public static string ForStore(string connection) => $"{Pool};{NoReset};{Prepared};{connection};{NoDetails}";
+    // Each side drops a connection within half a minute when the other machine is gone. Long statements have no other limit.
+    private const string Probing = "Tcp Keepalive=true;Tcp Keepalive Time=10;Tcp Keepalive Interval=2";
+    private const string ServerProbing =
+        "set tcp_keepalives_idle = 10; set tcp_keepalives_interval = 5; set tcp_keepalives_count = 4";
+
+    private const string SessionSettings = $"{NoCompiling}; {ServerProbing}";
+
+    // By this name, LockWatch knows which sessions belong to one host.
+    private static readonly string Name =
+        $"Application Name={Product} {Environment.ProcessId}@{Environment.MachineName}";
+
+    public static string ForStore(string connection) =>
+        $"{Pool};{NoReset};{Prepared};{Probing};{connection};{NoDetails};{Name}";
 
     public static string ForScheduler(string connection) =>
-        $"{NoReset};{connection};Minimum Pool Size=0;{SchedulerPool}";
+        $"{NoReset};{Probing};{connection};Minimum Pool Size=0;{SchedulerPool};{Name}";
+
+    internal static string ForLockWatch(string connection) =>
+        $"{NoReset};{connection};Minimum Pool Size=0;Maximum Pool Size=1;Timeout=5;Command Timeout=5;{Name}";
 
     /// <summary>For work whose time grows with the database.</summary>
     public static string WithoutTimeout(string connection) => $"{connection};Command Timeout=0";
@@ -30,13 +48,13 @@ public static class PostgresSettings
     /// <summary>For each new connection. It is a statement, because PgBouncer refuses options in the connection string.</summary>
     internal static async Task InitialiseAsync(NpgsqlConnection connection)
     {
-        await using var command = new NpgsqlCommand(NoCompiling, connection);
+        await using var command = new NpgsqlCommand(SessionSettings, connection);
         await command.ExecuteNonQueryAsync();
     }
 
     internal static void Initialise(NpgsqlConnection connection)
     {
-        using var command = new NpgsqlCommand(NoCompiling, connection);
+        using var command = new NpgsqlCommand(SessionSettings, connection);
         command.ExecuteNonQuery();
     }
 }

@@ -36,6 +36,7 @@ internal sealed class PostgresStore : IStore
     private readonly string connectionString;
     private readonly NpgsqlDataSource source;
     private readonly Lazy<PooledDbContextFactory<PostgresDb>> contexts;
+    private readonly PostgresTurns turns;
     private readonly ICommandWatch? watch;
     private readonly Batcher<IReadOnlyList<Call>, bool> commits = new(longestWait: TimeSpan.FromMilliseconds(20));
     private long steps;
@@ -50,6 +51,7 @@ internal sealed class PostgresStore : IStore
 #pragma warning restore NPG9001
         builder.UsePhysicalConnectionInitializer(PostgresSettings.Initialise, PostgresSettings.InitialiseAsync);
         source = builder.Build();
+        turns = new(source);
         var options = new DbContextOptionsBuilder<PostgresDb>()
             .UseNpgsql(source)
             .AddInterceptors(new WithoutNul())
@@ -102,25 +104,11 @@ internal sealed class PostgresStore : IStore
     public async Task<int[]> WriteAsync(IReadOnlyList<Call> calls, CancellationToken cancel)
     {
         await using var connection = await source.OpenConnectionAsync(cancel);
-        return await WriteAsync(connection, calls, cancel);
+        var touched = await WriteAsync(connection, turns.Checking(calls), cancel);
+        return touched[..calls.Count];
     }
 
-    // the lock ends with its transaction, also when the host dies
-    public async Task<T> BeforeOtherHostsAsync<T>(string name, Func<Task<T>> work)
-    {
-        await using var connection = await source.OpenConnectionAsync();
-        await using var transaction = await connection.BeginTransactionAsync();
-        await using var command = new NpgsqlCommand(
-            "select pg_advisory_xact_lock(hashtextextended($1, 0))",
-            connection,
-            transaction
-        )
-        {
-            Parameters = { new() { Value = name } },
-        };
-        await command.ExecuteNonQueryAsync();
-        return await work();
-    }
+    public Task<T> BeforeOtherHostsAsync<T>(string name, Func<Task<T>> work) => turns.TakeAsync(name, work);
 
     public bool IsPassing(Exception exception) =>
         exception is NpgsqlException { IsTransient: true } or TimeoutException
@@ -179,6 +167,8 @@ internal sealed class PostgresStore : IStore
             }
             await copy.CompleteAsync(cancel);
         }
+        if (turns.IsInTurn)
+            await WriteAsync(connection, turns.Checking([]), cancel);
         await transaction.CommitAsync(cancel);
     }
 
@@ -240,6 +230,10 @@ internal sealed class PostgresStore : IStore
         catch (PostgresException e) when (e.SqlState == PostgresErrorCodes.UniqueViolation)
         {
             throw new LostRaceException(e);
+        }
+        catch (PostgresException e) when (turns.IsLost(e))
+        {
+            throw PostgresTurns.Lost();
         }
         var touched = new int[batch.BatchCommands.Count];
         for (var i = 0; i < touched.Length; i++)
@@ -334,12 +328,13 @@ internal sealed class PostgresStore : IStore
                 Interlocked.Increment(ref store.steps);
             if (
                 !began
+                && !store.turns.IsInTurn
                 && calls is IReadOnlyList<Call> step
                 && OrdinarySteps.IsOrdinary(step)
                 && await store.commits.RunAsync(step, TryCommitTogetherAsync)
             )
                 return;
-            var joined = JoinedCalls.Of(calls);
+            var joined = store.turns.Checking(JoinedCalls.Of(calls));
             await store.WriteAsync(connection, began ? joined.Append(Commit) : joined, cancel);
             began = false;
         }

@@ -2,7 +2,7 @@ namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// Runs work of the same name one at a time across all hosts. It is for rules over many cases, which the version of a single case cannot
-/// guard. Code that holds a turn must not ask for a second one.
+/// guard. Code that holds a turn must not ask for a second one. If a silent host loses its turn, the work's further writes fail.
 /// </summary>
 public sealed class Turns(IDatabase database)
 {
