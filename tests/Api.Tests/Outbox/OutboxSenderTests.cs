@@ -126,7 +126,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
         var lost = (await host.Get<Outbox>().ClaimAsync(100)).ShouldHaveSingleItem();
 
         (await host.Sender.SendDueAsync()).ShouldBe(OutboxRun.Nothing);
-        host.Time.Advance(TimeSpan.FromMinutes(16));
+        host.Time.Advance(TimeSpan.FromSeconds(30));
         (await host.Sender.SendDueAsync()).Sent.ShouldBe(1);
 
         (await server.MailsAsync(1))[0]

@@ -38,6 +38,7 @@ public sealed class MessageSender(
     /// <returns>false when the message has to wait</returns>
     private async Task<bool> SendAsync(OutboxMail message)
     {
+        await using var lease = outbox.Hold([message]);
         // the person may have corrected or removed the number since
         if ((await choices.OfAsync(message.Person)).Phone is not { } phone)
         {

@@ -39,9 +39,6 @@ public sealed class OutboxSender(
     private const string InDoubt = "Máy chủ thư không trả lời: không rõ thư đã đến hay chưa";
     private const string WaitsForServer = "Chờ máy chủ thư nhận thư trở lại";
 
-    // a batch is released long before another host may claim it
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
-
     private readonly SmtpOptions smtp = options.Value;
     private readonly SemaphoreSlim oneRound = new(1);
 
@@ -114,13 +111,13 @@ public sealed class OutboxSender(
         CancellationToken cancel
     )
     {
+        await using var lease = outbox.Hold(mails);
         var (ready, run) = await batches.PrepareAsync(mails);
-        if (ready.Count == 0)
+        if (ready.Count == 0 || !await lease.HoldsAsync(ready[0].Mail.Id))
             return run;
 
         // Each result is stored at once, while the next mail is sent. So a crash leaves only one mail in doubt, not the batch.
         var settled = new List<Task<OutboxRun>>(ready.Count);
-        var begun = time.GetTimestamp();
         var cutOff = true;
         try
         {
@@ -134,7 +131,9 @@ public sealed class OutboxSender(
                         ? KeepAsync(mail, result.MessageId, recipient, round)
                         : SettleAsync(mail, result.MessageId, recipient)
                 );
-                if (round.Refusal is not null || time.GetElapsedTime(begun) > Patience)
+                if (round.Refusal is not null)
+                    break;
+                if (settled.Count < ready.Count && !await lease.HoldsAsync(ready[settled.Count].Mail.Id))
                     break;
             }
             cutOff = false;
@@ -146,7 +145,9 @@ public sealed class OutboxSender(
             // A mail that was cut off while being sent may have arrived, so it keeps its lease. The others were not started.
             var unsent = ready.Skip(cutOff ? settled.Count + 1 : settled.Count).Select(mail => mail.Mail).ToArray();
             if (unsent.Length > 0)
-                await PersistAsync(() => outbox.GiveBackAsync(unsent, round.Refusal is null ? null : WaitsForServer));
+                await PersistAsync(() =>
+                    outbox.GiveBackAsync(unsent, lease, round.Refusal is null ? null : WaitsForServer)
+                );
             if (round.Refusal is not null)
                 run += new OutboxRun(0, 0, Waiting: unsent.Length, 0);
         }

@@ -43,6 +43,7 @@ public sealed class WebhookSender(
         await referenceData.RefreshAsync(cancel);
         while (!cancel.IsCancellationRequested && await outbox.ClaimAsync(connection) is { } message)
         {
+            await using var lease = outbox.Hold(message);
             if (await SendAsync(message) is not { } fault)
                 continue;
             log.LogWarning("A message to {Connection} was not delivered ({Answer}).", connection, fault.Answer);

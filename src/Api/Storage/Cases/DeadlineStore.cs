@@ -159,8 +159,6 @@ public sealed record DueDeadline(CaseId Case, int Deadline, Instant At);
 /// </summary>
 public sealed class DueDeadlineStore
 {
-    private const long Lease = 60_000;
-
     private static readonly Statement ReadNext = new(
         "select min(next_at) from deadlines where next_at is not null and next_at <= $1:long and (claimed_until is null or claimed_until < $2:long)"
     );
@@ -182,8 +180,8 @@ public sealed class DueDeadlineStore
     }
 
     /// <summary>
-    /// Claims what fell due by <paramref name="now"/> (case time), the earliest first. What is not acted on within a minute can be claimed
-    /// again.
+    /// Claims what fell due by <paramref name="now"/> (case time), the earliest first. What is not acted on within half a minute can be
+    /// claimed again.
     /// </summary>
     public async Task<ImmutableArray<DueDeadline>> ClaimAsync(
         Instant now,
@@ -191,15 +189,14 @@ public sealed class DueDeadlineStore
         CancellationToken cancel = default
     )
     {
-        var real = Instant.From(time.GetUtcNow()).Milliseconds;
+        var real = Instant.From(time.GetUtcNow());
         return await database.RunAsync(
             async session =>
             {
-                var due = await session.ListAsync(claim.With(now, real + Lease, real, limit), row => new DueDeadline(
-                    row.Case(0),
-                    row.Int(1),
-                    row.Instant(2)
-                ));
+                var due = await session.ListAsync(
+                    claim.With(now, real + Lease.Length, real, limit),
+                    row => new DueDeadline(row.Case(0), row.Int(1), row.Instant(2))
+                );
                 await session.CommitAsync([]);
                 return due.OrderBy(row => row.At)
                     .ThenBy(row => row.Case.Value)

@@ -29,6 +29,9 @@ public sealed record OutboxMail(
 )
 {
     public bool HasWaitedForAddress => LastAnswer == NewAddresses.HasWaited;
+
+    /// <summary>When its first claim ends.</summary>
+    internal Instant ClaimedUntil { get; init; }
 }
 
 /// <summary>The envelope of a mail, for an administrator: receiver, times and result, but no content.</summary>
@@ -62,9 +65,6 @@ public sealed class Outbox
     private static readonly Statement ReadModel = new("select model from outbox where key = $1:text");
     private static readonly Statement CountWaiting = new("select count(*) from outbox where state = 'queued'");
 
-    // longer than the sender holds a batch, even if the server takes the full ten minutes for one mail
-    private const long Lease = 15 * 60_000;
-
     // No mail is put off for so long. One that is due later was written before the clock was set back.
     private const long LongestWait = 65 * 60_000;
 
@@ -85,13 +85,16 @@ public sealed class Outbox
         "update outbox set due_at = $4:long, message_id = $2:text, last_answer = $3:text, attempts = attempts - $5:int where id = $1:long and state = 'queued'"
     );
     private static readonly Statement GiveBack = new(
-        "update outbox set due_at = $2:long, last_answer = coalesce(last_answer, $3:text), attempts = attempts - 1 where id = $1:long and state = 'queued'"
+        "update outbox set due_at = $2:long, last_answer = coalesce(last_answer, $3:text), attempts = attempts - 1 where id = $1:long and state = 'queued' and due_at = $4:long"
+    );
+    private static readonly Statement Renew = new(
+        "update outbox set due_at = $3:long where id = $1:long and state = 'queued' and due_at = $2:long"
     );
     private static readonly Statement AnyOrdinaryWaiting = new(
         $"select 1 from outbox where state = 'queued' and kind <> '{MailKinds.Message}' and {ByClass.Open} limit 1"
     );
     private static readonly Statement End = new(
-        "update outbox set state = $2:text, last_answer = $3:text where id = $1:long"
+        "update outbox set state = $2:text, last_answer = $3:text where id = $1:long and state = 'queued'"
     );
     private static readonly Statement KeepAll = new(
         $"update outbox set state = 'not-configured' where state = 'queued' and kind <> '{MailKinds.Message}'"
@@ -129,8 +132,8 @@ public sealed class Outbox
     private Instant Now => Instant.From(time.GetUtcNow());
 
     /// <summary>
-    /// Claims the due mails, the most urgent first. If the host crashes, another host takes them after 15 minutes. The try is counted
-    /// before it is made, so a mail that crashes hosts is not tried for ever.
+    /// Claims the due mails, the most urgent first. Unless <see cref="Hold"/> keeps them, they are due again in half a minute.
+    /// The try is counted before it is made, so a mail that crashes hosts is not tried for ever.
     /// </summary>
     /// <param name="messages">short messages, not mails</param>
     public async Task<ImmutableArray<OutboxMail>> ClaimAsync(
@@ -139,13 +142,14 @@ public sealed class Outbox
         CancellationToken cancel = default
     )
     {
-        var now = Now.Milliseconds;
+        var now = Now;
+        var until = now + Lease.Length;
         return await database.RunAsync(
             async session =>
             {
                 var mails = await session.ListAsync<(OutboxMail Mail, int Urgency)>(
-                    claim.With(now, now + Lease, limit, messages),
-                    row => (Read(row), row.Int(15))
+                    claim.With(now, until, limit, messages),
+                    row => (Read(row) with { ClaimedUntil = until }, row.Int(15))
                 );
                 await session.CommitAsync([]);
                 return mails
@@ -157,6 +161,16 @@ public sealed class Outbox
             cancel
         );
     }
+
+    /// <summary>Keeps the mails of one claim from other hosts.</summary>
+    public Lease<long> Hold(ImmutableArray<OutboxMail> claimed) =>
+        new(
+            database,
+            () => Now,
+            claimed.Select(mail => mail.Id),
+            claimed[0].ClaimedUntil,
+            (id, from, to) => Renew.With(id, from, to)
+        );
 
     /// <summary>Records that the server has accepted the mail.</summary>
     public Task AcceptedAsync(long id, string messageId, string answer, CancellationToken cancel = default)
@@ -181,12 +195,14 @@ public sealed class Outbox
         return database.WriteAsync([Retry.With(id, messageId, Short(answer), nextAt, counts ? 0 : 1)], cancel);
     }
 
-    /// <summary>Releases claimed mails that were not offered to the server. No try is counted.</summary>
+    /// <summary>Ends a lease, and releases its mails that were not offered to the server. No try is counted.</summary>
     /// <param name="why">the answer to store for mails that have none yet</param>
-    public Task GiveBackAsync(IEnumerable<OutboxMail> mails, string? why)
+    public async Task GiveBackAsync(IEnumerable<OutboxMail> mails, Lease<long> lease, string? why)
     {
+        await lease.DisposeAsync();
         var now = Now;
-        return database.WriteAsync([.. mails.Select(mail => GiveBack.With(mail.Id, now, Short(why)))]);
+        var kept = mails.Where(mail => lease.HasKept(mail.Id));
+        await database.WriteAsync([.. kept.Select(mail => GiveBack.With(mail.Id, now, Short(why), lease.Until))]);
     }
 
     /// <summary>Records that the server has rejected the mail permanently.</summary>

@@ -24,6 +24,9 @@ public sealed record Webhook(
     Instant QueuedAt
 )
 {
+    /// <summary>When its first claim ends.</summary>
+    internal Instant ClaimedUntil { get; init; }
+
     public const string Queued = "queued",
         Delivered = "delivered",
         Failed = "failed";

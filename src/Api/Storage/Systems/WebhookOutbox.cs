@@ -12,9 +12,6 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
     private const string One = "case_id = $1:case and number = $2:int";
     private const string Undelivered = "state in ('queued', 'failed')";
 
-    // Longer than one try. After it, another host takes over from one that died.
-    private const long Lease = 5 * 60_000;
-
     // No message is put off for so long. One that is due later was written before the clock was set back.
     private const long LongestWait = 65 * 60_000;
 
@@ -39,6 +36,9 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
     private static readonly Statement NoteFault = new(
         $"update webhook_outbox set state = $3:text, last_answer = $4:text, due_at = $5:long where {One} and state = 'queued'"
     );
+    private static readonly Statement Renew = new(
+        $"update webhook_outbox set due_at = $4:long where {One} and state = 'queued' and due_at = $3:long"
+    );
     private static readonly Statement Requeue = new(
         $"update webhook_outbox set state = 'queued', attempts = 0, last_answer = null, due_at = $3:long where {One} and {Undelivered}"
     );
@@ -59,10 +59,10 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
 
     private readonly Statement claim = new(
         $"""
-        update webhook_outbox set due_at = $2:long + {Lease}, attempts = attempts + 1
+        update webhook_outbox set due_at = $3:long, attempts = attempts + 1
         where (case_id, number) = (
           select case_id, number from webhook_outbox
-          where state = 'queued' and connection = $1:text and (due_at <= $2 or due_at > $2 + {LongestWait})
+          where state = 'queued' and connection = $1:text and (due_at <= $2:long or due_at > $2 + {LongestWait})
             and not exists ({ReceiverIsBusy}) and not exists ({ReceiverIsGone})
           order by due_at, case_id, number limit 1{database.SkipLocked})
         returning {Columns}
@@ -87,11 +87,28 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
         database.RunAsync(
             async transaction =>
             {
-                var claimed = await transaction.ListAsync(claim.With(connection, clock.Real), Read);
+                var now = clock.Real;
+                var until = now + Lease.Length;
+                var claimed = await transaction.ListAsync(claim.With(connection, now, until), row =>
+                    Read(row) with
+                    {
+                        ClaimedUntil = until,
+                    }
+                );
                 await transaction.CommitAsync([]);
                 return claimed.FirstOrDefault();
             },
             alone: true
+        );
+
+    /// <summary>Keeps a claimed message from other hosts.</summary>
+    public Lease<WebhookId> Hold(Webhook claimed) =>
+        new(
+            database,
+            () => clock.Real,
+            [claimed.Id],
+            claimed.ClaimedUntil,
+            (id, from, to) => Renew.With(id.Case, id.Number, from, to)
         );
 
     public Task DeliveredAsync(WebhookId id) => database.WriteAsync([Deliver.With(id.Case, id.Number)]);
