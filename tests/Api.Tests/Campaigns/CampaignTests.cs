@@ -3,6 +3,7 @@ using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
@@ -679,6 +680,21 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             await VerifyAsync(host);
             return;
         }
+    }
+
+    [Fact]
+    public async Task A_host_that_comes_late_to_a_launch_leaves_its_scope_alone()
+    {
+        await using var host = await StartAsync();
+        var campaign = await ACampaign.PlannedAsync(host);
+        await campaign.LaunchAsync();
+        var asReadBefore = (await host.Get<CampaignStore>().UnfinishedAsync()).Single();
+        await host.Get<Launching>().RunAsync();
+
+        await host.Get<Launching>().CarryOutAsync(asReadBefore, default);
+
+        (await campaign.BoardAsync()).Opened.ShouldBe(ACampaign.Cells - ACampaign.Small);
+        await VerifyAsync(host);
     }
 
     [Fact]

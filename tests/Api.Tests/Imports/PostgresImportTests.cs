@@ -1,5 +1,8 @@
+using Npgsql;
 using Procedures.Api.Application.Imports;
 using Procedures.Api.Storage.Imports;
+using Procedures.Api.Tests.Campaigns;
+using Procedures.Api.Tests.Faults;
 using Procedures.Organisations.Matching;
 using Procedures.Tests;
 
@@ -9,6 +12,28 @@ namespace Procedures.Api.Tests.Imports;
 [Trait("needs", "postgres")]
 public sealed class PostgresImportTests(PostgresServer server)
 {
+    [Fact]
+    public async Task A_reader_that_wakes_up_leaves_the_lines_of_the_next_one_alone()
+    {
+        var database = await server.NewDatabaseAsync();
+        var pause = new ActBeforeCommand("values ('last-person'");
+        await using var late = await Installation.StartAsync(new() { ["Database:Postgres"] = database }, watch: pause);
+        await late.ImportAsync(ListKind.Organisations, "organisations.xlsx");
+        await using var next = await Installation.StartAsync(new() { ["Database:Postgres"] = database });
+        pause.Arm(1, async () =>
+        {
+            await PostgresSessions.EndTurnAsync(database);
+            await PostgresSessions.AskAsync(database, "update imports set read_by = null");
+            await next.Get<ImportReader>().RunAsync(default);
+        });
+
+        await Should.ThrowAsync<NpgsqlException>(late.ReadAsync(ListKind.Members, "members.xlsx"));
+
+        var imports = await late.Get<ImportQueries>()
+            .ListAsync(late.Administrator, ListKind.Members, Language.Vietnamese);
+        (await late.ConfirmAsync(imports.Single())).Outcome!.Written.ShouldBe(40);
+    }
+
     [Fact]
     public async Task Lists_come_in_and_go_back_on_postgres_too()
     {

@@ -68,7 +68,7 @@ public sealed class Launching(
 
     public void Dispose() => oneAtATime.Dispose();
 
-    private async Task<int> CarryOutAsync(StoredCampaign campaign, CancellationToken cancel)
+    internal async Task<int> CarryOutAsync(StoredCampaign campaign, CancellationToken cancel)
     {
         var current = await referenceData.RefreshAsync(cancel);
         if (
@@ -79,7 +79,7 @@ public sealed class Launching(
         if (campaign.Moves > campaign.NotifiedMoves)
             await moves.NotifyAsync(campaign, drawn, Block, cancel);
         if (campaign.State == CampaignStates.Preparing)
-            await LayAsync(campaign, drawn, current, cancel);
+            await LayOnceAsync(campaign, drawn, current, cancel);
         var opened = 0;
         do
         {
@@ -99,6 +99,20 @@ public sealed class Launching(
             await database.MeasureGrownAsync(cancel);
         return opened;
     }
+
+    /// <summary>Laying begins by deleting the scope, so a host that comes late must leave it alone.</summary>
+    private Task<bool> LayOnceAsync(
+        StoredCampaign campaign,
+        Campaign drawn,
+        ReferenceData current,
+        CancellationToken cancel
+    ) => database.BeforeOtherHostsAsync($"scope {campaign.Id} {campaign.Step}", async () =>
+        {
+            var isFirst = await campaigns.IsPreparingAsync(campaign, cancel);
+            if (isFirst)
+                await LayAsync(campaign, drawn, current, cancel);
+            return isFirst;
+        });
 
     private async Task LayAsync(
         StoredCampaign campaign,

@@ -44,7 +44,17 @@ public sealed class ImportReader(
     public async Task RunAsync(CancellationToken cancel)
     {
         while (await imports.TakeAsync(cancel) is { } import)
-            await ReadAsync(import, cancel);
+        {
+            await using var heartbeat = new Heartbeat(() => imports.RenewAsync(import));
+            // A host that has lost the claim must neither add lines nor drop those of the next reader.
+            await database.BeforeOtherHostsAsync($"import {import.Number}", async () =>
+            {
+                var isOurs = await imports.RenewAsync(import);
+                if (isOurs)
+                    await ReadAsync(import, cancel);
+                return isOurs;
+            });
+        }
     }
 
     /// <summary>Runs an action on the uploaded file. Returns false if the file is gone.</summary>
@@ -171,7 +181,7 @@ public sealed class ImportReader(
 /// <summary>Starts reading as soon as a file is uploaded, and checks regularly for files that another host left unfinished.</summary>
 public sealed class ImportService(ImportReader reader, ImportStore imports, ILogger<ImportService> log) : WorkBeside
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(20),
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10),
         Kept = TimeSpan.FromDays(7);
 
     private readonly SemaphoreSlim entered = new(1);

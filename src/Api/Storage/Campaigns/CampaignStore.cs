@@ -104,6 +104,9 @@ public sealed class CampaignStore(IDatabase database)
         $"select s.case_id, s.reason from sub_cases s join {CaseRows.ForSystem} c on c.id = s.case_id where s.parent = $1:case and s.step = $2:text and s.state = 'removed' and c.status in ('running', 'suspended') order by s.\"row\""
     );
 
+    private static readonly Statement ReadPreparing = new(
+        "select 1 from campaigns where case_id = $1:case and step = $2:text and state = 'preparing'"
+    );
     private static readonly Statement DropRows = new("delete from sub_cases where parent = $1:case and step = $2:text");
     private static readonly Statement DropCounts = new(
         "delete from sub_case_counts where parent = $1:case and step = $2:text"
@@ -236,6 +239,9 @@ public sealed class CampaignStore(IDatabase database)
         await database.ReadAsync(cancel, [.. queries]);
         return [.. heads.Select(head => found.GetValueOrDefault((head.Id, head.Step))).OfType<StoredCampaign>()];
     }
+
+    public Task<bool> IsPreparingAsync(StoredCampaign campaign, CancellationToken cancel) =>
+        database.AnyAsync(ReadPreparing.With(campaign.Id, campaign.Step), cancel);
 
     /// <summary>Deletes the partial scope that a crashed host has left.</summary>
     public Task ClearAsync(StoredCampaign campaign, CancellationToken cancel) =>

@@ -49,6 +49,9 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     private static readonly Statement Progress = new(
         "update imports set progress = $3:int, read_until = $4:long where number = $1:int and version = $2:int and state = 'reading'"
     );
+    private static readonly Statement Renew = new(
+        "update imports set read_until = $3:long where number = $1:int and version = $2:int and state = 'reading'"
+    );
     private static readonly Statement Finish = new(
         "update imports set state = $3:text, scope = $4:int, as_of = $5:day, counts = $6:text, head = $7:text, seen = $8:long, progress = $9:int, read_by = null, read_until = null where number = $1:int and version = $2:int and state = 'reading'"
     );
@@ -128,6 +131,10 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         }
         return null;
     }
+
+    /// <summary>Extends the claim. Returns false if the import was abandoned in the meantime, or another host has it.</summary>
+    public async Task<bool> RenewAsync(Import import) =>
+        (await database.WriteAsync([Renew.With(import.Number, import.Version, Now + InHand)]))[0] == 1;
 
     /// <summary>Records progress. Returns false if the import was abandoned in the meantime, or another host has it.</summary>
     public async Task<bool> ProgressAsync(Import import, int lines, CancellationToken cancel) =>
