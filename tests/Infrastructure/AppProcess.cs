@@ -59,6 +59,13 @@ public sealed class AppProcess : IAsyncDisposable
         }
     }
 
+    /// <summary>Sends SIGTERM, and kills it if it has not ended a minute later. Returns its exit code.</summary>
+    public async Task<int> StopAsync()
+    {
+        await _process.StopAsync();
+        return _process.ExitCode;
+    }
+
     /// <summary>SIGKILL, as a power cut would.</summary>
     public Task KillAsync() => _process.KillAsync();
 

@@ -67,6 +67,7 @@ try
     builder.Services.AddPortal();
     builder.AddTelemetry();
 
+    using var stopDeadline = line.Command is null ? new StopDeadline() : null;
     await using var app = builder.Build();
     app.CheckSettings(serves: line.Command is null);
     if (line.Command is not null)

@@ -18,7 +18,7 @@ public sealed class SchedulerWatchTests(PostgresServer postgres)
     public async Task The_same_with_triggers_in_PostgreSQL() => await SetBackAsync(await postgres.NewDatabaseAsync());
 
     [Fact]
-    public async Task A_host_is_not_ready_while_no_job_fires()
+    public async Task A_host_reports_that_no_job_fires_and_stays_in_the_proxy()
     {
         var clock = NewClock();
         await using var host = await TimersHost.StartAsync(clock: null, machineClock: clock);
@@ -34,6 +34,8 @@ public sealed class SchedulerWatchTests(PostgresServer postgres)
             clock.Skipped += TimeSpan.FromSeconds(30);
             return await readiness.AskAsync() == "timers stopped";
         });
+
+        Readiness.CanServe(await readiness.AskAsync()).ShouldBeTrue();
 
         await scheduler.Start();
         await Eventually.TrueAsync(async () => await readiness.AskAsync() == "ok");

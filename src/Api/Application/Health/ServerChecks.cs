@@ -16,7 +16,7 @@ public sealed class ServerChecks(IDatabase database, HealthStore store, CaseCloc
     /// <summary>The check warns while there is still time: at this multiple of the space at which the host stops.</summary>
     private const int EarlyWarning = 20;
 
-    private static readonly TimeSpan OldestWatch = 5 * HealthWatch.Interval;
+    private static readonly TimeSpan OldestWatch = 3 * HealthWatch.Interval;
 
     /// <summary>With less free space, a host on SQLite reports that it is not ready.</summary>
     public static long LeastFreeMegabytes(IConfiguration configuration) =>

@@ -17,7 +17,7 @@ internal static class Health
                 var answer = await http.RequestServices.GetRequiredService<Readiness>().AskAsync();
                 return TypedResults.Text(
                     answer,
-                    statusCode: answer == Readiness.Ready
+                    statusCode: Readiness.CanServe(answer)
                         ? StatusCodes.Status200OK
                         : StatusCodes.Status503ServiceUnavailable
                 );

@@ -20,10 +20,14 @@ internal sealed class Readiness(
 )
 {
     public const string Ready = "ok";
+    private const string TimersStopped = "timers stopped";
     private static readonly TimeSpan OldestTick = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Kept = TimeSpan.FromSeconds(1);
 
     private (long At, Task<string> Answer)? last;
+
+    /// <summary>The timers stop for all hosts at once. A proxy that dropped the hosts for it would close the whole office.</summary>
+    public static bool CanServe(string answer) => answer is Ready or TimersStopped;
 
     public Task<string> AskAsync()
     {
@@ -42,7 +46,7 @@ internal sealed class Readiness(
             if (database.FreeBytes is { } free && free >> 20 < ServerChecks.LeastFreeMegabytes(configuration))
                 return "disk full";
             await settings.SetAsync("ready", "");
-            return scheduler?.SinceLastTick > OldestTick ? "timers stopped" : Ready;
+            return scheduler?.SinceLastTick > OldestTick ? TimersStopped : Ready;
         }
         catch (Exception away) when (DatabaseFaults.IsAway(away))
         {

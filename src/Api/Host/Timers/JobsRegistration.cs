@@ -30,6 +30,8 @@ internal static class JobsRegistration
             quartz.ConfigureScheduler(options =>
             {
                 options.InstanceName = "procedures";
+                // nothing tells this host when the jobs of a silent one have become free
+                options.IdleWaitTime = Tick;
                 // an interrupted job stops at the next safe point, so the host need not wait until it has processed a whole province
                 options.ShutdownJobInterruption = ShutdownJobInterruption.WhenWaitingForJobs;
             });
@@ -40,7 +42,12 @@ internal static class JobsRegistration
                     store.UsePostgres(NpgsqlFactory.Instance, PostgresSettings.ForScheduler(postgres));
                     store.ProvisionSchema();
                     // A tick that was missed is no loss: the next one finds the same work. A host that dies is noticed within seconds.
-                    store.ConfigureStore(options => options.MisfireThreshold = TimeSpan.FromSeconds(10));
+                    store.ConfigureStore(options =>
+                    {
+                        options.MisfireThreshold = TimeSpan.FromSeconds(10);
+                        options.DbRetryInterval = Tick;
+                        options.IsTransient = NeedsNewTransaction;
+                    });
                     store.UseClustering(cluster =>
                     {
                         cluster.CheckinInterval = TimeSpan.FromSeconds(5);
@@ -69,6 +76,10 @@ internal static class JobsRegistration
         services.AddSingleton<SchedulerWatch>();
         services.AddHostedService(provider => provider.GetRequiredService<SchedulerWatch>());
     }
+
+    /// <summary>After a wait for its lock has failed, Quartz asks again in the same transaction, which PostgreSQL has aborted.</summary>
+    private static bool NeedsNewTransaction(Exception fault) =>
+        fault.GetBaseException() is PostgresException { SqlState: PostgresErrorCodes.InFailedSqlTransaction };
 
     private static void Every<T>(IQuartzBuilder quartz, string name, TimeSpan pause)
         where T : IJob =>

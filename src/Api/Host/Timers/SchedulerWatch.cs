@@ -6,7 +6,7 @@ namespace Procedures.Api.Host.Timers;
 
 /// <summary>
 /// Quartz waits for a time of day, so a clock that is set back stops every job for as long. This watch counts
-/// elapsed time instead. It re-arms triggers that lie too far ahead, and notes when any host has last fired one.
+/// elapsed time instead. It re-arms triggers that lie too far ahead or have failed, and notes when any host has last fired one.
 /// </summary>
 internal sealed class SchedulerWatch(ISchedulerFactory schedulers, TimeProvider time, ILogger<SchedulerWatch> log)
     : WorkBeside
@@ -46,12 +46,23 @@ internal sealed class SchedulerWatch(ISchedulerFactory schedulers, TimeProvider 
         {
             NoteTick(trigger);
             var now = time.GetUtcNow();
+            // Quartz never fires a trigger again that it has once failed to fire
+            if (trigger.NextFireTimeUtc < now - Interval)
+                await ResumeIfFailedAsync(scheduler, trigger.Key, cancel);
             if (trigger.NextFireTimeUtc > now + trigger.RepeatInterval + Tolerance)
             {
                 log.LogWarning("The clock was set back. The trigger {Trigger} is re-armed.", trigger.Key.Name);
                 await scheduler.RescheduleJob(trigger.Key, trigger.GetTriggerBuilder().StartAt(now).Build(), cancel);
             }
         }
+    }
+
+    private async Task ResumeIfFailedAsync(IScheduler scheduler, TriggerKey trigger, CancellationToken cancel)
+    {
+        if (await scheduler.GetTriggerState(trigger, cancel) != TriggerState.Error)
+            return;
+        log.LogWarning("The trigger {Trigger} had failed, and is re-armed.", trigger.Name);
+        await scheduler.ResetTriggerFromErrorState(trigger, cancel);
     }
 
     private void NoteTick(ITrigger trigger)

@@ -1,0 +1,135 @@
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Tests.Campaigns;
+using Procedures.Api.Tests.Timers;
+using Procedures.Tests;
+using static Procedures.Api.Tests.Faults.PostgresSessions;
+
+namespace Procedures.Api.Tests.Faults;
+
+/// <summary>Hosts with the real scheduler and the real times, on a line that falls silent.</summary>
+[Trait("needs", "postgres")]
+public sealed class SilentHostTests(PostgresServer postgres, ITestOutputHelper log)
+{
+    private const string LockOfQuartz = "TRIGGER_ACCESS";
+
+    private int applicants;
+
+    [Fact]
+    [Trait("part", "faults")]
+    public async Task A_host_that_freezes_with_the_lock_of_Quartz_stops_no_timers_and_works_again_when_it_wakes() =>
+        await FreezeAndWakeAsync(await postgres.NewDatabaseAsync());
+
+    [Fact]
+    [Trait("part", "operation")]
+    public async Task The_same_behind_PgBouncer()
+    {
+        var database = await postgres.NewDatabaseAsync();
+        var port = Repository.FreePort();
+        await using var bouncer = await ProxyPeer.PgBouncerAsync(port, database, "transaction");
+        await FreezeAndWakeAsync($"{database};Port={port};Max Auto Prepare=0");
+    }
+
+    [Fact]
+    [Trait("part", "faults")]
+    public async Task A_host_starts_although_its_first_wait_for_the_lock_of_Quartz_runs_out()
+    {
+        var database = await postgres.NewDatabaseAsync();
+        await using (var first = await TimersHost.StartAsync(clock: null, postgres: database))
+            await AJobRunsAsync(first);
+        await using var holder = await OpenAsync(database);
+        await holder.AskAsync("begin; select * from qrtz_locks for update");
+
+        var starting = TimersHost.StartAsync(clock: null, postgres: $"{database};Command Timeout=3", join: true);
+        await UntilAsync(database, 1, "state = 'idle in transaction (aborted)'");
+        await holder.AskAsync("commit");
+
+        await using var host = await starting;
+        await AJobRunsAsync(host);
+    }
+
+    [Fact]
+    [Trait("part", "faults")]
+    public async Task A_trigger_that_Quartz_has_given_up_fires_again()
+    {
+        var database = await postgres.NewDatabaseAsync();
+        await using var host = await TimersHost.StartAsync(clock: null, postgres: database);
+        await AJobRunsAsync(host);
+        const string giveUp = """
+            update qrtz_triggers set trigger_state = 'ERROR'
+            where trigger_name = 'outbox' and trigger_state = 'WAITING' returning 1
+            """;
+
+        await Eventually.TrueAsync(async () => await AskAsync(database, giveUp) is not null);
+
+        await AJobRunsAsync(host);
+    }
+
+    [Fact]
+    [Trait("part", "faults")]
+    public async Task A_host_stops_when_asked_while_its_database_is_silent()
+    {
+        await using var line = new SilentLine(await postgres.NewDatabaseAsync());
+        await using var app = await AppProcess.StartAsync(
+            new Dictionary<string, string?> { ["Database:Postgres"] = line.ConnectionString }
+        );
+        line.FallSilentAfter(LockOfQuartz);
+        await Eventually.TrueAsync(() => Task.FromResult(line.IsSilent));
+
+        (await app.StopAsync()).ShouldBe(0, string.Join('\n', app.Output));
+    }
+
+    [Fact]
+    [Trait("part", "faults")]
+    public async Task A_sender_that_wakes_up_leaves_the_rest_of_its_batch_to_the_host_that_has_claimed_it()
+    {
+        const int mails = 20;
+        await using var server = await SmtpPeer.StartAsync();
+        var pause = new ActBeforeCommand("update outbox set state = 'accepted'");
+        var database = await postgres.NewDatabaseAsync();
+        await using var host = await TimersHost.StartAsync(smtp: server.Settings(), postgres: database, watch: pause);
+        await host.QueueAsync(await host.ReceivedAsync(host.Clock.Today), mails);
+        var outbox = host.Get<Outbox>();
+        pause.Arm(1, async () =>
+        {
+            host.Time.Advance(TimeSpan.FromSeconds(31));
+            (await outbox.ClaimAsync(mails)).Length.ShouldBe(mails);
+        });
+
+        var late = await host.Sender.SendDueAsync();
+
+        late.Sent.ShouldBeInRange(1, mails / 2);
+        (await outbox.ClaimAsync(mails)).ShouldBeEmpty();
+    }
+
+    private async Task FreezeAndWakeAsync(string database)
+    {
+        await using var line = new SilentLine(database);
+        await using var frozen = await TimersHost.StartAsync(clock: null, postgres: line.ConnectionString);
+        try
+        {
+            await AJobRunsAsync(frozen);
+            await using var healthy = await TimersHost.StartAsync(clock: null, postgres: database, join: true);
+            line.FallSilentAfter(LockOfQuartz);
+            await Eventually.TrueAsync(() => Task.FromResult(line.IsSilent));
+            var began = TimeProvider.System.GetTimestamp();
+            await UntilAsync(database, 1, "state = 'idle in transaction' and query ilike '%qrtz_locks%'");
+
+            // a job that had begun before may take the first mail
+            await AJobRunsAsync(healthy);
+            await AJobRunsAsync(healthy);
+            log.WriteLine($"Two rounds of jobs had run after {TimeProvider.System.GetElapsedTime(began)}.");
+        }
+        finally
+        {
+            line.Resume();
+        }
+        await AJobRunsAsync(frozen);
+    }
+
+    private async Task AJobRunsAsync(TimersHost host)
+    {
+        var @case = await host.ReceivedAsync(host.Clock.Today, $"Người xin vào Đảng {++applicants:000}");
+        await host.QueueAsync(@case, 1);
+        await Eventually.TrueAsync(async () => await host.Get<Outbox>().CountWaitingAsync() == 0);
+    }
+}
