@@ -37,6 +37,8 @@ public sealed class DoctorTests(ReachableHost host, ConnectedHost connected) : I
         var (code, said) = await InProcess.RunAsync(["doctor", .. data]);
         code.ShouldBe(1);
         said.ShouldMatch("(?s)NOW +backup: Chưa sao lưu.*procedures backup.*NOW +timers.*SOON +verification");
+        said.ShouldMatch($"ok +runtime: .* the server's .NET {Environment.Version}");
+        said.ShouldMatch("ok +revocation: .* No revocation lists are in use");
 
         await InProcess.RunAsync(["backup", folder.File("b.db"), .. data]);
         await InProcess.RunAsync(["verify", folder.File("b.db"), .. data]);

@@ -9,6 +9,8 @@ internal static class HealthRegistration
             .AddSingleton<IChecks, SendingChecks>()
             .AddSingleton<IChecks, OfficeChecks>()
             .AddSingleton<IChecks, GapChecks>()
+            .AddSingleton<IChecks, RevocationChecks>()
+            .AddSingleton<IChecks, RuntimeChecks>()
             .AddSingleton<Doctor>()
             .AddSingleton<HealthWatch>();
 }

@@ -35,14 +35,25 @@ public sealed class SigningRoots
 
     public bool AreConfigured => certificates.Count > 0;
 
-    /// <summary>The authorities with the lists of this moment. The operator replaces lists while the host runs.</summary>
-    public TrustedAuthorities Current()
+    public bool ChecksRevocation => listsPath is not null;
+
+    /// <summary>The authorities with the lists of this moment.</summary>
+    public TrustedAuthorities Current() => new(certificates, [.. CurrentLists().Select(found => found.List)]);
+
+    /// <summary>The lists of this moment, each with its file. The operator replaces them while the host runs.</summary>
+    public IEnumerable<(string File, RevocationList List)> CurrentLists()
     {
         var known = parsedLists;
         var versions = (listsPath is null ? [] : FilesAt(listsPath)).Select(FileVersion.Of).OfType<FileVersion>();
-        var lists = versions.ToDictionary(file => file, file => known.GetValueOrDefault(file) ?? ReadLists(file.Path));
-        parsedLists = lists.Where(file => file.Value.Count > 0).ToDictionary();
-        return new(certificates, [.. lists.Values.SelectMany(ofFile => ofFile)]);
+        var files = versions.ToDictionary(file => file, ListsIn);
+        parsedLists = files;
+        return files.SelectMany(file => file.Value.Select(list => (file.Key.Path, list)));
+
+        // A file without lists is read again, because its permissions may have changed. It is reported only once.
+        IReadOnlyList<RevocationList> ListsIn(FileVersion file) =>
+            known.GetValueOrDefault(file) is { Count: > 0 } lists
+                ? lists
+                : ReadLists(file.Path, known.ContainsKey(file) ? LogLevel.Debug : LogLevel.Warning);
     }
 
     /// <summary>Imports the authorities. Returns the first path that gives no certificate, or null.</summary>
@@ -68,17 +79,17 @@ public sealed class SigningRoots
         }
     }
 
-    private IReadOnlyList<RevocationList> ReadLists(string file)
+    private IReadOnlyList<RevocationList> ReadLists(string file, LogLevel levelOfFault)
     {
         try
         {
             if (RevocationList.In(File.ReadAllBytes(file)) is { Count: > 0 } lists)
                 return lists;
-            log.LogWarning("{File} holds no revocation list, and is left out.", file);
+            log.Log(levelOfFault, "{File} holds no revocation list, and is left out.", file);
         }
         catch (Exception unreadable) when (IsFaultOfFile(unreadable))
         {
-            log.LogWarning(unreadable, "The revocation list {File} cannot be read, and is left out.", file);
+            log.Log(levelOfFault, unreadable, "The revocation list {File} cannot be read, and is left out.", file);
         }
         return [];
     }

@@ -30,6 +30,21 @@ public sealed class RevocationList
         }
     }
 
+    /// <summary>When the next list is due. A list that does not say so is never current.</summary>
+    public DateTimeOffset ExpiresAt => InUtc(crl.NextUpdate ?? crl.ThisUpdate);
+
+    /// <summary>Such a list has only the changes since a whole list.</summary>
+    public bool IsDelta => crl.GetExtensionValue(X509Extensions.DeltaCrlIndicator) is not null;
+
+    /// <summary>The same for lists that replace each other: those of one authority, one key and one part.</summary>
+    public string Series =>
+        string.Join(
+            '/',
+            crl.IssuerDN,
+            crl.GetExtensionValue(X509Extensions.AuthorityKeyIdentifier),
+            crl.GetExtensionValue(X509Extensions.IssuingDistributionPoint)
+        );
+
     internal DateTimeOffset IssuedAt => InUtc(crl.ThisUpdate);
 
     /// <summary>The lists of a PEM or DER file. Empty: the file holds none that can be read.</summary>
@@ -73,8 +88,7 @@ public sealed class RevocationList
         var isCurrent = crl.NextUpdate is { } next && now <= InUtc(next);
         // an authority takes expired certificates off its list
         var isInTime = crl.ThisUpdate <= certificate.NotAfter.ToUniversalTime();
-        var isDelta = crl.GetExtensionValue(X509Extensions.DeltaCrlIndicator) is not null;
-        return isCurrent && isInTime && !isDelta && IsInScope(certificate);
+        return isCurrent && isInTime && !IsDelta && IsInScope(certificate);
     }
 
     /// <summary>An authority may split its list into parts. A certificate then names its part.</summary>

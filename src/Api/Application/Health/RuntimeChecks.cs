@@ -1,0 +1,28 @@
+using System.Runtime.InteropServices;
+
+namespace Procedures.Api.Application.Health;
+
+/// <summary>Names the version of .NET, so that the operator can compare it with a security advisory.</summary>
+internal sealed class RuntimeChecks : IChecks
+{
+    private const string Runtime = "runtime";
+
+    public Task<Check[]> RunAsync() => Task.FromResult<Check[]>([OfRuntime()]);
+
+    private static Check OfRuntime()
+    {
+        var version = RuntimeInformation.FrameworkDescription;
+        var isIncluded = RuntimeEnvironment.GetRuntimeDirectory() == AppContext.BaseDirectory;
+        return isIncluded
+            ? Check.Fine(
+                Runtime,
+                $"Chương trình kèm sẵn {version}, chỉ được cập nhật khi cài gói mới",
+                $"The program includes {version}, which only a new package updates"
+            )
+            : Check.Fine(
+                Runtime,
+                $"Chương trình dùng {version} của máy chủ",
+                $"The program uses the server's {version}"
+            );
+    }
+}
