@@ -46,7 +46,26 @@ public sealed class OidcPeer : IAsyncDisposable
     /// <summary>Its token endpoint takes the signature off.</summary>
     public Task UnsignTokensAsync() => TellAsync("unsign");
 
+    /// <summary>Its token endpoint refuses, with a description that has an email address.</summary>
+    public Task RefuseTokensAsync() => TellAsync("refuse");
+
     public Task BeHonestAsync() => TellAsync("honest");
+
+    /// <summary>Returns a token of any content with a true signature of the provider.</summary>
+    public Task<string> SignAsync(object header, object claims) =>
+        NextAsync("signed", () => _process.TellAsync($"sign {JsonSerializer.Serialize(new[] { header, claims })}"));
+
+    /// <summary>Returns the logout token that the provider has for the host after this sign-out.</summary>
+    public Task<string> LogoutTokenAsync(Func<Task> signOut) => NextAsync("logout", signOut);
+
+    private async Task<string> NextAsync(string property, Func<Task> cause)
+    {
+        bool HasIt(string line) => line.StartsWith($"{{\"{property}\"", StringComparison.Ordinal);
+        var before = _process.Lines.Count(HasIt);
+        await cause();
+        var lines = await _process.LinesAsync(HasIt, before + 1);
+        return JsonDocument.Parse(lines[before]).RootElement.GetProperty(property).GetString()!;
+    }
 
     private async Task TellAsync(string what)
     {

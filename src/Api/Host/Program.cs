@@ -89,6 +89,7 @@ try
     app.MapApiDescription();
     app.MapAccess();
     app.MapSessions();
+    app.MapBackChannelLogout();
     app.MapDemo();
     app.MapProcedures();
     app.MapChecks();

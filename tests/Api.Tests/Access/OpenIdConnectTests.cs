@@ -27,15 +27,6 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
     }
 
     [Fact]
-    public async Task A_provider_that_wants_the_clients_secret_in_the_form_gets_it_there()
-    {
-        await using var other = new SecretInFormHost();
-        await other.InitializeAsync();
-        using var visitor = new ProviderVisitor(other);
-        (await visitor.SignInAsync(OidcPeer.First)).ShouldBe("/cases");
-    }
-
-    [Fact]
     public async Task Whoever_comes_for_the_first_time_says_once_who_he_is_here()
     {
         var (user, other) = (host.UserWith("organisation-officer"), host.UserWith("clerk"));
@@ -141,6 +132,36 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
             await host.Provider.BeHonestAsync();
         }
         (await second.WhoAmIAsync()).ShouldBeNull();
+    }
+
+    [Fact]
+    public async Task A_refusal_of_the_token_endpoint_is_logged_with_its_codes_and_without_its_words()
+    {
+        var log = await host.LogOfRefusedTokensAsync();
+
+        log.ShouldContain("The token endpoint answered 401: invalid_client (AADSTS7000222)");
+        log.ShouldNotContain("chung@");
+    }
+
+    [Theory]
+    [InlineData("access_denied", "AADSTS50105: chung@example.test has no role.", "access_denied (AADSTS50105)")]
+    [InlineData("login_required", "chung@example.test", "login_required")]
+    [InlineData("denied\nchung@example.test", "", "no error code")]
+    public async Task A_refusal_that_the_browser_brings_is_logged_with_its_codes_and_without_its_words(
+        string error,
+        string description,
+        string logged
+    )
+    {
+        using var visitor = new ProviderVisitor(host);
+        var callback = With(await visitor.SignInAtProviderAsync(OidcPeer.First), "code", "");
+        var refusal = With(With(callback, "error", error), "error_description", description);
+        host.Log.Entries.Clear();
+
+        (await visitor.RedirectAsync(refusal)).PathAndQuery.ShouldBe(TurnedAway + "&to=%2Fcases");
+
+        host.Log.Entries.ShouldContain($"The identity provider refused a sign-in: {logged}");
+        string.Concat(host.Log.Entries).ShouldNotContain("chung");
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Procedures.Api.Tests.Endpoints;
+using Procedures.Api.Tests.Operation;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Access;
@@ -20,7 +21,11 @@ public class ProviderHost : AHost, IAsyncLifetime
 
     public OidcPeer Provider { get; }
 
+    internal KeptLog Log { get; } = new();
+
     protected override IReadOnlyDictionary<string, string?> Settings => Provider.Settings;
+
+    protected override void AddServices(IServiceCollection services) => services.AddSingleton<ILoggerProvider>(Log);
 
     public new async ValueTask InitializeAsync()
     {
@@ -46,6 +51,23 @@ public class ProviderHost : AHost, IAsyncLifetime
             .GetProperty("person")
             .GetInt32();
 
+    /// <summary>Returns all that is logged during a sign-in which the token endpoint refuses.</summary>
+    public async Task<string> LogOfRefusedTokensAsync()
+    {
+        using var visitor = new ProviderVisitor(this);
+        Log.Entries.Clear();
+        await Provider.RefuseTokensAsync();
+        try
+        {
+            (await visitor.SignInAsync(OidcPeer.First)).ShouldStartWith("/sign-in?failed=identity-provider");
+        }
+        finally
+        {
+            await Provider.BeHonestAsync();
+        }
+        return string.Join('\n', Log.Entries);
+    }
+
     /// <summary>As an administrator does it; without a subject he undoes it.</summary>
     public async Task LinkAsync(string userName, string? subject)
     {
@@ -58,10 +80,10 @@ public class ProviderHost : AHost, IAsyncLifetime
 }
 
 /// <summary>The same beside a provider that takes the client's secret in the form alone.</summary>
-internal sealed class SecretInFormHost() : ProviderHost("client_secret_post");
+public sealed class SecretInFormHost() : ProviderHost("client_secret_post");
 
 /// <summary>Somebody with a browser of his own, which goes to and fro between the host and the provider.</summary>
-internal sealed partial class ProviderVisitor(ProviderHost host) : IDisposable
+internal sealed partial class ProviderVisitor(AHost host) : IDisposable
 {
     private static readonly Uri Here = new("http://localhost/");
     private readonly HttpClient there = new(
@@ -139,6 +161,19 @@ internal sealed partial class ProviderVisitor(ProviderHost host) : IDisposable
         return new Uri(refresh.GetAttribute("content")!.Split("url=", 2)[1]);
     }
 
+    /// <summary>Signs out on the provider's own page, without visiting the host. Returns the provider's logout token.</summary>
+    public async Task<string> SignOutAtProviderAsync(OidcPeer provider)
+    {
+        var page = await there.GetStringAsync($"{provider.Issuer}/session/end");
+        using var fields = new FormUrlEncodedContent([
+            new("xsrf", ProviderFormToken().Match(page).Groups[1].Value),
+            new("logout", "yes"),
+        ]);
+        return await provider.LogoutTokenAsync(() =>
+            there.PostAsync(FormAddress().Match(page).Groups[1].Value, fields)
+        );
+    }
+
     /// <summary>His user name here; null: nobody.</summary>
     public async Task<string?> WhoAmIAsync()
     {
@@ -168,6 +203,9 @@ internal sealed partial class ProviderVisitor(ProviderHost host) : IDisposable
 
     [GeneratedRegex("action=\"([^\"]+)\"")]
     private static partial Regex FormAddress();
+
+    [GeneratedRegex("name=\"xsrf\" value=\"([^\"]+)\"")]
+    private static partial Regex ProviderFormToken();
 
     [GeneratedRegex("name=\"__RequestVerificationToken\" value=\"([^\"]+)\"")]
     private static partial Regex FormToken();

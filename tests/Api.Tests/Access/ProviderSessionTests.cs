@@ -36,6 +36,18 @@ public sealed class ProviderSessionTests(ProviderHost host) : IClassFixture<Prov
         (await later.WhoAmIAsync()).ShouldBe(user);
     }
 
+    [Fact]
+    public async Task New_keys_at_the_provider_fail_no_logout()
+    {
+        using var visitor = new ProviderVisitor(host);
+        (await visitor.SignInAsync(OidcPeer.First)).ShouldBe("/cases");
+        await host.Provider.ChangeKeysAsync();
+
+        await host.LogOutAsync(await host.Provider.SignAsync(new { alg = "RS256" }, BackChannel.Claims(host.Provider)));
+
+        (await visitor.WhoAmIAsync()).ShouldBeNull();
+    }
+
     private void ShouldHoldNoToken(HttpResponseMessage answer, string cookie, string scheme)
     {
         var header = answer

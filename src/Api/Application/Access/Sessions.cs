@@ -21,9 +21,6 @@ public sealed class Sessions(
     /// <summary>A browser's requests cause one write in this time at most.</summary>
     private static readonly TimeSpan TouchInterval = TimeSpan.FromMinutes(1);
 
-    /// <summary>No account has this name, so a session with it opens nothing.</summary>
-    private const string Nobody = "";
-
     /// <summary>Stores the session and its entry in the audit log.</summary>
     public Task<Session> BeginAsync(Account account, SessionKind kind, SignInOrigin origin, string? idToken = null) =>
         database.RunAsync(
@@ -60,6 +57,15 @@ public sealed class Sessions(
     /// <returns>false when the account has no such session</returns>
     public Task<bool> EndAsync(string userName, string id) => store.DropAsync(userName, id);
 
+    /// <summary>Ends the sessions that began at the identity provider with a matching id_token, and returns their number.</summary>
+    /// <param name="subject">null if the provider has not named the person</param>
+    public async Task<int> EndFromProviderAsync(string issuer, string? subject, Func<string, bool> matchesIdToken)
+    {
+        var candidates = await store.FromProviderAsync(issuer, subject);
+        Call[] drops = [.. candidates.Where(session => matchesIdToken(session.IdToken)).Select(SessionStore.Dropping)];
+        return drops is [] ? 0 : (await database.WriteAsync(drops)).Sum();
+    }
+
     /// <summary>Null unless the session began at the identity provider.</summary>
     public Task<string?> IdTokenAsync(string id) => store.IdTokenAsync(id);
 
@@ -90,7 +96,7 @@ public sealed class Sessions(
         return new()
         {
             Id = RandomNumberGenerator.GetHexString(32, lowercase: true),
-            UserName = Nobody,
+            UserName = Session.Nobody,
             Stamp = "",
             Kind = kind,
             BeganAt = now,

@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Authentication.OpenIdConnect;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Access;
 
@@ -19,6 +20,7 @@ internal sealed class OpenIdConnectAnswers(
     Sessions sessions,
     BrowserSessions browser,
     SignInLog signInLog,
+    RefusalLog refusals,
     IConfiguration configuration,
     ILogger<OpenIdConnectAnswers> log
 ) : OpenIdConnectEvents
@@ -59,14 +61,15 @@ internal sealed class OpenIdConnectAnswers(
             "Basic",
             Convert.ToBase64String(Encoding.UTF8.GetBytes(pair))
         );
-        using var answer = await context.Backchannel.SendAsync(request, context.HttpContext.RequestAborted);
-        // the body of a refusal may hold secrets
+        var cancel = context.HttpContext.RequestAborted;
+        using var answer = await context.Backchannel.SendAsync(request, cancel);
         if (answer.IsSuccessStatusCode)
-            context.HandleCodeRedemption(
-                new OpenIdConnectMessage(await answer.Content.ReadAsStringAsync(context.HttpContext.RequestAborted))
-            );
-        else
-            context.Fail($"The token endpoint answered {(int)answer.StatusCode}.");
+        {
+            context.HandleCodeRedemption(new OpenIdConnectMessage(await answer.Content.ReadAsStringAsync(cancel)));
+            return;
+        }
+        var cause = await ProviderRefusal.ReadAsync(answer.Content, cancel);
+        context.Fail($"The token endpoint answered {(int)answer.StatusCode}: {cause}");
     }
 
     public override async Task TokenValidated(TokenValidatedContext context)
@@ -143,12 +146,21 @@ internal sealed class OpenIdConnectAnswers(
     /// <summary>Redirects to the sign-in page, which says that the sign-in failed. The reason goes only to the log.</summary>
     public override Task RemoteFailure(RemoteFailureContext context)
     {
-        log.LogWarning(context.Failure, "A sign-in at the identity provider failed.");
+        if (refusals.TakeLine())
+            Log(context.Failure);
         context.Response.Redirect(
             Addresses.With("/sign-in", ("failed", "identity-provider"), ("to", context.Properties?.RedirectUri))
         );
         context.HandleResponse();
         return Task.CompletedTask;
+    }
+
+    private void Log(Exception? failure)
+    {
+        if (ProviderRefusal.In(failure) is { } cause)
+            log.LogWarning("The identity provider refused a sign-in: {Cause}", cause);
+        else
+            log.LogWarning(failure, "A sign-in at the identity provider failed.");
     }
 
     private static Task<OpenIdConnectConfiguration> ProviderAsync(BaseContext<OpenIdConnectOptions> context) =>

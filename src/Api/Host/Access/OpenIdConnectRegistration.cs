@@ -42,6 +42,9 @@ internal static class OpenIdConnectRegistration
             Required(configuration, "ClientSecret")
         );
         builder.Services.AddScoped<OpenIdConnectAnswers>();
+        builder.Services.AddSingleton<LogoutTokens>();
+        // The package would log the provider's own words, which may name a person. OpenIdConnectAnswers logs each failure.
+        builder.Services.AddLogging(logging => logging.AddFilter(typeof(OpenIdConnectHandler).FullName, LogLevel.None));
         return builder
             .AddCookie(ProviderSignIn.Linking, options =>
             {

@@ -21,15 +21,7 @@ internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : 
     {
         await next(context);
         var isStatusPage = context.Features.Get<IStatusCodeReExecuteFeature>() is not null;
-        if (isStatusPage || ReasonOf(context) is not { } reason)
-            return;
-        var count = Count();
-        if (count == MostInMinute + 1)
-            log.LogWarning(
-                "More than {Most} requests were refused in this minute. The rest is not logged.",
-                MostInMinute
-            );
-        if (count > MostInMinute)
+        if (isStatusPage || ReasonOf(context) is not { } reason || !TakeLine())
             return;
         var viewer = await context.RequestServices.GetRequiredService<CurrentViewer>().GetAsync();
         log.LogInformation(
@@ -39,6 +31,18 @@ internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : 
             (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText,
             viewer?.Session?.AuditEntry
         );
+    }
+
+    /// <summary>Counts a refusal, and says whether this minute has a line left for it.</summary>
+    public bool TakeLine()
+    {
+        var count = Count();
+        if (count == MostInMinute + 1)
+            log.LogWarning(
+                "More than {Most} requests were refused in this minute. The rest is not logged.",
+                MostInMinute
+            );
+        return count <= MostInMinute;
     }
 
     private static string? ReasonOf(HttpContext http)

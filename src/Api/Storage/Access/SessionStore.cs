@@ -3,12 +3,21 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Access;
 
+/// <summary>A session that began at the identity provider.</summary>
+public sealed record ProviderSession(string Id, string UserName, string IdToken);
+
 /// <summary>Keeps the sessions of all hosts.</summary>
 public sealed class SessionStore(IDatabase database)
 {
     private const string Columns =
         "id, user_name, stamp, kind, began_at, seen_at, ends_at, device, address, audit_entry";
 
+    private const string FromProvider = "select id, user_name, id_token from sessions where id_token is not null";
+
+    private static readonly Statement AllFromProvider = new(FromProvider);
+    private static readonly Statement BySubject = new(
+        $"{FromProvider} and user_name in (select user_name from accounts where issuer = $1:text and sub = $2:text union all select '{Session.Nobody}')"
+    );
     private static readonly Statement ById = new($"select {Columns} from sessions where id = $1:text");
     private static readonly Statement ByAccount = new(
         $"select {Columns} from sessions where user_name = $1:text and stamp = (select stamp from accounts where user_name = $1) order by audit_entry desc"
@@ -30,6 +39,14 @@ public sealed class SessionStore(IDatabase database)
     public async Task<string?> IdTokenAsync(string id) =>
         (await database.ListAsync(ReadIdToken.With(id), row => row.DecryptedText(0))).SingleOrDefault();
 
+    /// <summary>The sessions that may be this person's: those of the linked account, and those that have no account yet.</summary>
+    /// <param name="subject">null returns the sessions of everybody</param>
+    public Task<List<ProviderSession>> FromProviderAsync(string issuer, string? subject) =>
+        database.ListAsync(
+            subject is null ? AllFromProvider.With() : BySubject.With(issuer, subject),
+            row => new ProviderSession(row.Text(0), row.Text(1), row.DecryptedText(2))
+        );
+
     /// <summary>Updates the session's last request. A failed write does not throw, so people can keep reading while the disk is full.</summary>
     public async Task<bool> TryTouchAsync(string id, Instant now)
     {
@@ -49,6 +66,8 @@ public sealed class SessionStore(IDatabase database)
     /// <returns>false when the account has no such session</returns>
     public async Task<bool> DropAsync(string userName, string id) =>
         await database.WriteAsync([Drop.With(id, userName)]) is [1];
+
+    public static Call Dropping(ProviderSession session) => Drop.With(session.Id, session.UserName);
 
     public static Call DroppingExpired(Instant now) => DropExpired.With(now);
 

@@ -1,0 +1,69 @@
+using Microsoft.AspNetCore.Authentication.OpenIdConnect;
+using Microsoft.Extensions.Options;
+using Microsoft.IdentityModel.JsonWebTokens;
+using Microsoft.IdentityModel.Tokens;
+using Procedures.Api.Portal.Access;
+
+namespace Procedures.Api.Host.Access;
+
+/// <summary>Validates a logout token, as OpenID Connect Back-Channel Logout 1.0 demands in section 2.6.</summary>
+internal sealed class LogoutTokens(IOptionsMonitor<OpenIdConnectOptions> options, TimeProvider time)
+{
+    private const string LogoutEvent = "http://schemas.openid.net/event/backchannel-logout";
+
+    /// <summary>The specification only recommends its own type, so a token may also have the general one, or none.</summary>
+    private static readonly string[] Types = ["logout+jwt", "application/logout+jwt", "JWT", ""];
+
+    private readonly JsonWebTokenHandler handler = new();
+
+    /// <returns>the logout, or else a fault that repeats nothing of the token</returns>
+    public async Task<(ProviderLogout? Logout, string? Fault)> ValidateAsync(string text)
+    {
+        // signature, algorithm, issuer, audience and expiry follow the rules of an id_token
+        var provider = options.Get(ProviderSignIn.Scheme);
+        var rules = provider.TokenValidationParameters.Clone();
+        rules.ConfigurationManager = (BaseConfigurationManager)provider.ConfigurationManager!;
+        var result = await handler.ValidateTokenAsync(text, rules);
+        if (!result.IsValid)
+            return (null, FaultOf(result.Exception));
+
+        var token = (JsonWebToken)result.SecurityToken;
+        if (FaultOfContent(token, latestIssue: time.GetUtcNow().UtcDateTime + rules.ClockSkew) is { } fault)
+            return (null, fault);
+        var logout = ProviderLogout.Of(token);
+        return logout is { Subject: null, Session: null } ? (null, "it has neither sub nor sid") : (logout, null);
+    }
+
+    private static string FaultOf(Exception invalid) =>
+        invalid switch
+        {
+            SecurityTokenInvalidIssuerException => "it names another issuer",
+            SecurityTokenInvalidAudienceException => "it is meant for another client",
+            SecurityTokenNoExpirationException => "it has no exp",
+            SecurityTokenExpiredException => "it has expired",
+            SecurityTokenNotYetValidException => "it is dated in the future",
+            SecurityTokenInvalidSignatureException => "no known key of the provider has signed it",
+            _ => "it is not a valid token",
+        };
+
+    private static string? FaultOfContent(JsonWebToken token, DateTime latestIssue)
+    {
+        if (!Types.Contains(token.Typ, StringComparer.OrdinalIgnoreCase))
+            return "it is of another type";
+        if (!HasLogoutEvent(token))
+            return "it has no logout event";
+        if (token.TryGetClaim(JwtRegisteredClaimNames.Nonce, out _))
+            return "it has a nonce";
+        if (string.IsNullOrEmpty(token.Id))
+            return "it has no jti";
+        if (!token.TryGetClaim(JwtRegisteredClaimNames.Iat, out _))
+            return "it has no iat";
+        return token.IssuedAt > latestIssue ? "it is dated in the future" : null;
+    }
+
+    private static bool HasLogoutEvent(JsonWebToken token) =>
+        token.TryGetPayloadValue<JsonElement>("events", out var events)
+        && events.ValueKind == JsonValueKind.Object
+        && events.TryGetProperty(LogoutEvent, out var logout)
+        && logout.ValueKind == JsonValueKind.Object;
+}

@@ -1,0 +1,67 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Host.Access;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Host.Endpoints.Access;
+
+/// <summary>The identity provider's server tells us here that somebody has signed out (OpenID Connect Back-Channel Logout 1.0).</summary>
+internal static class BackChannelEndpoints
+{
+    public static void MapBackChannelLogout(this WebApplication app)
+    {
+        // the token's signature proves who calls
+        if (app.Configuration.NamesIdentityProvider())
+            app.MapPost("/sign-out/back-channel", LogOut).AllowAnonymous().ExcludeFromDescription();
+    }
+
+    private static async Task<Results<Ok, BadRequest<Dictionary<string, string>>>> LogOut(
+        HttpContext http,
+        LogoutTokens tokens,
+        Sessions sessions,
+        RefusalLog refusals,
+        ILogger<LogoutTokens> log
+    )
+    {
+        http.Response.Headers.CacheControl = "no-store";
+        var (logout, fault) = await tokens.ValidateAsync(await TokenOfAsync(http.Request));
+        if (logout is null)
+        {
+            if (refusals.TakeLine())
+                log.LogWarning("A logout token was refused: {Fault}.", fault);
+            return Failure("invalid_request", $"The logout token was refused: {fault}.");
+        }
+        try
+        {
+            var ended = await sessions.EndFromProviderAsync(logout.Issuer, logout.Subject, logout.Ends);
+            if (ended > 0)
+                log.LogInformation("Sessions ended by the identity provider: {Count}", ended);
+            return TypedResults.Ok();
+        }
+        catch (Exception away) when (DatabaseFaults.IsAway(away))
+        {
+            log.LogError(away, "A logout from the identity provider failed.");
+            return Failure("temporarily_unavailable", "The database does not answer.");
+        }
+    }
+
+    /// <summary>Empty if the request is no form with a token.</summary>
+    private static async Task<string> TokenOfAsync(HttpRequest request)
+    {
+        try
+        {
+            return request.HasFormContentType ? $"{(await request.ReadFormAsync())["logout_token"]}" : "";
+        }
+        catch (Exception unreadable) when (unreadable is InvalidDataException or IOException)
+        {
+            return "";
+        }
+    }
+
+    /// <summary>The specification demands the status 400 for every failure.</summary>
+    private static BadRequest<Dictionary<string, string>> Failure(string error, string description) =>
+        TypedResults.BadRequest(
+            new Dictionary<string, string> { ["error"] = error, ["error_description"] = description }
+        );
+}
