@@ -13,8 +13,6 @@ namespace Procedures.Api.Portal.Shared.Forms;
 /// </summary>
 internal sealed class PostedBack(IDataProtectionProvider protection)
 {
-    private const string Cookie = "typed";
-
     /// <summary>The cookie length that every proxy accepts. A longer form is answered without a redirect.</summary>
     private const int Most = 5000;
     private static readonly TimeSpan Kept = TimeSpan.FromHours(2);
@@ -39,14 +37,14 @@ internal sealed class PostedBack(IDataProtectionProvider protection)
         var text = WebEncoders.Base64UrlEncode(For(http, account).Protect(packed.ToArray()));
         if (text.Length > Most)
             return false;
-        cookies.AppendResponseCookie(http, Cookie, text, Options(http));
+        cookies.AppendResponseCookie(http, CookieOf(http), text, Options(http));
         return true;
     }
 
     /// <summary>Returns the form that was last refused on this page, only to the account that typed it.</summary>
     public (IFormCollection Form, FormErrors Errors)? Read(HttpContext http, string account)
     {
-        if (cookies.GetRequestCookie(http, Cookie) is not { Length: > 0 } text)
+        if (cookies.GetRequestCookie(http, CookieOf(http)) is not { Length: > 0 } text)
             return null;
         try
         {
@@ -69,9 +67,12 @@ internal sealed class PostedBack(IDataProtectionProvider protection)
 
     public void Forget(HttpContext http)
     {
-        if (http.Request.Cookies.ContainsKey(Cookie))
-            cookies.DeleteCookie(http, Cookie, Options(http));
+        if (http.Request.Cookies.ContainsKey(CookieOf(http)))
+            cookies.DeleteCookie(http, CookieOf(http), Options(http));
     }
+
+    /// <summary>A page also gets the cookies of its parent pages, and of two with one name only one is read. So the name has the depth.</summary>
+    private static string CookieOf(HttpContext http) => $"typed{http.Request.Path.Value.AsSpan().Count('/')}";
 
     /// <summary>Binds the cookie to account and path, so that a cookie of a parent page or of an earlier user cannot be read.</summary>
     private IDataProtector For(HttpContext http, string account) =>
