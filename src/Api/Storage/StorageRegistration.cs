@@ -160,7 +160,7 @@ public static class StorageRegistration
         services.AddSingleton<MarkedNameStore>();
         services.AddSingleton<NameSearchStore>();
         services.AddSingleton<CaseTextStore>();
-        services.AddSingleton<SearchIndexer>();
+        services.AddLogging().AddSingleton<SearchIndexer>();
         services.AddSingleton<PaperSearchStore>();
         services.AddSingleton<OverrideImpactStore>();
         services.AddSingleton<SuggestionStore>();

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging.Abstractions;
 using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Tests.Operation;
@@ -12,6 +13,36 @@ public sealed class WorkBesideTests
         await work.Begun;
         await work.StopAsync(TestContext.Current.CancellationToken);
         work.ExecuteTask.ShouldNotBeNull().Status.ShouldBe(TaskStatus.RanToCompletion);
+    }
+
+    [Fact]
+    public async Task A_round_that_fails_is_tried_again_without_being_woken()
+    {
+        using var work = new FailingOnce();
+        await work.StartAsync(TestContext.Current.CancellationToken);
+        work.Wake();
+
+        await work.Done.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
+
+        await work.StopAsync(TestContext.Current.CancellationToken);
+        work.ExecuteTask.ShouldNotBeNull().Status.ShouldBe(TaskStatus.RanToCompletion);
+    }
+
+    private sealed class FailingOnce() : RepeatedWork("Trying", Timeout.InfiniteTimeSpan, NullLogger.Instance)
+    {
+        private readonly TaskCompletionSource done = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private int rounds;
+
+        public Task Done => done.Task;
+
+        protected override Task RunRoundAsync(CancellationToken stopping)
+        {
+            // as a time-out of the database does
+            if (++rounds == 1)
+                throw new OperationCanceledException();
+            done.SetResult();
+            return Task.CompletedTask;
+        }
     }
 
     private sealed class Endless : WorkBeside

@@ -5,6 +5,7 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Tests.Faults;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
 using Procedures.Own;
@@ -19,8 +20,8 @@ namespace Procedures.Api.Tests.Own;
 /// </summary>
 public abstract class OwnRuleHostTests
 {
-    private const string Hold = "ceremony.hold";
-    private static readonly DateOnly ReceivedOn = new(2026, 1, 5),
+    private protected const string Hold = "ceremony.hold";
+    private protected static readonly DateOnly ReceivedOn = new(2026, 1, 5),
         Due = new(2026, 2, 13),
         Earlier = new(2026, 1, 30);
 
@@ -72,7 +73,7 @@ public abstract class OwnRuleHostTests
         );
     }
 
-    private static async Task<DateOnly> DueAsync(TimersHost host, CaseState @case) =>
+    private protected static async Task<DateOnly> DueAsync(TimersHost host, CaseState @case) =>
         (await host.StateAsync(@case.Id)).Deadlines.Values.Single(one => one.Of == "ceremony").Due;
 
     [Fact]
@@ -99,10 +100,10 @@ public abstract class OwnRuleHostTests
         (await DueAsync(host, @case)).ShouldBe(Due, "a preview writes nothing");
 
         (await host.Get<OverrideCommands>().EnterAsync(keeper, "rule", Hold, "", request)).Refusal.ShouldBeNull();
-        await host.Get<OverrideRecounts>().RunAsync();
+        await host.Get<Recounts>().RunAsync();
         (await DueAsync(host, @case)).ShouldBe(Earlier);
         (await DueAsync(host, secret)).ShouldBe(Earlier);
-        (await host.Get<OverrideRecounts>().RunAsync()).ShouldBe(0);
+        (await host.Get<Recounts>().RunAsync()).ShouldBe(0);
         (await host.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
     }
 
@@ -187,6 +188,24 @@ public abstract class OwnRuleHostTests
 public sealed class SqliteOwnRuleHostTests : OwnRuleHostTests
 {
     private protected override Task<TimersHost> StartAsync() => TimersHost.StartAsync();
+
+    [Fact]
+    public async Task A_case_that_failed_to_follow_a_new_rule_is_recounted_by_the_next_run()
+    {
+        var steps = new FailingSteps();
+        await using var host = await TimersHost.StartAsync(watch: steps);
+        var @case = await host.ReceivedAsync(ReceivedOn);
+        var request = Changed(host, Hold, "amount", 20, "2026-01-05");
+        steps.IsOn = true;
+        await host.Get<OverrideCommands>().EnterAsync(As(host, Roles.Administrator), "rule", Hold, "", request);
+        await Record.ExceptionAsync(() => host.Get<Recounts>().RunAsync());
+        (await DueAsync(host, @case)).ShouldBe(Due);
+
+        steps.IsOn = false;
+        await host.Get<Recounts>().RunAsync();
+
+        (await DueAsync(host, @case)).ShouldBe(Earlier);
+    }
 }
 
 [Trait("needs", "postgres")]

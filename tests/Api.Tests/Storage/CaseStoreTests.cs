@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging.Abstractions;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access;
@@ -436,6 +437,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
                     plans.Add(new WeakReference(plan));
                 return plan;
             },
+            NullLogger.Instance,
             default
         );
 

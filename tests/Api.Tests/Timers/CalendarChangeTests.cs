@@ -257,6 +257,26 @@ public sealed class SqliteCalendarChangeTests(SharedScenes scenes) : CalendarCha
         TimersHost.StartAsync(clock, watch: watch);
 
     [Fact]
+    public async Task A_change_is_not_done_until_a_case_that_failed_is_recounted()
+    {
+        var steps = new FailingSteps();
+        await using var host = await StartAsync(steps);
+        var calendar = host.Get<CalendarCommands>();
+        var @case = await host.ReceivedAsync(ReceivedOn);
+        steps.IsOn = true;
+        var (change, _) = await calendar.RemoveAsync(Administrator(host), null, MadeUp, "Thử", Language.Vietnamese);
+
+        var fault = await Record.ExceptionAsync(() => host.Get<Recounts>().RunAsync());
+        (await calendar.ChangeAsync(change!.Id, Language.Vietnamese))!.Done.ShouldBeFalse();
+        fault.ShouldNotBeNull().Message.ShouldContain(@case.Id.ToString());
+
+        steps.IsOn = false;
+        await host.Get<Recounts>().RunAsync();
+        (await DueAsync(host, @case)).ShouldBe(Moved);
+        (await calendar.ChangeAsync(change.Id, Language.Vietnamese))!.Done.ShouldBeTrue();
+    }
+
+    [Fact]
     public async Task An_upgrade_recounts_running_deadlines_and_keeps_the_offices_own_days()
     {
         const string Clock = "2028-01-05T08:00";

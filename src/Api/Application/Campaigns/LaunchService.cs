@@ -14,7 +14,7 @@ internal sealed class LaunchService(
     CaseClock clock,
     IClockAdvance advance,
     ILogger<LaunchService> log
-) : WorkBeside
+) : RepeatedWork("Carrying out campaigns", TimeSpan.FromSeconds(1), log)
 {
     /// <summary>
     /// When many campaigns run, they are checked less often: one more second for every this many campaigns, but at least once a minute.
@@ -22,32 +22,18 @@ internal sealed class LaunchService(
     private const int CampaignsPerTick = 20;
     private const int MostTicksToSkip = 59;
 
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+    private int ticksToSkip;
 
-    protected override async Task WorkAsync(CancellationToken stopping)
+    protected override async Task RunRoundAsync(CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(Pause);
-        var ticksToSkip = 0;
-        while (await timer.WaitForNextTickAsync(stopping))
-        {
-            if (advance.IsMoving)
-                continue;
-            try
-            {
-                await launching.RunAsync(stopping);
-                if (ticksToSkip-- > 0)
-                    continue;
-                await keeper.RunAsync(stopping);
-                ticksToSkip = Math.Min(keeper.Running / CampaignsPerTick, MostTicksToSkip);
-                if (!clock.IsMovable)
-                    await reminders.RunDueAsync(clock.Now, stopping);
-            }
-#pragma warning disable CA1031 // the database may be away for a while; what was launched waits in it
-            catch (Exception e) when (e is not OperationCanceledException || !stopping.IsCancellationRequested)
-#pragma warning restore CA1031
-            {
-                log.LogError(e, "Campaigns could not be carried out; it is tried again.");
-            }
-        }
+        if (advance.IsMoving)
+            return;
+        await launching.RunAsync(stopping);
+        if (ticksToSkip-- > 0)
+            return;
+        await keeper.RunAsync(stopping);
+        ticksToSkip = Math.Min(keeper.Running / CampaignsPerTick, MostTicksToSkip);
+        if (!clock.IsMovable)
+            await reminders.RunDueAsync(clock.Now, stopping);
     }
 }

@@ -195,6 +195,7 @@ public sealed class Launching(
                     LeavesRoom = quiet < Quiet,
                 };
             },
+            log,
             cancel
         );
         while (

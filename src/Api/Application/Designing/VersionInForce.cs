@@ -24,7 +24,7 @@ public sealed class VersionInForce(
     ReferenceDataCache referenceData,
     VersionComparison comparison,
     OverrideCommands overrides,
-    OverrideRecounts recounts,
+    RecountService recounts,
     CaseClock clock
 )
 {

@@ -179,39 +179,18 @@ public sealed class ImportReader(
 }
 
 /// <summary>Starts reading as soon as a file is uploaded, and checks regularly for files that another host left unfinished.</summary>
-public sealed class ImportService(ImportReader reader, ImportStore imports, ILogger<ImportService> log) : WorkBeside
+public sealed class ImportService(ImportReader reader, ImportStore imports, ILogger<ImportService> log)
+    : RepeatedWork("Reading imports", TimeSpan.FromSeconds(10), log)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10),
-        Kept = TimeSpan.FromDays(7);
+    private static readonly TimeSpan Kept = TimeSpan.FromDays(7);
 
-    private readonly SemaphoreSlim entered = new(1);
+    protected override bool BeginsAtOnce => true;
 
-    public void Wake() => entered.Release();
-
-    protected override async Task WorkAsync(CancellationToken stopping)
+    protected override async Task RunRoundAsync(CancellationToken stopping)
     {
-        while (!stopping.IsCancellationRequested)
-        {
-            await entered.WaitAsync(Pause, stopping);
-            try
-            {
-                await reader.RunAsync(stopping);
-                // Abandon imports that nobody has confirmed within a week.
-                foreach (var old in await imports.OlderThanAsync(Kept, stopping))
-                    await imports.LeaveAsync(old, stopping);
-            }
-#pragma warning disable CA1031 // the database may be away for a while; the files wait in it
-            catch (Exception e) when (e is not OperationCanceledException || !stopping.IsCancellationRequested)
-#pragma warning restore CA1031
-            {
-                log.LogError(e, "Imports could not be read; it is tried again.");
-            }
-        }
-    }
-
-    public override void Dispose()
-    {
-        entered.Dispose();
-        base.Dispose();
+        await reader.RunAsync(stopping);
+        // Abandon imports that nobody has confirmed within a week.
+        foreach (var old in await imports.OlderThanAsync(Kept, stopping))
+            await imports.LeaveAsync(old, stopping);
     }
 }

@@ -21,7 +21,7 @@ public sealed class OverrideCommands(
     IDatabase database,
     ReferenceDataCache referenceData,
     CaseClock clock,
-    OverrideRecounts following,
+    RecountService recounts,
     TwoPersonRule rule
 )
 {
@@ -265,7 +265,7 @@ public sealed class OverrideCommands(
         if (refusal is not null)
             return refusal;
         await referenceData.RefreshAsync(cancel);
-        following.Wake();
+        recounts.Wake();
         return null;
     }
 

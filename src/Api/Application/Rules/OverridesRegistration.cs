@@ -8,8 +8,6 @@ internal static class OverridesRegistration
     public static IServiceCollection AddOverrides(this IServiceCollection services)
     {
         services.AddSingleton<OverrideUses>();
-        services.AddSingleton<OverrideRecounts>();
-        services.AddHostedService(it => it.GetRequiredService<OverrideRecounts>());
         services.AddSingleton<OverrideQueries>();
         services.AddSingleton<OverrideCommands>();
         services.AddSingleton<OverridePreviews>();

@@ -1,41 +1,53 @@
-using Procedures.Api.Application.Shared;
+using System.Collections.Concurrent;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
+using Procedures.Own;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>
-/// Applies a calendar change to the cases, block by block. Each case gets its own command and a line in its history. A case that was
-/// recounted already is left alone, so this can run twice, on several hosts at once, or continue after a crash.
+/// Carries changes of the calendar and of the rules into the running deadlines. Each case gets its own command and a line in its history.
+/// Recounting a case twice gives the same day, so this can run on several hosts at once, or continue after a crash.
+/// A change is marked as done only when none of its cases has failed.
 /// </summary>
 public sealed class Recounts(
-    CalendarStore store,
+    CalendarStore calendars,
+    DeadlineMoves calendarMoves,
+    OverrideImpactStore ruleMoves,
+    SettingStore settings,
     ReferenceDataCache referenceData,
     CaseRunner runner,
-    DeadlineMoves deadlineMoves,
-    ILogger<Recounts> log
+    CaseClock clock
 ) : IDisposable
 {
     private const int Block = 100;
     private const int AtOnce = 8;
     private const string NewFiles = "Lịch làm việc được cập nhật";
 
+    /// <summary>The setting that holds the number of the last override up to which all deadlines are recounted.</summary>
+    private const string Followed = "own-followed";
+
     private readonly SemaphoreSlim oneAtATime = new(1);
     private bool hasFollowedFiles;
 
     /// <summary>Applies every unfinished change and returns how many cases were recounted.</summary>
+    /// <exception cref="InvalidOperationException">Some cases failed. All others are recounted, and the next run tries these again.</exception>
     public async Task<int> RunAsync(CancellationToken cancel = default)
     {
         await oneAtATime.WaitAsync(cancel);
         try
         {
-            var recounted = 0;
-            foreach (var change in await store.RunningAsync(cancel))
-                recounted += await RunAsync(change, cancel);
-            if (!hasFollowedFiles)
-                recounted += await FollowFilesAsync(cancel);
-            return recounted;
+            var round = new Round(cancel);
+            foreach (var change in await calendars.RunningAsync(cancel))
+                await FollowCalendarAsync(change, round);
+            await FollowRulesAsync(round);
+            hasFollowedFiles = hasFollowedFiles || await FollowFilesAsync(round);
+            round.ThrowIfAnyFailed();
+            return round.Recounted;
         }
         finally
         {
@@ -43,112 +55,134 @@ public sealed class Recounts(
         }
     }
 
-    /// <summary>
-    /// After an upgrade or a restore, the stored due days may have been counted with other calendar files.
-    /// So each start compares them once.
-    /// </summary>
-    private async Task<int> FollowFilesAsync(CancellationToken cancel)
-    {
-        var current = referenceData.Current;
-        var moves = await deadlineMoves.FindAsync(current, organisation: null, day: null, cancel);
-        var cases = moves.Select(move => move.Case).ToHashSet();
-        await RecountAsync(cases, NewFiles, cancel);
-        hasFollowedFiles = true;
-        return cases.Count;
-    }
+    public void Dispose() => oneAtATime.Dispose();
 
-    private async Task<int> RunAsync(CalendarChange change, CancellationToken cancel)
+    private async Task FollowCalendarAsync(CalendarChange change, Round round)
     {
         var tried = new HashSet<CaseId>();
+        var failed = new HashSet<CaseId>();
+        var shownLeft = new HashSet<CaseId>();
+        DateOnly? onlyDay = change.MayCoverYear ? null : change.Day;
+        // Look again after each pass, because a command may have written with the old calendar meanwhile.
         while (true)
         {
-            var current = await referenceData.RefreshAsync(cancel);
-            DateOnly? onlyDay = change.MayCoverYear ? null : change.Day;
-            var moves = await deadlineMoves.FindAsync(current, change.Organisation, onlyDay, cancel);
-            // Check again, because a command may have written with the old calendar meanwhile. A case that fails is tried only once.
-            var left = moves
-                .Where(move => !tried.Contains(move.Case))
-                .GroupBy(move => move.Case)
-                .Select(moved => (Case: moved.Key, Shown: moved.Any(move => !move.IsHidden)))
-                .ToList();
-            if (left.Count == 0)
+            var current = await referenceData.RefreshAsync(round.Cancel);
+            var moves = await calendarMoves.FindAsync(current, change.Organisation, onlyDay, round.Cancel);
+            var untried = moves.Where(move => !tried.Contains(move.Case)).ToList();
+            if (untried.Count == 0)
                 break;
-            var shown = left.Count(entry => entry.Shown);
-            foreach (var block in left.Chunk(Block))
+            shownLeft.UnionWith(untried.Where(move => !move.IsHidden).Select(move => move.Case));
+            foreach (var block in untried.Select(move => move.Case).Distinct().Chunk(Block))
             {
-                await RecountAsync(block.Select(entry => entry.Case), change.Words.Vi, cancel);
-                tried.UnionWith(block.Select(command => command.Case));
-                shown -= block.Count(command => command.Shown);
-                await store.ProgressAsync(change.Id, shown, done: false, cancel);
+                failed.UnionWith(await RecountAsync(block, change.Words.Vi, round));
+                tried.UnionWith(block);
+                shownLeft.ExceptWith(block.Except(failed));
+                await calendars.ProgressAsync(change.Id, shownLeft.Count, done: false, round.Cancel);
             }
         }
         // the deadlines that stay must no longer say "provisional"
         if (change.MayCoverYear)
-            await RecountAsync(
-                (await store.CountingInAsync(change.Day.Year, cancel)).Except(tried),
-                change.Words.Vi,
-                cancel
-            );
-        await store.ProgressAsync(change.Id, 0, done: true, cancel);
-        return tried.Count;
+        {
+            var counting = await calendars.CountingInAsync(change.Day.Year, round.Cancel);
+            failed.UnionWith(await RecountAsync(counting.Except(tried), change.Words.Vi, round));
+        }
+        round.Recounted += tried.Count;
+        if (failed.Count == 0)
+            await calendars.ProgressAsync(change.Id, left: 0, done: true, round.Cancel);
     }
 
-    public void Dispose() => oneAtATime.Dispose();
+    private async Task FollowRulesAsync(Round round)
+    {
+        var current = await referenceData.RefreshAsync(round.Cancel);
+        var stored = await settings.GetAsync(Followed, round.Cancel);
+        var followed = int.TryParse(stored, CultureInfo.InvariantCulture, out var number) ? number : 0;
+        var reached = followed;
+        var isWhole = true;
+        foreach (var entry in current.Own.Entries.Where(entry => entry.Number > followed))
+        {
+            if (OwnKinds.Find(entry.Kind) is { } kind && kind.CountsBy(entry.Key) is { } rule)
+            {
+                var words = entry.Content is { } content
+                    ? kind.Words(entry.Key, content, current.ContextOn(clock.Today)).Vi
+                    : rule;
+                var moves = await ruleMoves.MovesAsync(current, [rule], entry.From, clock.Today, round.Cancel);
+                isWhole &= await RecountAllAsync(moves.Select(move => move.Case), $"Quy định mới: {words}", round);
+            }
+            if (isWhole)
+                reached = entry.Number;
+        }
+        if (reached != followed)
+            await settings.SetAsync(Followed, reached.ToString(CultureInfo.InvariantCulture), round.Cancel);
+    }
 
-    private Task RecountAsync(IEnumerable<CaseId> cases, string reason, CancellationToken cancel) =>
-        Parallel.ForEachAsync(
-            cases,
-            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
-            async (@case, stop) => await RecountAsync(@case, reason, stop)
-        );
+    /// <summary>
+    /// After an upgrade or a restore, the stored due days may have been counted with other calendar files.
+    /// So each start compares them once.
+    /// </summary>
+    private async Task<bool> FollowFilesAsync(Round round)
+    {
+        var moves = await calendarMoves.FindAsync(referenceData.Current, organisation: null, day: null, round.Cancel);
+        // a case that has just failed would otherwise get this reason instead of that of its change
+        var cases = moves.Select(move => move.Case).Except(round.Faults.Keys);
+        return await RecountAllAsync(cases, NewFiles, round) && round.Faults.IsEmpty;
+    }
 
-    private async Task RecountAsync(CaseId @case, string reason, CancellationToken cancel)
+    /// <returns>whether no case has failed</returns>
+    private async Task<bool> RecountAllAsync(IEnumerable<CaseId> cases, string reason, Round round)
+    {
+        var distinct = cases.ToHashSet();
+        round.Recounted += distinct.Count;
+        var failed = await RecountAsync(distinct, reason, round);
+        return failed.Count == 0;
+    }
+
+    /// <returns>the cases that failed</returns>
+    private async Task<List<CaseId>> RecountAsync(IEnumerable<CaseId> cases, string reason, Round round)
+    {
+        var failed = new List<CaseId>();
+        var options = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = round.Cancel };
+        foreach (var block in cases.Chunk(Block))
+        {
+            await Parallel.ForEachAsync(block, options, (@case, _) => RecountAsync(@case, reason, round));
+            failed.AddRange(block.Where(round.Faults.ContainsKey));
+            // this ends the round if the database is away, so that thousands of cases do not wait for it one by one
+            if (failed.Count > 0)
+                await referenceData.RefreshAsync(round.Cancel);
+        }
+        return failed;
+    }
+
+    private async ValueTask RecountAsync(CaseId @case, string reason, Round round)
     {
         try
         {
-            await runner.HandleAsync(@case, new RecountDeadlines(reason) { By = Actor.Clock }, cancel: cancel);
+            await runner.HandleAsync(@case, new RecountDeadlines(reason) { By = Actor.Clock }, cancel: round.Cancel);
         }
 #pragma warning disable CA1031 // one case that cannot go on must not hold up all others
-        catch (Exception e) when (e is not OperationCanceledException)
+        catch (Exception fault) when (!round.Cancel.IsCancellationRequested)
 #pragma warning restore CA1031
         {
-            log.LogError(e, "The deadlines of case {Case} could not be recounted.", @case);
-        }
-    }
-}
-
-/// <summary>Starts recounts as soon as a change is entered, and those that an earlier run of the host left undone.</summary>
-public sealed class RecountService(Recounts recounts, ILogger<RecountService> log) : WorkBeside
-{
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
-
-    private readonly SemaphoreSlim entered = new(1);
-
-    public void Wake() => entered.Release();
-
-    protected override async Task WorkAsync(CancellationToken stopping)
-    {
-        while (!stopping.IsCancellationRequested)
-        {
-            await entered.WaitAsync(stopping);
-            try
-            {
-                await recounts.RunAsync(stopping);
-            }
-#pragma warning disable CA1031 // the database may be away for a while; the changes wait in it
-            catch (Exception e) when (e is not OperationCanceledException || !stopping.IsCancellationRequested)
-#pragma warning restore CA1031
-            {
-                log.LogError(e, "The cases could not be recounted; it is tried again.");
-                await Task.Delay(Pause, stopping);
-                Wake();
-            }
+            round.Faults[@case] = fault;
         }
     }
 
-    public override void Dispose()
+    private sealed class Round(CancellationToken cancel)
     {
-        entered.Dispose();
-        base.Dispose();
+        private const int MostNamed = 10;
+
+        public CancellationToken Cancel => cancel;
+        public int Recounted { get; set; }
+        public ConcurrentDictionary<CaseId, Exception> Faults { get; } = new();
+
+        public void ThrowIfAnyFailed()
+        {
+            if (Faults.IsEmpty)
+                return;
+            var named = string.Join(", ", Faults.Keys.Take(MostNamed));
+            throw new InvalidOperationException(
+                $"Cases whose deadlines could not be recounted ({Faults.Count}): {named}",
+                Faults.Values.First()
+            );
+        }
     }
 }

@@ -11,30 +11,15 @@ internal sealed class IndexService(
     DemoMode demo,
     IClockAdvance advance,
     ILogger<IndexService> log
-) : WorkBeside
+) : RepeatedWork("Updating the search index", TimeSpan.FromSeconds(3), log)
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(3);
-
-    protected override async Task WorkAsync(CancellationToken stopping)
+    protected override async Task RunRoundAsync(CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(Pause);
-        while (await timer.WaitForNextTickAsync(stopping))
-        {
-            try
-            {
-                if (advance.IsMoving)
-                    continue;
-                // the index takes only frozen papers, and the demo has no job that freezes them
-                if (demo.LivedIn)
-                    await papers.FreezeWaitingAsync(stopping);
-                await indexer.CatchUpAsync(stopping);
-            }
-#pragma warning disable CA1031 // the queue keeps the work for the next tick
-            catch (Exception fault) when (fault is not OperationCanceledException || !stopping.IsCancellationRequested)
-#pragma warning restore CA1031
-            {
-                log.LogError(fault, "The search index could not be updated; it is tried again.");
-            }
-        }
+        if (advance.IsMoving)
+            return;
+        // the index takes only frozen papers, and the demo has no job that freezes them
+        if (demo.LivedIn)
+            await papers.FreezeWaitingAsync(stopping);
+        await indexer.CatchUpAsync(stopping);
     }
 }

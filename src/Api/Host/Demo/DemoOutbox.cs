@@ -16,32 +16,17 @@ internal sealed class DemoOutbox(
     WebhookSender webhooks,
     Connections connections,
     ILogger<DemoOutbox> log
-) : WorkBeside
+) : RepeatedWork("Sending the outbox", TimeSpan.FromSeconds(2), log)
 {
-    private static readonly TimeSpan Tick = TimeSpan.FromSeconds(2);
-
-    protected override async Task WorkAsync(CancellationToken stopping)
+    protected override async Task RunRoundAsync(CancellationToken stopping)
     {
         var sendsMail = transport.IsConfigured || messages.IsConfigured;
         if (!clock.IsMovable || !(sendsMail || connections.ById.Count > 0))
             return;
-        using var timer = new PeriodicTimer(Tick);
-        while (await timer.WaitForNextTickAsync(stopping))
-        {
-            try
-            {
-                // a moving clock sends each day's mails itself
-                if (sendsMail && !advance.IsMoving)
-                    await sender.SendDueAsync(stopping);
-                await messages.SendDueAsync(stopping);
-                await webhooks.SendDueAsync(stopping);
-            }
-#pragma warning disable CA1031 // as with a job of Quartz, a fault ends this tick and not the host
-            catch (Exception fault) when (fault is not OperationCanceledException)
-#pragma warning restore CA1031
-            {
-                log.LogError(fault, "The outbox could not be sent.");
-            }
-        }
+        // a moving clock sends each day's mails itself
+        if (sendsMail && !advance.IsMoving)
+            await sender.SendDueAsync(stopping);
+        await messages.SendDueAsync(stopping);
+        await webhooks.SendDueAsync(stopping);
     }
 }

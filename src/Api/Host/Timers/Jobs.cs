@@ -54,10 +54,13 @@ internal sealed class CountJob(NightlyCount count, CaseClock clock) : IJob
 
 /// <summary>Resumes the recounts that a crashed host left unfinished.</summary>
 [DisallowConcurrentExecution]
-internal sealed class RecountJob(Recounts recounts) : IJob
+internal sealed class RecountJob(RecountService recounts) : IJob
 {
-    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) =>
-        await recounts.RunAsync(cancellationToken);
+    public ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default)
+    {
+        recounts.Wake();
+        return ValueTask.CompletedTask;
+    }
 }
 
 /// <summary>Stores the papers that steps have just issued, and after an upgrade those of earlier releases.</summary>

@@ -64,7 +64,7 @@ internal static class JobsRegistration
             Every<OpeningsJob>(quartz, "openings", Tick);
             Every<AnchorJob>(quartz, "anchor", Tick);
             Every<CountJob>(quartz, "count", Tick);
-            Every<RecountJob>(quartz, "recounts", Tick);
+            Every<RecountJob>(quartz, "recounts", TimeSpan.FromSeconds(30));
             Every<FreezeJob>(quartz, "freeze", Tick);
             Every<OutboxJob>(quartz, "outbox", Tick);
             Every<MessageJob>(quartz, "messages", Tick);

@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Microsoft.Extensions.Logging;
 using Procedures.Api.Storage.FactLoading;
 
 namespace Procedures.Api.Storage.Running;
@@ -31,6 +32,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
     private readonly string procedure;
     private readonly Func<OpeningPlan?, Task<OpeningPlan>> plan;
     private readonly Func<OpeningPlan, Preceding, Task<OpeningBlock>> decide;
+    private readonly ILogger log;
     private readonly Task deciding;
     private int committed;
 
@@ -41,10 +43,12 @@ internal sealed class BlocksAhead : IAsyncDisposable
         string procedure,
         OpeningPlan? after,
         Func<OpeningPlan?, Task<OpeningPlan>> plan,
-        Func<OpeningPlan, Preceding, Task<OpeningBlock>> decide
+        Func<OpeningPlan, Preceding, Task<OpeningBlock>> decide,
+        ILogger log
     )
     {
         (this.procedure, this.plan, this.decide) = (procedure, plan, decide);
+        this.log = log;
         deciding = Task.Run(() => DecideAsync(after));
     }
 
@@ -98,10 +102,13 @@ internal sealed class BlocksAhead : IAsyncDisposable
                 (first, second) = (last.IsPlain ? second : null, null);
             }
         }
-#pragma warning disable CA1031 // it asks for what is being written, the database is away, or nobody wants more: whoever writes the block finds out
-        catch (Exception)
+#pragma warning disable CA1031 // the block is decided again inside its commit, where a fault ends the launch's round
+        catch (Exception fault)
 #pragma warning restore CA1031
         {
+            // these say that the block needs what is still being written, or that nobody wants more blocks
+            if (fault is not (AskedTooEarly or ChannelClosedException or OperationCanceledException))
+                log.LogWarning(fault, "Cases of {Procedure} could not be decided ahead of their commit.", procedure);
             await EndAsync(first);
             await EndAsync(second);
         }

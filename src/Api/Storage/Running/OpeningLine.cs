@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Running;
@@ -14,6 +15,7 @@ public sealed class OpeningLine<TPlan>(
     IDatabase database,
     string procedure,
     Func<Func<Query[], Task>, TPlan?, bool, Task<TPlan>> next,
+    ILogger log,
     CancellationToken cancel
 ) : IAsyncDisposable
     where TPlan : OpeningPlan
@@ -94,6 +96,7 @@ public sealed class OpeningLine<TPlan>(
             procedure,
             last,
             async after => await next(queries => database.ReadAsync(cancel, queries), (TPlan?)after, false),
-            (plan, before) => runner.BlockOpener.DecideAheadAsync(procedure, plan, before, asking, cancel)
+            (plan, before) => runner.BlockOpener.DecideAheadAsync(procedure, plan, before, asking, cancel),
+            log
         );
 }

@@ -1,9 +1,10 @@
+using Microsoft.Extensions.Logging;
 using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Search;
 
 /// <summary>Works off the <see cref="SearchQueue"/>, one block in each commit. It may be stopped at any point. Hosts take turns.</summary>
-public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Turns turns)
+public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Turns turns, ILogger<SearchIndexer> log)
 {
     private const string Turn = "search index";
 
@@ -86,9 +87,10 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Turns
         catch (Exception fault) when (DatabaseFaults.IsDamage(fault))
         {
             var half = cases.Length / 2;
-            return half == 0
-                ? []
-                : [.. await TextsOfAsync(cases[..half], cancel), .. await TextsOfAsync(cases[half..], cancel)];
+            if (half > 0)
+                return [.. await TextsOfAsync(cases[..half], cancel), .. await TextsOfAsync(cases[half..], cancel)];
+            log.LogError(fault, "Case {Case} cannot be read, so searches do not find it.", cases.FirstOrDefault());
+            return [];
         }
     }
 }
