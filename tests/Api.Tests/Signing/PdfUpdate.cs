@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.IO.Compression;
 using System.Text;
 using System.Text.RegularExpressions;
 using Procedures.Api.OfficeFiles.Pdf;
@@ -46,6 +47,31 @@ internal sealed class PdfUpdate
     {
         objects[LastNumber(BodyOf(page), "/Contents")] = "<</Length 16>>\nstream\n0 0 595 842 re f\nendstream";
         return Write();
+    }
+
+    /// <summary>Adds a page with the font /F. The page knows the first form as /Next, and so does each form the next one.</summary>
+    public byte[] AddPageOf(string content, params string[] forms)
+    {
+        const string Fonts = "/Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>";
+        var resources = $"/Resources<<{Fonts}>>";
+        foreach (var form in forms.Reverse())
+        {
+            var next = AddPacked(form, $"/Type/XObject/Subtype/Form/BBox[0 0 595 842]{resources}");
+            resources = $"/Resources<<{Fonts}/XObject<</Next {next} 0 R>>>>";
+        }
+        var drawn = AddPacked(content, entries: "");
+        var added = Add($"<</Type/Page/Parent {pages} 0 R/MediaBox[0 0 595 842]{resources}/Contents {drawn} 0 R>>");
+        objects[pages] = $"<</Type/Pages/Count 2/Kids[{page} 0 R {added} 0 R]>>";
+        return Write();
+    }
+
+    private long AddPacked(string content, string entries)
+    {
+        using var packed = new MemoryStream();
+        using (var packing = new ZLibStream(packed, CompressionLevel.Optimal))
+            packing.Write(Encoding.Latin1.GetBytes(content));
+        var bytes = Encoding.Latin1.GetString(packed.ToArray());
+        return Add($"<<{entries}/Filter/FlateDecode/Length {bytes.Length}>>\nstream\n{bytes}\nendstream");
     }
 
     public byte[] CoverWithWhiteBox()

@@ -14,11 +14,13 @@ public static partial class PdfWords
     /// <summary>A wider gap between two letters parts two words. It is a share of the font's size.</summary>
     private const double WidestGap = 0.2;
 
-    /// <summary>Leaves out page numbers. Empty: the file has no text that can be read.</summary>
+    /// <summary>Leaves out page numbers. Empty: the file has no text that can be read, or draws more than any paper does.</summary>
     public static IReadOnlyList<PdfWord> Of(byte[] file)
     {
         try
         {
+            using (var measured = UploadedPdf.Open(file, repairs: true))
+                DrawingBudget.Check(measured);
             using var pdf = UploadedPdf.Open(file, repairs: true);
             return [.. pdf.GetPages().SelectMany(page => OnPage(page, PicturesOn(page, pdf)))];
         }

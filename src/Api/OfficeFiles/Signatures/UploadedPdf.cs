@@ -8,7 +8,7 @@ namespace Procedures.Api.OfficeFiles.Signatures;
 /// <summary>Opens a PDF that somebody has uploaded. A small file must not unpack into all of the host's memory.</summary>
 internal static class UploadedPdf
 {
-    private const int MostUnpackedBytes = 100 * 1024 * 1024;
+    private const int MostUnpackedBytes = 32 * 1024 * 1024;
 
     /// <param name="repairs">the parser may guess what a damaged file means</param>
     public static PdfDocument Open(byte[] file, bool repairs) =>
@@ -63,6 +63,28 @@ internal static class UploadedPdf
         }
 
         private IFilter[] Limited(IEnumerable<IFilter> found) =>
-            [.. found.Select(filter => filter is FlateFilter ? this : filter)];
+            [
+                .. found.Select(filter =>
+                    filter switch
+                    {
+                        FlateFilter => this,
+                        Ascii85Filter or AsciiHexDecodeFilter => filter,
+                        _ => new RefusedFilter(),
+                    }
+                ),
+            ];
+    }
+
+    /// <summary>The other kinds of packing cannot be measured first. Today only pictures use them, and we unpack no picture.</summary>
+    private sealed class RefusedFilter : IFilter
+    {
+        public bool IsSupported => false;
+
+        public Memory<byte> Decode(
+            Memory<byte> input,
+            DictionaryToken streamDictionary,
+            IFilterProvider filterProvider,
+            int filterIndex
+        ) => throw new InvalidDataException("The file is packed in a way that is not read.");
     }
 }

@@ -1,0 +1,121 @@
+using UglyToad.PdfPig;
+using UglyToad.PdfPig.Content;
+using UglyToad.PdfPig.Core;
+using UglyToad.PdfPig.Filters;
+using UglyToad.PdfPig.Geometry;
+using UglyToad.PdfPig.Graphics.Operations;
+using UglyToad.PdfPig.Logging;
+using UglyToad.PdfPig.Outline.Destinations;
+using UglyToad.PdfPig.Parser;
+using UglyToad.PdfPig.Tokenization.Scanner;
+using UglyToad.PdfPig.Tokens;
+
+namespace Procedures.Api.OfficeFiles.Signatures;
+
+/// <summary>
+/// Measures what the pages of a PDF draw, without laying them out. Laying out takes hundreds of bytes for each letter and line, and a few
+/// packed bytes can stand for millions of them. So a file is measured first.
+/// </summary>
+internal static class DrawingBudget
+{
+    /// <summary>A mark is one operation, or one byte of an operation that shows text.</summary>
+    private const int MostMarksOnPage = 200_000;
+    private const int MostMarksInFile = 4_000_000;
+    private const int MostBytesOfPage = 2 * 1024 * 1024;
+    private const int DeepestForm = 16;
+
+    /// <exception cref="InvalidDataException">The file draws too much.</exception>
+    public static void Check(PdfDocument pdf)
+    {
+        pdf.AddPageFactory<MeasuredPage, PageMeter>();
+        var marks = 0;
+        foreach (var page in pdf.GetPages<MeasuredPage>())
+            Require((marks += page.Marks) <= MostMarksInFile);
+    }
+
+    private static void Require(bool fits)
+    {
+        if (!fits)
+            throw new InvalidDataException("The file draws too much.");
+    }
+
+    private sealed record MeasuredPage(int Marks);
+
+    /// <summary>The library makes it, with these arguments.</summary>
+    private sealed class PageMeter(
+        IPdfTokenScanner scanner,
+        IResourceStore resources,
+        ILookupFilterProvider filters,
+        IPageContentParser parser,
+        ParsingOptions options
+    ) : BasePageFactory<MeasuredPage>(scanner, resources, filters, new LimitedParser(parser), options)
+    {
+        private int marks;
+
+        protected override MeasuredPage ProcessPage(
+            int pageNumber,
+            DictionaryToken dictionary,
+            NamedDestinations namedDestinations,
+            MediaBox mediaBox,
+            CropBox cropBox,
+            UserSpaceUnit userSpaceUnit,
+            PageRotationDegrees rotation,
+            TransformationMatrix initialMatrix,
+            IReadOnlyList<IGraphicsStateOperation> operations
+        )
+        {
+            marks = 0;
+            Count(operations, pageNumber, depth: 0);
+            return new(marks);
+        }
+
+        private static int MarksOf(IGraphicsStateOperation operation)
+        {
+            if (operation.Operator is not ("Tj" or "TJ" or "'" or "\""))
+                return 1;
+            using var written = new MemoryStream();
+            operation.Write(written);
+            return (int)written.Length;
+        }
+
+        private void Count(IReadOnlyList<IGraphicsStateOperation> operations, int page, int depth)
+        {
+            Require(depth <= DeepestForm);
+            foreach (var operation in operations)
+            {
+                Require((marks += MarksOf(operation)) <= MostMarksOnPage);
+                if (operation is InvokeNamedXObject drawing && ResourceStore.TryGetXObject(drawing.Name, out var drawn))
+                    CountForm(drawn, page, depth + 1);
+            }
+        }
+
+        /// <summary>A form is a part of a page that can be drawn many times. It counts each time.</summary>
+        private void CountForm(StreamToken form, int page, int depth)
+        {
+            var entries = form.StreamDictionary;
+            if (entries.TryGet(NameToken.Subtype, PdfScanner, out NameToken? kind) && kind.Data != "Form")
+                return;
+            if (entries.TryGet(NameToken.Resources, PdfScanner, out DictionaryToken? own))
+                ResourceStore.LoadResourceDictionary(own);
+            var content = new MemoryInputBytes(form.Decode(FilterProvider, PdfScanner));
+            Count(PageContentParser.Parse(page, content, ParsingOptions.Logger), page, depth);
+            if (own is not null)
+                ResourceStore.UnloadResourceDictionary();
+        }
+    }
+
+    /// <summary>Ends before it has parsed too many bytes of one page, with those of its forms.</summary>
+    private sealed class LimitedParser(IPageContentParser parser) : IPageContentParser
+    {
+        private int page;
+        private long parsed;
+
+        public IReadOnlyList<IGraphicsStateOperation> Parse(int pageNumber, IInputBytes inputBytes, ILog log)
+        {
+            parsed = inputBytes.Length + (pageNumber == page ? parsed : 0);
+            page = pageNumber;
+            Require(parsed <= MostBytesOfPage);
+            return parser.Parse(pageNumber, inputBytes, log);
+        }
+    }
+}
