@@ -34,6 +34,32 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
             new Database("Database:Sqlite", folder.File("again/procedures.db"))
         );
 
+    /// <summary>The full disk is a small file system that only the backup's process sees. It holds the temporary folder too.</summary>
+    [Fact, Trait("part", "operation")]
+    public async Task A_database_on_a_full_disk_is_backed_up_to_another_disk()
+    {
+        const string Key = "--Backup:Key=made-up-key-for-a-full-disk-0123456789";
+        const string OnFullDisk = """
+            mount -t tmpfs -o size=64m full disk && cp office/procedures.db disk/ || exit 9
+            cat /dev/zero >disk/filler 2>/dev/null
+            TMPDIR=$PWD/disk exec dotnet "$@"
+            """;
+        var backup = folder.File("other/today.db");
+        (await RunAsync("restore", Unpack(Formats.Last().Data), "--data", folder.File("office"))).Code.ShouldBe(0);
+        Directory.CreateDirectory(folder.File("disk"));
+        string[] command = [AppProcess.Program, "backup", backup, "--data", folder.File("disk"), Key];
+
+        await using var program = ChildProcess.StartGuarded(
+            "unshare",
+            ["--map-root-user", "--mount", "sh", "-c", OnFullDisk, "sh", .. command],
+            folder.Path
+        );
+        await program.EndAsync();
+
+        new Answer(program.ExitCode, string.Join('\n', program.Lines)).ShouldSay(0, "Backed up to");
+        (await RunAsync("verify", backup, Key)).ShouldSay(0, "everything agrees");
+    }
+
     [Theory, MemberData(nameof(Formats))]
     public async Task A_backup_of_an_earlier_version_is_verified_and_restored_and_stays_as_it_is(string format)
     {

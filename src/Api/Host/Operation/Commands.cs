@@ -40,7 +40,7 @@ internal static class Commands
                     .GetRequiredService<Backups>()
                     .WriteAsync(line.File!, forTests: line.Command == CommandList.TestCopy);
                 if (line.Command == CommandList.Backup)
-                    await services.GetRequiredService<HealthStore>().NoteAsync(HealthStore.Backup);
+                    await services.NoteBackupAsync(wrong);
                 await said.WriteLineAsync(
                     line.Command == CommandList.Backup
                         ? StartFaults.Both(
@@ -164,5 +164,23 @@ internal static class Commands
             )
         );
         return 0;
+    }
+
+    /// <summary>The backup is whole, also if the database has no room for this note.</summary>
+    private static async Task NoteBackupAsync(this IServiceProvider services, TextWriter wrong)
+    {
+        try
+        {
+            await services.GetRequiredService<HealthStore>().NoteAsync(HealthStore.Backup);
+        }
+        catch (Exception fault) when (DatabaseFaults.IsAway(fault))
+        {
+            await wrong.WriteLineAsync(
+                StartFaults.Both(
+                    $"Bản sao lưu đã xong, nhưng không ghi được giờ sao lưu vào cơ sở dữ liệu. Đề nghị xem đĩa có đầy không. {fault.Message}",
+                    $"The backup is complete, but its time cannot be noted in the database. Check whether the disk is full. {fault.Message}"
+                )
+            );
+        }
     }
 }

@@ -42,6 +42,8 @@ public sealed class Backups
     /// <returns>advice about the key, for whoever keeps the file</returns>
     public async Task<Text> WriteAsync(string file, bool forTests = false, CancellationToken cancel = default)
     {
+        if (store is SqliteStore { IsThere: true } stopped && await LacksRoomToOpenAsync(stopped, cancel))
+            return await WriteFromCopyAsync(stopped, file, forTests, cancel);
         if (!await store.ExistsAsync(cancel))
             throw Absent();
         if (File.Exists(file))
@@ -55,29 +57,13 @@ public sealed class Backups
                 "There are restricted cases, so a backup has to be encrypted. Write Backup:Key into the settings (a good key: openssl rand -base64 32) and keep the key elsewhere, too."
             );
         var part = file + ".part";
-        // unencrypted data is never written to the folder of the backups
-        var clear = key.IsSet || forTests ? Aside() : part;
         try
         {
             Directory.CreateDirectory(Path.GetDirectoryName(file)!);
-            // only its owner may read the file: it holds all the office's data and the keys of its sessions
-            await using (File.Open(clear, Private(FileMode.Create))) { }
-            progress.Begin("Đang chép cơ sở dữ liệu", "Copying the database");
-            if (store is SqliteStore sqlite)
-                await sqlite.SaveAsync(clear, cancel);
+            if (key.IsSet || forTests)
+                await WorkFolders.WithFileAsync(store, clear => WriteThroughAsync(clear, part, forTests, cancel));
             else
-                await SaveAsync(clear, cancel);
-            progress.Begin("Đang ghi tệp", "Writing the file");
-            if (forTests)
-                await TestCopy.MakeAsync(clear, databaseKey, cancel);
-            if (key.Value is { } secret)
-            {
-                await using var from = File.OpenRead(clear);
-                await using var to = File.Open(part, Private(FileMode.Create));
-                EncryptedFile.Write(from, to, secret);
-            }
-            else if (clear != part)
-                await CopyFileAsync(clear, part, cancel);
+                await WriteThroughAsync(part, part, forTests, cancel);
             DurableFile.Move(part, file);
             return AdviceAboutKey(file);
         }
@@ -91,14 +77,67 @@ public sealed class Backups
         }
         finally
         {
-            Remove(clear);
             Remove(part);
         }
     }
 
-    /// <summary>Returns a temporary file name: beside a SQLite database, or else in the user's temporary folder.</summary>
-    private string Aside() =>
-        store is SqliteStore own ? $"{own.File}.{Path.GetRandomFileName()}" : Path.GetTempFileName();
+    /// <param name="clear">takes the unencrypted copy</param>
+    private async Task WriteThroughAsync(string clear, string part, bool forTests, CancellationToken cancel)
+    {
+        // only its owner may read the file: it holds all the office's data and the keys of its sessions
+        await using (File.Open(clear, Private(FileMode.Create))) { }
+        progress.Begin("Đang chép cơ sở dữ liệu", "Copying the database");
+        if (store is SqliteStore sqlite)
+            await sqlite.SaveAsync(clear, cancel);
+        else
+            await SaveAsync(clear, cancel);
+        progress.Begin("Đang ghi tệp", "Writing the file");
+        if (forTests)
+            await TestCopy.MakeAsync(clear, databaseKey, cancel);
+        if (key.Value is { } secret)
+        {
+            await using var from = File.OpenRead(clear);
+            await using var to = File.Open(part, Private(FileMode.Create));
+            EncryptedFile.Write(from, to, secret);
+        }
+        else if (clear != part)
+            await CopyFileAsync(clear, part, cancel);
+    }
+
+    /// <summary>Even to read, SQLite needs a small file beside the database. While no host runs, a full disk has no room for it.</summary>
+    private static async Task<bool> LacksRoomToOpenAsync(SqliteStore database, CancellationToken cancel)
+    {
+        try
+        {
+            await database.ExistsAsync(cancel);
+            return false;
+        }
+        catch (SqliteException fault) when (fault.SqliteExtendedErrorCode == SQLitePCL.raw.SQLITE_IOERR_SHMSIZE)
+        {
+            return true;
+        }
+    }
+
+    /// <summary>Copies the files of a database to a place where they can be opened. No host can start meanwhile.</summary>
+    private async Task<Text> WriteFromCopyAsync(
+        SqliteStore database,
+        string file,
+        bool forTests,
+        CancellationToken cancel
+    )
+    {
+        await database.OwnAsync(cancel);
+        Text? advice = null;
+        await WorkFolders.WithFileAsync(database, async copy =>
+        {
+            await CopyFileAsync(database.File, copy, cancel);
+            if (File.Exists(database.File + Log))
+                await CopyFileAsync(database.File + Log, copy + Log, cancel);
+            await using var copied = new SqliteStore(copy);
+            advice = await new Backups(copied, key, databaseKey, progress).WriteAsync(file, forTests, cancel);
+        });
+        return advice!;
+    }
 
     private async Task<bool> HasRestrictedAsync(CancellationToken cancel) =>
         await store.AnyAsync(AnyRestricted.With(), cancel);
