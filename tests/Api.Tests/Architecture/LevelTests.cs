@@ -18,7 +18,7 @@ public sealed partial class LevelTests
     [Fact]
     public void No_folder_of_Application_uses_a_higher_one() =>
         // a list names whom a campaign leaves out, and the step that launches one shows its scope first
-        UsersOfHigherLevels(typeof(ApplicationRegistration).Assembly).ShouldBe(["ListedCases", "WorkItemCommands"]);
+        UsersOfHigherLevels(typeof(ApplicationRegistration).Assembly).ShouldBe(["ListedCases", "WorkGuards"]);
 
     private static IEnumerable<string> UsersOfHigherLevels(Assembly project)
     {

@@ -22,7 +22,6 @@ public sealed partial class SizeTests
         "PaperRegisterQueries",
         "PublishingWork",
         "UnitBooks",
-        "WorkItemCommands",
         "WorkItemQueries",
     ];
 

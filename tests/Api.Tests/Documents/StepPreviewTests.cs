@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Own;
 using Procedures.Api.Tests.Records;
@@ -106,6 +107,67 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
                 data[name] = JsonSerializer.SerializeToNode(value);
             return await host.TryAsync(SecretaryOf(25), $"{item}/complete", new { data, passages });
         }
+    }
+
+    [Fact]
+    public async Task A_draft_has_the_limits_of_its_step()
+    {
+        var draft = $"/api/work-items/{(await host.NoticeAsync()).Item}/draft";
+        var clerk = await host.AsAsync(TheOffice.Clerk);
+        var tooLong = new string('a', 10_001);
+        var tooMany = Enumerable.Range(0, 21).ToDictionary(number => $"paper.{number}", _ => "Lời");
+
+        await ShouldRefuseAsync("text", new { data = new { text = tooLong[..501] } });
+        await ShouldRefuseAsync("items[0].reason", new { data = new { items = new[] { new { reason = tooLong } } } });
+        await ShouldRefuseAsync("comment", new { comment = tooLong });
+        await ShouldRefuseAsync("passages", new { passages = Passage(OfNotice, tooLong) });
+        await ShouldRefuseAsync("passages", new { passages = tooMany });
+        var accentsApart = string.Concat(Enumerable.Repeat("a\u0301", 10_000));
+        await clerk.PutAsJsonAsync(draft, new { passages = Passage(OfNotice, accentsApart) }).JsonAsync();
+
+        async Task ShouldRefuseAsync(string path, object typed)
+        {
+            var problem = await clerk.PutAsJsonAsync(draft, typed).ProblemAsync(422, "too-long");
+            problem.GetProperty("errors").Texts(path).ShouldHaveSingleItem();
+        }
+    }
+
+    [Fact]
+    public async Task A_text_that_is_too_long_for_a_draft_stays_on_the_page()
+    {
+        var step = $"/work-items/{(await host.NoticeAsync()).Item}";
+        var tooLong = new string('a', 10_001);
+        var page = await host.ScreenAsync(TheOffice.Clerk, step);
+        page.Type("f.text", tooLong);
+        await page.ActAsync("preview");
+        page.Errors.ShouldNotBeNull().ShouldContain("dài quá 500 ký tự");
+        page.ValuesOf("f.text").ShouldBe([tooLong]);
+
+        await page.OpenAsync($"{step}/preview");
+        page.Type($"passage.{OfNotice}", tooLong);
+        await page.PressAsync(page.Find("button.main")!);
+        page.Errors.ShouldNotBeNull().ShouldContain("10.000");
+        page.ValuesOf($"passage.{OfNotice}").ShouldBe([tooLong]);
+    }
+
+    [Fact]
+    public async Task A_passage_that_was_stored_over_the_limit_is_printed_cut_and_can_be_shortened()
+    {
+        var item = (await host.NoticeAsync()).Item;
+        var key = WorkItemKey.Parse(item, null);
+        var clerk = (await host.Get<Api.Storage.Access.AccountStore>().FindAsync(TheOffice.Clerk))!.Person;
+        var words = string.Concat(Enumerable.Repeat("a\n", 60_000)) + "hết";
+        var stored = new JsonObject { ["$passages"] = Passage(OfNotice, words) };
+        await host.Get<DraftStore>().SaveAsync(key.Case, key.Item, clerk, JsonSerializer.SerializeToElement(stored));
+
+        var page = await host.ScreenAsync(TheOffice.Clerk, $"/work-items/{item}");
+        await page.ActAsync("preview");
+
+        page.All("p.free-note").Count().ShouldBe(5_001);
+        page.ValuesOf($"passage.{OfNotice}").ShouldHaveSingleItem().ShouldEndWith("hết");
+        page.Type($"passage.{OfNotice}", "Lời ngắn.");
+        await page.PressAsync(page.Find("button.main")!);
+        page.ValuesOf($"passage.{OfNotice}").ShouldBe(["Lời ngắn."]);
     }
 
     [Fact]

@@ -1,7 +1,9 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Designer;
 
 namespace Procedures.Api.Tests.Endpoints;
@@ -158,6 +160,32 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
     }
 
     [Fact]
+    public async Task Ticked_work_with_a_text_that_no_draft_takes_is_shown_as_it_was_typed()
+    {
+        var withoutSheet = Drawing
+            .Replace("cards", "loose-cards", StringComparison.Ordinal)
+            .Replace("\"PT\"", "\"PTR\"", StringComparison.Ordinal);
+        var drawing = JsonNode.Parse(withoutSheet)!;
+        drawing["root"]!["activities"]![1]!.AsObject().Remove("together");
+        var definitions = host.Factory.Services.GetRequiredService<DefinitionStore>();
+        await definitions.ImportAsync(drawing.ToJsonString(), publish: true);
+        var (secretary, cell) = CellOf(1);
+        var cases = await OpenAsync(secretary, cell, ["Oanh", "Phúc"], "loose-cards");
+        var keys = cases.Select(@case => WorkItemKey.Parse(items[@case], null));
+        var address = $"/work/together?items={PickedItems.Write(keys)}";
+        var browser = await PortalSession.SignInAsync(host, secretary);
+        var tooLong = new string('9', 501);
+
+        (string, string)[] typed = [("f.heldOn", "04/01/2026"), .. Row(cases[0], "O1"), .. Row(cases[1], tooLong)];
+        var refused = await browser.PostAsync(address, await browser.GetAsync(address), "together", typed);
+
+        var shown = WebUtility.HtmlDecode(await refused.Content.ReadAsStringAsync());
+        shown.ShouldContain("dài quá 500 ký tự");
+        shown.ShouldContain($"value=\"{tooLong}\"");
+        shown.ShouldContain("value=\"O1\"");
+    }
+
+    [Fact]
     public async Task What_is_typed_into_a_sheet_is_kept_and_a_stranger_finds_no_sheet()
     {
         var (secretary, cell) = CellOf(3);
@@ -179,6 +207,16 @@ public sealed class SharedSheetTests(AHost host) : IClassFixture<AHost>, IAsyncL
         await browser
             .TypeAsync($"/api/work-items/sheets/cards.{cell}/draft", page, ("draft", "0"), ("f.heldOn", "03/01/2026"))
             .ProblemAsync(409, "stale-version");
+
+        var tooLong = new string('9', 10_050);
+        await browser
+            .TypeAsync($"/api/work-items/sheets/cards.{cell}/draft", page, [("draft", "1"), .. Row(cases[1], tooLong)])
+            .ProblemAsync(422, "too-long");
+        var refused = await browser.PostAsync(address, again, "together", [("act", "send"), .. Row(cases[1], tooLong)]);
+        var shown = WebUtility.HtmlDecode(await refused.Content.ReadAsStringAsync());
+        shown.ShouldContain("Dài quá 10.000 ký tự");
+        shown.ShouldContain($"value=\"{tooLong}\"");
+        (await browser.GetAsync(address)).ShouldContain("value=\"M7\"");
 
         var stranger = await host.AsAsync(host.UserWith("cell-secretary", notAt: cell));
         await stranger.GetAsync($"/api/work-items/sheets/cards.{cell}").ProblemAsync(404, "not-found");

@@ -3,6 +3,7 @@ using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Campaigns;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
@@ -191,6 +192,33 @@ public abstract class QuotaListTests : IAsyncDisposable
         results.Select(refusal => refusal?.Code).Order().ShouldBe([null, null, .. Enumerable.Repeat("over-quota", 8)]);
     }
 
+    /// <summary>Each meeting is a row that asks for no place, and its line is one that does.</summary>
+    private protected async Task LinesOfAgendasAsync()
+    {
+        var cases = await ProposeAsync();
+        var sheet = await MeetAsync(OfMembers);
+        foreach (var meeting in cases[..4])
+            sheet.Type(meeting, "f.down", "true");
+        var meetings = sheet.Requests(cases[..4]);
+        var lines = sheet.Requests(cases[4..]);
+
+        var ofOneAgenda = await RecordAsync(meetings[0], lines[..3]);
+        ofOneAgenda.ShouldBe(["over-quota", "over-quota", "over-quota"], "three are equal for two places");
+        var atOnce = await Task.WhenAll(
+            meetings[1..].Zip(lines[3..], (meeting, line) => Task.Run(() => RecordAsync(meeting, [line])))
+        );
+        atOnce.Select(codes => codes.Single()).Order().ShouldBe([null, null, "over-quota"]);
+
+        async Task<string?[]> RecordAsync(SheetRowRequest meeting, SheetRowRequest[] ticked)
+        {
+            (WorkItemKey, CompleteRequest)[] others = [.. ticked.Select(line => (line.Key, line.Completion!))];
+            var (result, refusals) = await host.Get<WorkItemCommands>()
+                .CompleteWithAsync(Deputy, meeting.Key, meeting.Completion!, others, idempotency: null);
+            result.Refusal.ShouldBeNull();
+            return [.. refusals.Select(refusal => refusal?.Code)];
+        }
+    }
+
     private async Task<CaseId[]> ProposeAsync()
     {
         rating = await TheRatingOf2026.LaunchedAsync(
@@ -304,6 +332,9 @@ public abstract class QuotaListTests : IAsyncDisposable
 public sealed class SqliteQuotaListTests : QuotaListTests
 {
     private protected override Task<string?> DatabaseAsync() => Task.FromResult<string?>(null);
+
+    [Fact]
+    public Task The_lines_of_agendas_get_no_more_places_than_their_list_has() => LinesOfAgendasAsync();
 }
 
 [Trait("needs", "postgres")]

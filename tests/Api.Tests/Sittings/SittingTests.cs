@@ -1,5 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Microsoft.Extensions.DependencyInjection;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
@@ -221,17 +224,66 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
             .ShouldBe("Hoàn thành tốt nhiệm vụ, 6/8 phiếu");
     }
 
-    [Fact]
-    public async Task A_sitting_keeps_to_the_quota_of_a_grade()
-    {
-        await BeginAsync();
-        var limited = new OwnVote("quota")
+    private static OwnVote WithQuota =>
+        new("quota")
         {
             Grades = "rating.grades",
             More =
                 """ "together": { "sheet": "grades" }, "quota": { "rule": "rating.quota", "grade": "excellent", "group": "case.organisationName" }, """,
         };
-        var votes = await VotesAsync(5, limited);
+
+    [Fact]
+    public async Task A_sitting_gets_no_place_that_another_act_has_counted_and_is_about_to_write()
+    {
+        await BeginAsync();
+        var votes = await VotesAsync(6, WithQuota);
+        var sitting = await SittingAsync(votes[0]);
+        var tellers = new { tellers = new[] { new { member = F } } };
+        // with four who are good, the group has one place
+        foreach (var good in votes[2..])
+            await SendAsync(B, good, Head, tellers, new { present = 9, votes = new { good = 9 } }).JsonAsync();
+        var excellent = new { excellent = 9 };
+        var items = Items(new { item = votes[0], votes = excellent });
+        var entered = await SendAsync(B, sitting, Head, Roll(9), tellers, items).JsonAsync();
+        entered.Items("unrecorded").ShouldBeEmpty();
+
+        var services = Office.Factory.Services;
+        var context = services.GetRequiredService<Views>().Context(Prepare.Viewer(new(B)), Language.Vietnamese);
+        var other = (await Office.ReadAsync(votes[1].Case)).State;
+        var form = Preparation.Merged(Head, tellers, new { present = 9, votes = excellent });
+        var by = WorkItemCommands.Actor(context.Viewer, other, other.WorkItems[votes[1].Item], context);
+        var command = WorkItemCommands.Command(votes[1], new CompleteRequest(null, form, null, null, null, null), by);
+        var counted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var confirming = ConfirmWhenCountedAsync();
+        var written = await services
+            .GetRequiredService<QuotaGuard>()
+            .WriteAsync([(other, command)], context, WriteLateAsync);
+
+        written.ShouldBeOfType<RunResult.Done>();
+        await confirming;
+        (await FatesAsync(sitting)).ShouldBe(["open"]);
+
+        async Task ConfirmWhenCountedAsync()
+        {
+            await counted.Task;
+            await ConfirmAsync(sitting);
+        }
+
+        async Task<RunResult> WriteLateAsync(IReadOnlyList<Refusal?> refusals)
+        {
+            refusals.Single().ShouldBeNull();
+            counted.SetResult();
+            // the sitting has this long to overtake
+            await Task.WhenAny(confirming, Task.Delay(TimeSpan.FromSeconds(2)));
+            return await services.GetRequiredService<CaseRunner>().HandleAsync(other.Id, command);
+        }
+    }
+
+    [Fact]
+    public async Task A_sitting_keeps_to_the_quota_of_a_grade()
+    {
+        await BeginAsync();
+        var votes = await VotesAsync(5, WithQuota);
         var items = Items(
             votes.Select(
                 (item, index) =>

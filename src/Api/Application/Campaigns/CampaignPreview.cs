@@ -46,18 +46,21 @@ public sealed class CampaignPreview(
     private const int Shown = 20;
 
     /// <summary>The refusal of a launch that would open no case; null for any other command.</summary>
-    public async Task<Refusal?> RefuseEmptyAsync(FoundWorkItem open, Command command)
+    public async Task<Refusal?> RefuseEmptyAsync(CaseState @case, Command command)
     {
-        var campaign = open.Case.Drawing.Nodes.GetValueOrDefault(open.Item.Step)?.Campaign;
-        if (campaign is null || open.Item.Part != SubCases.Launching || command is not CompleteWorkItem)
+        if (
+            command is not CompleteWorkItem completion
+            || @case.WorkItems.GetValueOrDefault(completion.WorkItem) is not { Part: SubCases.Launching } item
+            || views.Definition(@case).Step(item.Step).Campaign is not { } campaign
+        )
             return null;
         if (
-            await dryRuns.TryAsync(open.State, command) is not Accepted accepted
+            await dryRuns.TryAsync(@case, command) is not Accepted accepted
             || accepted.Events.Only<CampaignLaunched>() is not [var launched]
         )
             return null;
         await foreach (
-            var subject in scopes.FindAsync(campaign, launched, open.State.Organisation, referenceData.Current, default)
+            var subject in scopes.FindAsync(campaign, launched, @case.Organisation, referenceData.Current, default)
         )
             if (subject.Excluded is null)
                 return null;

@@ -43,7 +43,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
             By: context.Viewer.Person,
             How: "",
             From: open.State.Tokens.GetValueOrDefault(open.Item.Token)?.From,
-            Comment: request.Comment,
+            Comment: request.Comment is { } comment ? FormLimits.Shorten(comment) : null,
             ReturnTo: null,
             Vote: null
         )

@@ -24,9 +24,6 @@ public sealed class ApprovalGuard(
         "This paper is signed and numbered in the national system. See “Issue” in the register of papers."
     );
 
-    public async Task<Refusal?> RefusalOfAsync(Viewer viewer, CaseState @case, Command command) =>
-        (await RefusalsOfAsync(viewer, [(@case, command)]))[0];
-
     /// <summary>Returns the refusal of each command, or null if it may be written.</summary>
     public async Task<IReadOnlyList<Refusal?>> RefusalsOfAsync(
         Viewer viewer,

@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Sittings;
 internal sealed record ItemCall(AgendaItem Item, CaseState? Case = null, CompleteWorkItem? Command = null);
 
 /// <summary>Turns the items of a sitting into commands to their cases, and the answers into results.</summary>
-public sealed class ItemCalls(OpenVotes votes, QuotaGuard quota, CaseDryRun dryRun)
+public sealed class ItemCalls(OpenVotes votes, WorkGuards guards, CaseDryRun dryRun)
 {
     /// <param name="sitting">with the entries of its items</param>
     /// <param name="form">the sitting's own form, as the engine has read it</param>
@@ -32,9 +32,7 @@ public sealed class ItemCalls(OpenVotes votes, QuotaGuard quota, CaseDryRun dryR
         var seat = sitting.SeatOn(day, context.Organisations);
         var states = await votes.CasesOfAsync(sitting, seat);
         var open = votes.StillOpenIn(states);
-        ItemCall[] calls = [.. sitting.Items.Select(CallOf)];
-        await HoldToQuotasAsync(calls, context);
-        return calls;
+        return [.. sitting.Items.Select(CallOf)];
 
         ItemCall CallOf(AgendaItem item, int index)
         {
@@ -64,10 +62,10 @@ public sealed class ItemCalls(OpenVotes votes, QuotaGuard quota, CaseDryRun dryR
     }
 
     /// <summary>Returns the results as they would be now. Nothing is stored.</summary>
-    internal async Task<ImmutableArray<AgendaItem>> TryAsync(ItemCall[] calls)
+    internal async Task<ImmutableArray<AgendaItem>> TryAsync(ItemCall[] planned, ViewContext context)
     {
-        var given = calls.Where(call => call.Command is not null).Select(call => (call.Case!, (Command)call.Command!));
-        var decisions = new Queue<Decision>(await dryRun.TryManyAsync([.. given]));
+        var calls = WithRefusals(planned, await guards.CheckAsync(CommandsOf(planned), context));
+        var decisions = new Queue<Decision>(await dryRun.TryManyAsync(CommandsOf(calls)));
         return
         [
             .. calls.Select(call =>
@@ -75,6 +73,14 @@ public sealed class ItemCalls(OpenVotes votes, QuotaGuard quota, CaseDryRun dryR
             ),
         ];
     }
+
+    /// <summary>Runs the commit of a sitting within the guards of its items.</summary>
+    /// <param name="commit">gets the calls; an item that a guard refuses has its result and no command</param>
+    internal Task<RunResult> GuardAsync(
+        ItemCall[] planned,
+        ViewContext context,
+        Func<ItemCall[], Task<RunResult>> commit
+    ) => guards.WriteAsync(CommandsOf(planned), context, refusals => commit(WithRefusals(planned, refusals)));
 
     /// <summary>
     /// Writes the items in order. The person who confirms the sitting also confirms each item that names them as the second person.
@@ -145,29 +151,20 @@ public sealed class ItemCalls(OpenVotes votes, QuotaGuard quota, CaseDryRun dryR
             Note = answer.Explanation,
         };
 
-    /// <summary>Refuses a grade that is over the quota of its list, as the list itself would.</summary>
-    private async Task HoldToQuotasAsync(ItemCall[] calls, ViewContext context)
+    private static (CaseState Case, Command Command)[] CommandsOf(ItemCall[] calls) =>
+        [.. calls.Where(call => call.Command is not null).Select(call => (call.Case!, (Command)call.Command!))];
+
+    /// <param name="refusals">one answer for each call that has a command</param>
+    private static ItemCall[] WithRefusals(ItemCall[] calls, IReadOnlyList<Refusal?> refusals)
     {
-        var lists = calls
-            .Index()
-            .Where(call => call.Item.Command is not null)
-            .GroupBy(call =>
-                call.Item.Case!.WorkItems[call.Item.Command!.WorkItem].Together is { } row
-                    ? row.Key with
-                    {
-                        On = null,
-                    }
-                    : default
-            );
-        foreach (var list in lists)
-        {
-            var refusals = await quota.RefusalsOfAsync(
-                [.. list.Select(call => (call.Item.Case!, (Command)call.Item.Command!))],
-                context
-            );
-            foreach (var ((index, call), refusal) in list.Zip(refusals))
-                if (refusal is not null)
-                    calls[index] = new(call.Item with { Result = ItemResult.Of(refusal) });
-        }
+        var answers = new Queue<Refusal?>(refusals);
+        return
+        [
+            .. calls.Select(call =>
+                call.Command is not null && answers.Dequeue() is { } refusal
+                    ? new ItemCall(call.Item with { Result = ItemResult.Of(refusal) })
+                    : call
+            ),
+        ];
     }
 }

@@ -62,19 +62,22 @@ public sealed class SittingCommands(
         command = command with { Version = command.Version ?? work.Version };
         var plan = await PlanAsync(sitting, work, command, context);
 
-        var agenda = plan is { Calls: { } tried, Writes: false } ? await calls.TryAsync(tried) : [];
-        var result = await runner.HandleAfterAsync(ChangeAgendaAsync, sitting.Case.Id, command, idempotency);
+        var agenda = plan is { Calls: { } tried, Writes: false } ? await calls.TryAsync(tried, context) : [];
+        var toWrite = plan is { Calls: { } planned, Writes: true } ? planned : [];
+        var result = await calls.GuardAsync(toWrite, context, guarded =>
+            runner.HandleAfterAsync(give => ChangeAgendaAsync(guarded, give), sitting.Case.Id, command, idempotency)
+        );
         var faulty = agenda.Where(item =>
             result is RunResult.Done && item.Result is { Fate: ItemResult.Open, Note: not null }
         );
         return CaseCommands.Result(result) with { Unrecorded = [.. faulty.Select(UnrecordedLineOf)] };
 
-        async Task<Refusal?> ChangeAgendaAsync(GiveCommand give)
+        async Task<Refusal?> ChangeAgendaAsync(ItemCall[] guarded, GiveCommand give)
         {
             if (plan.Calls is null)
                 return plan.Refusal;
             if (plan.Writes)
-                agenda = await ItemCalls.WriteAsync(plan.Calls, command.By, give);
+                agenda = await ItemCalls.WriteAsync(guarded, command.By, give);
             return CaseCommands
                 .Result(await give(sitting.Case.Id, new ChangeAgenda(sitting.Case.Version, agenda) { By = command.By }))
                 .Refusal;
@@ -97,7 +100,7 @@ public sealed class SittingCommands(
         var context = views.Context(viewer, language);
         var by = WorkItemCommands.Actor(viewer, sitting.Case, work, context);
         var plan = await PlanAsync(sitting, work, WorkItemCommands.Command(key, request, by), context);
-        var items = await calls.TryAsync(plan.Calls ?? []);
+        var items = await calls.TryAsync(plan.Calls ?? [], context);
         return (
             [
                 .. items.Select(

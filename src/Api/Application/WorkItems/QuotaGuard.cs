@@ -8,8 +8,7 @@ using Procedures.Votes.Grades;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>
-/// Enforces the quota of a list wherever its rows are decided: on the sheet, on their own page or through the API. All commands of one call
-/// belong to one sheet.
+/// Enforces the quota of a list wherever its rows are decided. The commands of one call may belong to several lists.
 /// </summary>
 public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns, Views views)
 {
@@ -25,11 +24,11 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
     )
     {
         var rows = await CountedAsync(commands);
-        return rows is [var first, ..]
-            ? await turns.TakeAsync($"quota {first.List}", async () =>
-                await write(await RefusalsAsync(commands, rows, context))
-            )
-            : await write(new Refusal?[commands.Count]);
+        if (rows.Length == 0)
+            return await write(new Refusal?[commands.Count]);
+        // each turn holds a connection, so the lists of one organisation share a turn
+        var names = rows.Select(row => $"quota {row.List.Organisation}");
+        return await turns.TakeAllAsync(names, async () => await write(await RefusalsAsync(commands, rows, context)));
     }
 
     /// <summary>Returns the quota's refusal for each command, or null if the quota allows the grade.</summary>
@@ -69,7 +68,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
             select (numbered.Index, new SheetDryRun(numbered.Item.Case, item, completion.By, completion.Data)),
         ]);
 
-    /// <summary>Returns the rows as the engine grades them. Empty if no row asks for a place that the quota can refuse.</summary>
+    /// <summary>Returns the rows as the engine grades them. A list is left out if none of its rows asks for a place that the quota can refuse.</summary>
     private async Task<Counted[]> CountedAsync(IReadOnlyList<(int At, SheetDryRun DryRun)> asked)
     {
         if (asked.Count == 0)
@@ -82,7 +81,8 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
                 .Where(pair => pair.Second.Quota is not null)
                 .Select(pair => new Counted(pair.First.At, pair.First.DryRun, pair.Second.Quota!)),
         ];
-        return rows.Any(row => row.AsksForPlace) ? rows : [];
+        var contested = rows.Where(row => row.AsksForPlace).Select(row => row.List).ToHashSet();
+        return [.. rows.Where(row => contested.Contains(row.List))];
     }
 
     private async Task<Refusal?[]> RefusalsAsync(
@@ -107,8 +107,14 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
     private async Task<List<(int At, Text Why)>> OverAsync(Counted[] rows, ViewContext context)
     {
         var over = new List<(int, Text)>();
-        if (rows.Length == 0)
-            return over;
+        foreach (var list in rows.GroupBy(row => row.List))
+            over.AddRange(await OverInListAsync([.. list], context));
+        return over;
+    }
+
+    private async Task<List<(int At, Text Why)>> OverInListAsync(Counted[] rows, ViewContext context)
+    {
+        var over = new List<(int, Text)>();
         var others = await lists.BesideAsync(
             rows[0].List,
             [.. rows.Select(row => row.Own)],

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
@@ -19,8 +18,7 @@ public sealed class SheetCommands(
     CaseRunner runner,
     CaseDryRun dryRuns,
     WorkItemCommands acts,
-    QuotaGuard quota,
-    ApprovalGuard approvals,
+    WorkGuards guards,
     Views views
 )
 {
@@ -32,17 +30,17 @@ public sealed class SheetCommands(
     )
     {
         var (refusals, commands) = await CommandsAsync(viewer, sheet, rows);
-        var written = await quota.WriteAsync(
+        var written = await guards.WriteAsync(
             [.. commands.Select(command => (command.Case, command.Command))],
             views.Context(viewer, Language.Vietnamese),
-            async over =>
+            async ofGuards =>
             {
-                var within = commands.Where((_, at) => over[at] is null).ToArray();
+                var within = commands.Where((_, at) => ofGuards[at] is null).ToArray();
                 var results = await runner.HandleInOrderAsync([
                     .. within.Select(command => (command.Case.Id, command.Command)),
                 ]);
                 return commands
-                    .Zip(over)
+                    .Zip(ofGuards)
                     .Where(pair => pair.Second is not null)
                     .Concat(within.Zip(results.Select(result => CaseCommands.Result(result).Refusal)));
             }
@@ -67,12 +65,12 @@ public sealed class SheetCommands(
         var (refusals, commands) = await CommandsAsync(viewer, sheet, rows);
         (CaseState, Command)[] asked = [.. commands.Select(command => (command.Case, command.Command))];
         foreach (
-            var (entry, refusal, over) in commands.Zip(
+            var (entry, ofEngine, ofGuards) in commands.Zip(
                 await dryRuns.RefusalsOfAsync(asked),
-                await quota.RefusalsOfAsync(asked, views.Context(viewer, Language.Vietnamese))
+                await guards.CheckAsync(asked, views.Context(viewer, Language.Vietnamese))
             )
         )
-            refusals[entry.At] = refusal ?? over;
+            refusals[entry.At] = ofEngine ?? ofGuards;
         foreach (var at in Missing(refusals, commands))
             refusals[at] = Refusal.AlreadyDone;
         return refusals;
@@ -112,10 +110,7 @@ public sealed class SheetCommands(
                 )
             );
         }
-        var unapproved = await approvals.RefusalsOfAsync(viewer, [.. commands.Select(row => (row.Case, row.Command))]);
-        foreach (var (row, refusal) in commands.Zip(unapproved))
-            refusals[row.At] = refusal;
-        return (refusals, commands.FindAll(row => refusals[row.At] is null));
+        return (refusals, commands);
     }
 
     /// <summary>Rows that are not on the sheet any more.</summary>

@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Sittings;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
@@ -81,9 +79,7 @@ public sealed class WorkItemCommands(
     CaseDryRun dryRuns,
     CaseStore cases,
     DraftStore drafts,
-    QuotaGuard quota,
-    ApprovalGuard approvals,
-    CampaignPreview launches,
+    WorkGuards guards,
     SittingCommands sittings,
     Views views
 )
@@ -117,31 +113,40 @@ public sealed class WorkItemCommands(
 
         var context = views.Context(viewer, Language.Vietnamese);
         var refusals = new Refusal?[others.Count];
-        var companions = new List<(int Index, CaseId Case, Command Command)>();
+        var companions = new List<(int Index, CaseState Case, Command Command)>();
         foreach (var (index, other) in others.Index())
         {
-            if (await cases.WorkItemAsync(viewer.ForReads(), other.Key.Case, other.Key.Item) is not { } open)
-            {
+            if (await cases.WorkItemAsync(viewer.ForReads(), other.Key.Case, other.Key.Item) is { } open)
+                companions.Add((index, open.State, CompletionOf(open, other.Request)));
+            else
                 refusals[index] = Refusal.AlreadyDone;
-                continue;
-            }
-            var completion = Completing(open, other.Request, Actor(viewer, open.State, open.Item, context));
-            refusals[index] = (await quota.RefusalsOfAsync([(open.State, completion)], context))[0]
-                ?? await approvals.RefusalOfAsync(viewer, open.State, completion);
-            if (refusals[index] is null)
-                companions.Add((index, other.Key.Case, completion));
         }
 
-        var command = Completing(first, request, Actor(viewer, first.State, first.Item, context));
-        var (result, results) = await runner.HandleWithAsync(
-            key.Case,
-            command,
-            [.. companions.Select(companion => (companion.Case, companion.Command))],
-            idempotency
-        );
-        foreach (var (companion, answer) in companions.Zip(results))
-            refusals[companion.Index] = CaseCommands.Result(answer).Refusal;
-        return (CaseCommands.Result(result), refusals);
+        var command = CompletionOf(first, request);
+        var ofCompanions = companions.Select(companion => (companion.Case, companion.Command));
+        var result = await guards.WriteAsync([(first.State, command), .. ofCompanions], context, WriteAsync);
+        return (result, refusals);
+
+        CompleteWorkItem CompletionOf(FoundWorkItem open, CompleteRequest typed) =>
+            Completing(open, typed, Actor(viewer, open.State, open.Item, context));
+
+        async Task<ActResult> WriteAsync(IReadOnlyList<Refusal?> ofGuards)
+        {
+            if (ofGuards[0] is { } ofFirst)
+                return ActResult.No(ofFirst);
+            foreach (var (companion, refusal) in companions.Zip(ofGuards.Skip(1)))
+                refusals[companion.Index] = refusal;
+            var passed = companions.FindAll(companion => refusals[companion.Index] is null);
+            var (written, answers) = await runner.HandleWithAsync(
+                key.Case,
+                command,
+                [.. passed.Select(companion => (companion.Case.Id, companion.Command))],
+                idempotency
+            );
+            foreach (var (companion, answer) in passed.Zip(answers))
+                refusals[companion.Index] = CaseCommands.Result(answer).Refusal;
+            return CaseCommands.Result(written);
+        }
     }
 
     /// <summary>
@@ -164,8 +169,8 @@ public sealed class WorkItemCommands(
             return (null, Refusal.AlreadyDone);
         var context = views.Context(viewer, Language.Vietnamese);
         var command = Completing(open, request, Actor(viewer, open.State, open.Item, context));
-        if (await quota.RefusalsOfAsync([(open.State, command)], context) is [{ } over])
-            return (null, over);
+        if (await guards.CheckBeforeApprovalAsync(open.State, command, context) is { } refusal)
+            return (null, refusal);
         var decision = await dryRuns.TryAsync(open.State, command);
         return (decision as Accepted, (decision as Refused)?.Refusal);
     }
@@ -338,7 +343,7 @@ public sealed class WorkItemCommands(
 
     /// <summary>
     /// Saves a draft that only its author sees. Refused if the work is no longer open, a colleague has claimed it, another window has
-    /// saved since, or the draft is too large.
+    /// saved since, or the draft passes a limit of its step.
     /// </summary>
     public async Task<DraftSaving> SaveDraftAsync(Viewer viewer, WorkItemKey key, DraftRequest request)
     {
@@ -353,12 +358,35 @@ public sealed class WorkItemCommands(
         var data = FormDraft.Write(request with { Passages = passages }, found.Item.Version);
         if (!Draft.Fits(data.GetRawText()))
             return new(null, Refusals.TooLarge(Draft.MostBytes));
+        if (OverLimit(found, request) is { } tooLong)
+            return new(null, tooLong);
         if (await drafts.SaveAsync(key.Case, key.Item, viewer.Person, data, request.Version) is { } saved)
             return new(saved);
         if (await drafts.FindAsync(key.Case, key.Item, viewer.Person) is not { } other)
             return new(null, Refusal.StaleVersion);
         // the same content is no conflict: a page that the user leaves sends its draft again, though it may have arrived already
         return JsonElement.DeepEquals(other.Data, data) ? new(other) : new(null, SavedElsewhere(other.At), other);
+    }
+
+    /// <summary>Returns why a draft of this form would be refused for its size, or null if it fits.</summary>
+    public async Task<Refusal?> CheckLimitsAsync(Viewer viewer, WorkItemKey key, DraftRequest request) =>
+        await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is { } found
+            ? OverLimit(found, request)
+            : null;
+
+    /// <summary>
+    /// An earlier release may have stored a draft over the limits. What is too long in it is not refused again, because its author could
+    /// then not even get to the page on which it is shortened.
+    /// </summary>
+    private static Refusal? OverLimit(FoundWorkItem found, DraftRequest request)
+    {
+        var step = found.Case.Drawing.Step(found.Item.Step);
+        var refusal = FormLimits.Check(step, request.Data, request.Comment, request.Passages);
+        if (refusal is null || found.Draft is null)
+            return refusal;
+        var stored = Request(found.Draft);
+        var ofStored = FormLimits.Check(step, stored.Data, stored.Comment, stored.Passages);
+        return ofStored is not null && refusal.Errors.Keys.All(ofStored.Errors.ContainsKey) ? null : refusal;
     }
 
     private static Refusal SavedElsewhere(Instant at) =>
@@ -387,13 +415,9 @@ public sealed class WorkItemCommands(
                 && sitting.HasItemsAt(open.Item)
             )
                 return await sittings.CompleteAsync(sitting, open.Item, completion, context, idempotency);
-            if (await launches.RefuseEmptyAsync(open, asked) is { } empty)
-                return ActResult.No(empty);
-            if (await approvals.RefusalOfAsync(viewer, open.State, asked) is { } unapproved)
-                return ActResult.No(unapproved);
-            return await quota.WriteAsync([(open.State, asked)], context, async refusals =>
-                refusals is [{ } over]
-                    ? ActResult.No(over)
+            return await guards.WriteAsync([(open.State, asked)], context, async refusals =>
+                refusals is [{ } refusal]
+                    ? ActResult.No(refusal)
                     : CaseCommands.Result(await runner.HandleAsync(key.Case, asked, idempotency))
             );
         }

@@ -23,6 +23,7 @@ internal static class WorkItemsRegistration
             .AddSingleton<SittingPacks>()
             .AddSingleton<SittingCommands>()
             .AddSingleton<WrittenRounds>()
+            .AddSingleton<WorkGuards>()
             .AddSingleton<QuotaGuard>()
             .AddSingleton<QuotaLists>()
             .AddSingleton<SuggestedWork>()

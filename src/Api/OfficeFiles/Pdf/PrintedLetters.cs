@@ -1,6 +1,6 @@
 using System.Text;
-using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
+using AngleSharp.Text;
 
 namespace Procedures.Api.OfficeFiles.Pdf;
 
@@ -19,9 +19,10 @@ public static class PrintedLetters
     /// <summary>Returns each sign of a paper that a PDF prints as a box, with the first place where it stands.</summary>
     public static IReadOnlyList<MissingSign> MissingIn(string html)
     {
-        using var paper = new HtmlParser().ParseDocument(html);
+        // a tree of a long paper would take hundreds of megabytes
+        using var paper = new TextSource(html);
         var missing = new Dictionary<string, MissingSign>();
-        foreach (var text in paper.Descendants<IText>())
+        foreach (var text in paper.Tokenize(options: null).Where(token => token.Type == HtmlTokenType.Character))
         {
             var words = PastedSigns
                 .Replace(text.Data)

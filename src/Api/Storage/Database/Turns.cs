@@ -9,17 +9,34 @@ public sealed class Turns(IDatabase database)
     // only a few, because each may hold a connection; names that share a semaphore merely wait for each other
     private readonly SemaphoreSlim[] doors = [.. Enumerable.Range(0, 16).Select(_ => new SemaphoreSlim(1))];
 
-    public async Task<T> TakeAsync<T>(string name, Func<Task<T>> work)
+    public Task<T> TakeAsync<T>(string name, Func<Task<T>> work) => TakeAllAsync([name], work);
+
+    /// <summary>Runs work that needs several turns. Everybody takes them in the same order, so no two wait for each other.</summary>
+    public Task<T> TakeAllAsync<T>(IEnumerable<string> names, Func<Task<T>> work)
     {
-        var door = doors[(uint)name.GetHashCode(StringComparison.Ordinal) % doors.Length];
-        await door.WaitAsync();
-        try
-        {
-            return await database.BeforeOtherHostsAsync(name, work);
-        }
-        finally
-        {
-            door.Release();
-        }
+        var sorted = new SortedSet<string>(names, StringComparer.Ordinal);
+        var numbers = sorted.Select(name => (uint)name.GetHashCode(StringComparison.Ordinal) % doors.Length);
+        foreach (var name in sorted)
+            work = InTurn(name, work);
+        foreach (var number in numbers.Distinct().Order())
+            work = BehindDoor(doors[number], work);
+        return work();
     }
+
+    private Func<Task<T>> InTurn<T>(string name, Func<Task<T>> work) =>
+        () => database.BeforeOtherHostsAsync(name, work);
+
+    private static Func<Task<T>> BehindDoor<T>(SemaphoreSlim door, Func<Task<T>> work) =>
+        async () =>
+        {
+            await door.WaitAsync();
+            try
+            {
+                return await work();
+            }
+            finally
+            {
+                door.Release();
+            }
+        };
 }

@@ -7,8 +7,8 @@ namespace Procedures.Running;
 internal static class TypedPassages
 {
     private const string Path = "passages";
-    private const int Most = 20;
-    private const int MostBlanks = 200;
+    public const int Most = 20;
+    public const int MostBlanks = 200;
 
     private static readonly Text TooMany = new(
         $"Một bước có nhiều nhất {Most} đoạn tự soạn.",

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using Procedures.Papers;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Papers.Blanks;
 
@@ -19,7 +20,7 @@ internal sealed class FilledPaper
     private readonly Dictionary<string, int> timesPrinted = [];
 
     /// <param name="printed">with its <see cref="BlankMarks"/></param>
-    /// <param name="written">the office's words, by the id of their passage or blank</param>
+    /// <param name="written">the office's words, by the id of their passage or blank. Those of a draft may be too long to print whole</param>
     public FilledPaper(string printed, CasePaper paper, IReadOnlyDictionary<string, string> written)
     {
         this.printed = printed;
@@ -59,7 +60,7 @@ internal sealed class FilledPaper
             var blank = place.IsBlank ? BlankAt(place) : null;
             if (blank is not null && asks)
                 blanks.TryAdd(blank.Id, blank);
-            html.Append(blank?.Words is { } words ? Encoded(words) : place.Html);
+            html.Append(blank?.Words is { } words ? Encoded(FormLimits.Shorten(words)) : place.Html);
         }
         return html.Append(printed, copied, end - copied).ToString();
     }
@@ -71,7 +72,13 @@ internal sealed class FilledPaper
         var standard = Fill(paragraph.Start, paragraph.End, asks: words is null && !isOneBlank);
         var passage = new FreePassage(paragraph.Id, FreePassages.PlainText(standard), words);
         if (words is not null)
-            return new(paragraph.With(words), passage with { Omitted = [.. ValuesMissingIn(words, paragraph)] });
+            return new(
+                paragraph.With(FormLimits.Shorten(words)),
+                passage with
+                {
+                    Omitted = [.. ValuesMissingIn(words, paragraph)],
+                }
+            );
         if (isOneBlank)
             blanks.Add(paragraph.Id, BlankFor(paragraph));
         return new(standard, passage);

@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.WorkItems;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Papers.Blanks;
 
@@ -8,8 +9,12 @@ public static class RowWords
     private const char Separator = '/';
 
     /// <summary>Returns a row's own words, and those that all rows of its sheet share.</summary>
-    public static Dictionary<string, string> OfSheetRow(WorkItemKey row, IReadOnlyDictionary<string, string> all) =>
-        AddOwn(row, all, all.Where(typed => !typed.Key.Contains(Separator, StringComparison.Ordinal)).ToDictionary());
+    public static Dictionary<string, string> OfSheetRow(WorkItemKey row, IReadOnlyDictionary<string, string> all)
+    {
+        var shared = all.Where(typed => !typed.Key.Contains(Separator, StringComparison.Ordinal));
+        // one more than a step takes is enough to be refused, and every row gets a copy
+        return AddOwn(row, all, shared.Take(FormLimits.MostPassages + 1).ToDictionary());
+    }
 
     /// <summary>Returns a line's own words, and the hours and the place of its meeting.</summary>
     internal static Dictionary<string, string> OfAgendaLine(

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Signing;
 using Procedures.Running;
@@ -9,9 +10,10 @@ namespace Procedures.Api.Application.Papers.Issuing;
 /// <summary>Issues many papers in one transaction, so that the numbers of each book follow each other.</summary>
 public sealed class IssueCommands(
     WaitingDocuments waiting,
-    ApprovalGuard approvals,
+    WorkGuards guards,
     SigningStore signing,
-    CaseRunner runner
+    CaseRunner runner,
+    Views views
 )
 {
     private static readonly Refusal IsList = new(
@@ -60,7 +62,8 @@ public sealed class IssueCommands(
     {
         if (ready.Accepted.Events.OfType<PaperIssued>().Any(issued => issued.Paper.Date != date))
             return OnlyToday;
-        if (await approvals.RefusalOfAsync(viewer, ready.Case.State, ready.Command) is { } refusal)
+        var context = views.Context(viewer, Language.Vietnamese);
+        if (await guards.CheckAsync([(ready.Case.State, ready.Command)], context) is [{ } refusal])
             return refusal;
         return await signing.IssuesNationallyAsync(ready.Paper.Issuer) ? NumberByHand : null;
     }

@@ -343,7 +343,10 @@ public abstract class BulkCompletionPageBase : PortalPage
         if (Sheet is null || Sheet.Trouble is not null)
             return;
         var act = PostedWord("act")?.Split(':') ?? [];
-        var typed = Typed = await WithUsualAnswersAsync(new SheetForm(Sheet, Posted).WithFilledBlanks(), act);
+        var posted = new SheetForm(Sheet, Posted).WithFilledBlanks();
+        if (await RefuseOverLimitAsync(posted))
+            return;
+        var typed = Typed = await WithUsualAnswersAsync(posted, act);
         if (Sheet.Sheet is { } sheet && await ActAsync(sheet, typed, act))
             return;
         Preview = await SheetPreview.OfAsync(Previews, Viewer, Sheet, typed, Language);
@@ -382,6 +385,29 @@ public abstract class BulkCompletionPageBase : PortalPage
                     ("from", From)
                 )
         );
+    }
+
+    /// <summary>Nothing is saved or written from a form that no draft could keep. It is shown again as it was typed.</summary>
+    private async Task<bool> RefuseOverLimitAsync(SheetForm typed)
+    {
+        var ofSheet = typed.OverLimit();
+        var ofRows = new Dictionary<int, Refusal>();
+        // ticked work items share no draft, so each must fit into its own
+        var withOwnDrafts = ofSheet is null && Sheet!.Sheet is null ? Sheet.Rows : [];
+        foreach (var (at, row) in withOwnDrafts.Index().Where(numbered => numbered.Item.IsOpen))
+        {
+            var draft = DraftOf(typed.Completion(Sheet!.LineOf(row), row));
+            if (await Acts.CheckLimitsAsync(Viewer, row.Key, draft) is { } refusal)
+                ofRows[at] = refusal;
+        }
+        if (ofSheet is null && ofRows.Count == 0)
+            return false;
+        Typed = typed;
+        if (typed.HasBlanks)
+            Preview = await SheetPreview.OfAsync(Previews, Viewer, Sheet!, typed, Language);
+        Show(ofRows, ofSheet is null ? FormErrors.None : FormErrors.Of(ofSheet, Language));
+        await ShowAsTypedAsync(typed);
+        return true;
     }
 
     /// <summary>Answers a post with the sheet as it was typed.</summary>
@@ -505,12 +531,11 @@ public abstract class BulkCompletionPageBase : PortalPage
     }
 
     private Task<DraftSaving> KeepAsync(BulkCompletionRowView row, CompleteRequest request) =>
-        Acts.SaveDraftAsync(
-            Viewer,
-            row.Key,
-            new DraftRequest(request.Data, null, request.Outcome, null, request.Comment)
-            {
-                Passages = request.Passages is { Count: > 0 } words ? words : null,
-            }
-        );
+        Acts.SaveDraftAsync(Viewer, row.Key, DraftOf(request));
+
+    private static DraftRequest DraftOf(CompleteRequest request) =>
+        new(request.Data, null, request.Outcome, null, request.Comment)
+        {
+            Passages = request.Passages is { Count: > 0 } words ? words : null,
+        };
 }

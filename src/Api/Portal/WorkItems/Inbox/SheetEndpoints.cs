@@ -33,6 +33,8 @@ internal static class SheetEndpoints
         if (SheetKey.Read(sheet) is not { } key || !await drafts.MayTypeAsync(asking.Viewer, key))
             return Problems.Of(Refusals.NotFound, http);
         var typed = new SheetForm(Empty, await http.Request.ReadFormAsync(http.RequestAborted));
+        if (typed.OverLimit() is { } tooLong)
+            return Problems.Of(tooLong, http);
         if (await drafts.SaveAsync(asking.Viewer, key, typed.ToDraft(), typed.DraftVersion) is { } saved)
             return TypedResults.Ok(
                 new TypingEndpoints.TypingAnswer(

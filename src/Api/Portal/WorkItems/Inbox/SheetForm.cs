@@ -5,6 +5,7 @@ using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Papers;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Storage.WorkItems;
+using Procedures.Running;
 using Procedures.Steps;
 
 namespace Procedures.Api.Portal.WorkItems.Inbox;
@@ -15,7 +16,22 @@ namespace Procedures.Api.Portal.WorkItems.Inbox;
 /// </summary>
 public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
 {
+    /// <summary>The names of the inputs into which somebody types begin like this.</summary>
+    private static readonly string[] OfTexts =
+    [
+        FieldPath.Name(""),
+        PostedPassages.Words,
+        PostedPassages.Field,
+        "all.",
+        "comment",
+        "reason",
+    ];
+
     private Dictionary<string, string>? passages;
+    private FormCollection? shortened;
+
+    /// <summary>Everything as it was typed.</summary>
+    public IFormCollection Inputs => form;
 
     public string? Outcome => Word("outcome");
     public string? Comment => Word("comment");
@@ -25,7 +41,39 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     public bool HasBlanks => form.ContainsKey(PostedPassages.Shown) || Passages.Count > 0;
 
     private Dictionary<string, string> Passages =>
-        passages ??= PostedPassages.Read(ImmutableDictionary<string, string>.Empty, form);
+        passages ??= PostedPassages.Read(ImmutableDictionary<string, string>.Empty, Shortened);
+
+    /// <summary>What the rows share is copied for each of them, so a text that is too long anyway is cut first.</summary>
+    private FormCollection Shortened =>
+        shortened ??= new(
+            form.ToDictionary(
+                input => input.Key,
+                input => IsText(input.Key) ? new StringValues([.. input.Value.Select(Shorten)]) : input.Value
+            )
+        );
+
+    /// <summary>Refuses the first text that is longer than any field takes. Null: all fit.</summary>
+    public Refusal? OverLimit()
+    {
+        var refusals =
+            from input in Shortened
+            where IsText(input.Key)
+            from text in input.Value
+            select Remarks.TooLong(text, PathOf(input.Key));
+        return refusals.FirstOrDefault(refusal => refusal is not null);
+
+        static string PathOf(string name)
+        {
+            var ofField = FieldPath.Name("");
+            if (name.StartsWith(ofField, StringComparison.Ordinal))
+                return name[ofField.Length..];
+            return name.StartsWith(PostedPassages.Words, StringComparison.Ordinal) ? BlankFields.Path : name;
+        }
+    }
+
+    private static bool IsText(string name) => OfTexts.Any(start => name.StartsWith(start, StringComparison.Ordinal));
+
+    private static string Shorten(string? text) => FormLimits.Shorten(text ?? "");
 
     public static string Path(BulkLineView line, string field) => FieldPath.Under(line.Key.ToString(), field);
 
@@ -87,7 +135,7 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             null,
             BulkCommands.Over(
                 JsonSerializer.SerializeToElement(brought),
-                PostedForm.Read(sheet.Shared.Where(IsAsked), form)
+                PostedForm.Read(sheet.Shared.Where(IsAsked), Shortened)
             ),
             Comment
         );

@@ -179,8 +179,8 @@ public abstract class StepPageBase : PortalPage
         switch (act.Split(':'))
         {
             case ["send"]:
-                if (await WrongAsync(typed.Completion, typed.Dossier) is not null)
-                    await SaveAsync(typed, $"{Here}?checked=send#{ErrorSummary.Id}");
+                if (await WrongAsync(typed.Completion, typed.Dossier) is { } wrong)
+                    await SaveAsync(typed, $"{Here}?checked=send#{ErrorSummary.Id}", wrong);
                 else if (
                     NeedsCheck(typed.Outcome)
                     || (await Acts.EndsAsync(Viewer, Key, typed.Completion, Language)).Count > 0
@@ -369,11 +369,12 @@ public abstract class StepPageBase : PortalPage
             next
         );
 
-    private async Task SaveAsync(PostedStep typed, string next)
+    /// <param name="wrong">the errors that the next page would show</param>
+    private async Task SaveAsync(PostedStep typed, string next, FormErrors? wrong = null)
     {
         var saving = await Acts.SaveDraftAsync(Viewer, Key, typed.Draft);
         if (saving.Refusal is { } refusal)
-            await RefuseAsync(typed, FormErrors.Of(refusal, Language));
+            await RefuseAsync(typed, FormErrors.Of(refusal, Language).And(refusal.Errors.IsEmpty ? null : wrong));
         else
             Go(next.Replace("{draft}", $"{saving.Saved!.Version}", StringComparison.Ordinal));
     }
