@@ -8,7 +8,7 @@ namespace Procedures.Api.Tests.Faults;
 
 /// <summary>Hosts with the real scheduler and the real times, on a line that falls silent.</summary>
 [Trait("needs", "postgres")]
-public sealed class SilentHostTests(PostgresServer postgres, ITestOutputHelper log)
+public sealed class SilentHostTests(PostgresServer postgres)
 {
     private const string LockOfQuartz = "TRIGGER_ACCESS";
 
@@ -105,23 +105,24 @@ public sealed class SilentHostTests(PostgresServer postgres, ITestOutputHelper l
     {
         await using var line = new SilentLine(database);
         await using var frozen = await TimersHost.StartAsync(clock: null, postgres: line.ConnectionString);
-        try
+        await AJobRunsAsync(frozen);
+        await using (var healthy = await TimersHost.StartAsync(clock: null, postgres: database, join: true))
         {
-            await AJobRunsAsync(frozen);
-            await using var healthy = await TimersHost.StartAsync(clock: null, postgres: database, join: true);
             line.FallSilentAfter(LockOfQuartz);
-            await Eventually.TrueAsync(() => Task.FromResult(line.IsSilent));
-            var began = TimeProvider.System.GetTimestamp();
-            await UntilAsync(database, 1, "state = 'idle in transaction' and query ilike '%qrtz_locks%'");
+            try
+            {
+                await Eventually.TrueAsync(() => Task.FromResult(line.IsSilent));
+                await UntilAsync(database, 1, "state = 'idle in transaction' and query ilike '%qrtz_locks%'");
 
-            // a job that had begun before may take the first mail
-            await AJobRunsAsync(healthy);
-            await AJobRunsAsync(healthy);
-            log.WriteLine($"Two rounds of jobs had run after {TimeProvider.System.GetElapsedTime(began)}.");
-        }
-        finally
-        {
-            line.Resume();
+                // a job that had begun before may take the first mail
+                await AJobRunsAsync(healthy);
+                await AJobRunsAsync(healthy);
+            }
+            finally
+            {
+                // neither host could stop while the lock is held
+                line.Resume();
+            }
         }
         await AJobRunsAsync(frozen);
     }
