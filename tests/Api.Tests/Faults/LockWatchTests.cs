@@ -40,7 +40,7 @@ public sealed class LockWatchTests(PostgresServer postgres) : IAsyncLifetime
 
         await waiter;
         await Should.ThrowAsync<NpgsqlException>(holder.AskAsync("commit"));
-        await ((Task)queued).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Record.ExceptionAsync(() => queued);
         await UntilAsync(database, 0, "application_name like '%@frozen'");
     }
 
