@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Tests.Campaigns;
 using Procedures.Api.Tests.Timers;
@@ -24,6 +25,8 @@ public sealed class SilentHostTests(PostgresServer postgres)
     public async Task The_same_behind_PgBouncer()
     {
         var database = await postgres.NewDatabaseAsync();
+        await using (var store = new PostgresStore(database))
+            await store.MigrateAsync(default);
         var port = Repository.FreePort();
         await using var bouncer = await ProxyPeer.PgBouncerAsync(port, database, "transaction");
         await FreezeAndWakeAsync($"{database};Port={port};Max Auto Prepare=0");
