@@ -153,11 +153,18 @@ public sealed class WrongFactsTests(AHost host)
     }
 
     [Fact]
-    public async Task A_text_that_is_too_long_is_refused_and_kept() =>
-        await RefusedAsync(
-            With(await AtAsync("open-dossier"), data => data["residence"] = new string('ă', 501)),
-            "residence",
-            "dài quá 500 ký tự",
-            "residence"
-        );
+    public async Task A_text_that_is_too_long_is_refused_as_a_draft_and_when_it_is_sent()
+    {
+        var act = With(await AtAsync("open-dossier"), data => data["residence"] = new string('ă', 501));
+        var item = act.Path[..act.Path.LastIndexOf('/')];
+        var client = await host.AsAsync(act.User);
+
+        var ofDraft = await client
+            .PutAsJsonAsync(item + "/draft", new { data = DataOf(act) })
+            .ProblemAsync(422, "too-long");
+        var ofStep = await officials.SendAsync(act).ProblemAsync(422, "invalid");
+
+        ofDraft.GetProperty("errors").GetProperty("residence")[0].GetString()!.ShouldContain("dài quá 500 ký tự");
+        ofStep.GetProperty("errors").GetProperty("residence")[0].GetString()!.ShouldContain("dài quá 500 ký tự");
+    }
 }
