@@ -164,7 +164,11 @@ public sealed class DatabaseAwayTests
             var answer = await send();
             if (answer.IsSuccessStatusCode)
                 return await answer.JsonAsync();
-            var problem = await Task.FromResult(answer).ProblemAsync(503, "store-away");
+            var wasSent = (await answer.Content.ReadAsStringAsync()).Contains(
+                "outcome-unknown",
+                StringComparison.Ordinal
+            );
+            var problem = await Task.FromResult(answer).ProblemAsync(503, wasSent ? "outcome-unknown" : "store-away");
             problem.Text("title").ShouldContain("Cơ sở dữ liệu");
             await Task.Delay(200);
         }

@@ -1,4 +1,6 @@
 using Microsoft.Extensions.Logging;
+using Npgsql;
+using Procedures.Api.Host.Operation;
 using Procedures.Api.Tests.Storms;
 using Procedures.Tests;
 
@@ -29,5 +31,26 @@ public sealed class OutageLogTests(PostgresServer postgres)
 
         log.Entries.ShouldContain(entry => entry.StartsWith("The database does not answer", StringComparison.Ordinal));
         string.Concat(log.Entries).Length.ShouldBeLessThan(2_000, string.Join('\n', log.Entries));
+    }
+
+    [Fact]
+    public async Task Servers_of_which_none_is_the_primary_are_an_outage()
+    {
+        var readOnly = $"{await postgres.NewDatabaseAsync()};Options=-c default_transaction_read_only=on";
+        var server = await postgres.HostAndPortAsync();
+        var log = new KeptLog();
+        using var loggers = new LoggerFactory([log]);
+        using var outages = new OutageLog(loggers, TimeProvider.System);
+
+        string[] connections = [readOnly, $"{readOnly};Host={server},{server};Target Session Attributes=read-write"];
+        foreach (var connection in connections)
+        {
+            await using var source = NpgsqlDataSource.Create(connection);
+            await using var write = source.CreateCommand("create table anything ()");
+            var failure = await Should.ThrowAsync<NpgsqlException>(() => write.ExecuteNonQueryAsync());
+            outages.CreateLogger("job").LogError(failure, "The job failed.");
+        }
+
+        log.Entries.ShouldHaveSingleItem().ShouldStartWith("The database does not answer");
     }
 }

@@ -6,6 +6,7 @@ internal static class HealthRegistration
         services
             .AddSingleton<IChecks, BackupChecks>()
             .AddSingleton<IChecks, ServerChecks>()
+            .AddSingleton<IChecks, ReplicationChecks>()
             .AddSingleton<IChecks, SendingChecks>()
             .AddSingleton<IChecks, OfficeChecks>()
             .AddSingleton<IChecks, GapChecks>()

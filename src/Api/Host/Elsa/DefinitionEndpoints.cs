@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Net.Http.Headers;
 using Procedures.Api.Application.Designing;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Designing;
@@ -23,7 +24,7 @@ internal static class DefinitionEndpoints
     public static void MapDefinitions(this RouteGroupBuilder elsa)
     {
         elsa.MapGet("descriptors/activities", Activities);
-        var definitions = elsa.MapGroup("workflow-definitions");
+        var definitions = elsa.MapGroup("workflow-definitions").Confirmed();
         definitions.MapGet("", List);
         definitions.MapPost("", Save).WithMetadata(new NoServerLimit());
         definitions.MapGet(
@@ -101,7 +102,7 @@ internal static class DefinitionEndpoints
 
     private static void MapBulk(this RouteGroupBuilder elsa)
     {
-        var bulk = elsa.MapGroup("bulk-actions");
+        var bulk = elsa.MapGroup("bulk-actions").Confirmed();
         bulk.MapPost(
             "publish/workflow-definitions/by-definition-ids",
             async (BulkRequest request, Asking asking, DefinitionWork work) =>

@@ -17,7 +17,7 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
         if (exception is OperationCanceledException && http.RequestAborted.IsCancellationRequested)
             return true;
         var refusal = RefusalOf(exception, BodyLimit.Of(http));
-        if (refusal == Refusals.Unexpected || refusal == Refusals.StoreAway)
+        if (refusal == Refusals.Unexpected || DatabaseFaults.IsAway(exception))
             log.LogError(
                 exception,
                 "{Method} {Route} failed",
@@ -41,6 +41,7 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
             BadHttpRequestException { InnerException: HalfCharacterException } => WholeTextJson.Refusal,
             BadHttpRequestException => Refusals.BadRequest,
             DraftTooLargeException => Refusals.TooLarge(Draft.MostBytes),
+            _ when DatabaseFaults.IsOutcomeUnknown(exception) => Refusals.OutcomeUnknown,
             _ when DatabaseFaults.IsAway(exception) => Refusals.StoreAway,
             _ => Refusals.Unexpected,
         };

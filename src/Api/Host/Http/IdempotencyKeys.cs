@@ -14,7 +14,8 @@ internal static class IdempotencyKeys
     public sealed class Honoured;
 
     /// <summary>Marks a POST whose handler passes <see cref="Idempotency(Asking)"/> to its command. The document lists the header there.</summary>
-    public static RouteHandlerBuilder Idempotent(this RouteHandlerBuilder route) => route.WithMetadata(new Honoured());
+    public static RouteHandlerBuilder Idempotent(this RouteHandlerBuilder route) =>
+        route.WithMetadata(new Honoured()).Confirmed();
 
     public static WebApplication UseIdempotencyKeys(this WebApplication app)
     {

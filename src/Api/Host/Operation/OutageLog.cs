@@ -1,4 +1,4 @@
-using System.Data.Common;
+using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Host.Operation;
 
@@ -33,11 +33,11 @@ internal sealed class OutageLog(LoggerFactory loggers, TimeProvider time) : ILog
     /// <summary>The container disposes the inner factory.</summary>
     public void Dispose() { }
 
-    private static DbException? OutageIn(Exception? exception) =>
+    private static Exception? OutageIn(Exception? exception) =>
         exception switch
         {
             null => null,
-            DbException { IsTransient: true } outage => outage,
+            _ when DatabaseFaults.IsOutage(exception) => exception,
             _ => OutageIn(exception.InnerException),
         };
 

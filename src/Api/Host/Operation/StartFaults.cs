@@ -69,6 +69,10 @@ internal static partial class StartFaults
                 $"Không đọc được tệp cấu hình: {fault.InnerException?.Message}",
                 $"The file of settings cannot be read: {fault.InnerException?.Message} {fault.Message}"
             ),
+            _ when DatabaseFaults.IsOutcomeUnknown(fault) => Both(
+                "Database:Postgres: cơ sở dữ liệu chưa xác nhận lần ghi vừa rồi, nên chưa rõ đã ghi hay chưa. Đề nghị chạy “procedures doctor”.",
+                "Database:Postgres: the database has not confirmed a commit, so it may or may not be saved. Run “procedures doctor”."
+            ),
             NpgsqlException or SocketException when Postgres(fault) is { } sentence => sentence,
             SqliteException sqlite => Sqlite(sqlite),
             IOException when fault.InnerException is AddressInUseException => ListeningAddresses.Taken(fault.Message),

@@ -14,6 +14,8 @@ public sealed class SessionStore(IDatabase database)
 
     private const string FromProvider = "select id, user_name, id_token from sessions where id_token is not null";
 
+    private static readonly TimeSpan LongestTouch = TimeSpan.FromSeconds(5);
+
     private static readonly Statement AllFromProvider = new(FromProvider);
     private static readonly Statement BySubject = new(
         $"{FromProvider} and user_name in (select user_name from accounts where issuer = $1:text and sub = $2:text union all select '{Session.Nobody}')"
@@ -47,15 +49,19 @@ public sealed class SessionStore(IDatabase database)
             row => new ProviderSession(row.Text(0), row.Text(1), row.DecryptedText(2))
         );
 
-    /// <summary>Updates the session's last request. A failed write does not throw, so people can keep reading while the disk is full.</summary>
+    /// <summary>
+    /// Updates the session's last request. A failed or slow write does not throw, so people can keep reading while the disk is full or the
+    /// standby is away.
+    /// </summary>
     public async Task<bool> TryTouchAsync(string id, Instant now)
     {
+        using var patience = new CancellationTokenSource(LongestTouch);
         try
         {
-            await database.WriteAsync([PutSeen.With(id, now)]);
+            await database.WriteAsync([PutSeen.With(id, now)], patience.Token);
             return true;
         }
-        catch (DbException)
+        catch (Exception failure) when (failure is DbException or OperationCanceledException)
         {
             return false;
         }

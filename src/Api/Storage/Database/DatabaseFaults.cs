@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Microsoft.EntityFrameworkCore;
+using Npgsql;
 
 namespace Procedures.Api.Storage.Database;
 
@@ -9,6 +10,18 @@ public static class DatabaseFaults
     public static bool IsAway(Exception exception) =>
         exception is DbException or DbUpdateException or TimeoutException
         || exception.InnerException is DbException or TimeoutException;
+
+    /// <summary>Whether a commit was sent and not confirmed. Nobody may then say that it is stored, or that it is not.</summary>
+    public static bool IsOutcomeUnknown(Exception exception) => exception is UnknownOutcomeException;
+
+    /// <summary>Whether this very exception says that no server can work at the moment, whatever the statement was.</summary>
+    public static bool IsOutage(Exception exception) =>
+        exception
+            is DbException { IsTransient: true }
+                // a primary has become a standby
+                or PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction }
+                // no server has answered, or none of several is the primary
+                or (NpgsqlException and not PostgresException);
 
     /// <summary>Whether reading a case failed because of what is stored, so that another try would fail too.</summary>
     internal static bool IsDamage(Exception exception) =>

@@ -23,6 +23,15 @@ public interface IDatabase
     Task<T> RunRepeatableAsync<T>(Func<ITransaction, Task<T>> step, CancellationToken cancel) =>
         RunAsync(step, alone: true, cancel);
 
+    /// <summary>
+    /// Runs an act that may answer from the rows of an earlier try, without a commit of its own.
+    /// It returns only when those rows are as durable as a commit. A primary can show rows that its standby does not have.
+    /// </summary>
+    Task<T> ConfirmedAsync<T>(Func<Task<T>> act) => act();
+
+    /// <summary>Takes some seconds if the standby does not answer.</summary>
+    Task<Replication> ReplicationAsync() => Task.FromResult(Replication.None);
+
     /// <summary>Reads, in one round trip where the database can.</summary>
     Task ReadAsync(CancellationToken cancel, params Query[] queries);
 

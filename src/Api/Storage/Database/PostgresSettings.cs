@@ -27,7 +27,10 @@ public static class PostgresSettings
     private const string ServerProbing =
         "set tcp_keepalives_idle = 10; set tcp_keepalives_interval = 5; set tcp_keepalives_count = 4";
 
-    private const string SessionSettings = $"{NoCompiling}; {ServerProbing}";
+    // Only a warning says that a commit has stopped waiting for the standby.
+    private const string Warnings = "set client_min_messages = warning";
+
+    private const string SessionSettings = $"{NoCompiling}; {ServerProbing}; {Warnings}";
 
     // By this name, LockWatch knows which sessions belong to one host.
     private static readonly string Name =

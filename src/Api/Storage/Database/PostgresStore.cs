@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Npgsql;
@@ -39,6 +40,9 @@ internal sealed class PostgresStore : IStore
     private readonly PostgresTurns turns;
     private readonly ICommandWatch? watch;
     private readonly Batcher<IReadOnlyList<Call>, bool> commits = new(longestWait: TimeSpan.FromMilliseconds(20));
+
+    /// <summary>Whether the act that runs in <see cref="ConfirmedAsync"/> has committed.</summary>
+    private readonly AsyncLocal<StrongBox<bool>?> actHasCommitted = new();
     private long steps;
 
     public PostgresStore(string connectionString, ICommandWatch? watch = null)
@@ -79,14 +83,55 @@ internal sealed class PostgresStore : IStore
     {
         await using var connection = await source.OpenConnectionAsync(cancel);
         var session = new Session(this, connection, begin, cancel);
+        T result;
         try
         {
-            return await step(session);
+            result = await step(session);
         }
         finally
         {
             await session.LeaveAsync();
         }
+        // The step may have found that an earlier try did its work. The server that showed it those rows must confirm them.
+        if (!session.HasCommitted)
+            await PostgresReplication.ConfirmAsync(connection, cancel);
+        if (begin != BeginRepeatable)
+            NoteCommit();
+        return result;
+    }
+
+    public async Task<T> ConfirmedAsync<T>(Func<Task<T>> act)
+    {
+        var hasCommitted = new StrongBox<bool>();
+        actHasCommitted.Value = hasCommitted;
+        T result;
+        try
+        {
+            result = await act();
+        }
+        catch (Exception outage) when (hasCommitted.Value && DatabaseFaults.IsOutage(outage))
+        {
+            throw UnknownOutcomeException.After(outage);
+        }
+        if (!hasCommitted.Value)
+        {
+            await using var connection = await source.OpenConnectionAsync();
+            await PostgresReplication.ConfirmAsync(connection, CancellationToken.None);
+        }
+        return result;
+    }
+
+    private void NoteCommit()
+    {
+        if (actHasCommitted.Value is { } hasCommitted)
+            hasCommitted.Value = true;
+    }
+
+    public async Task<Replication> ReplicationAsync()
+    {
+        var servers = new NpgsqlConnectionStringBuilder(connectionString).Host ?? "";
+        await using var connection = await source.OpenConnectionAsync();
+        return await PostgresReplication.ReadAsync(connection, servers.Contains(',', StringComparison.Ordinal));
     }
 
     public async Task ReadAsync(CancellationToken cancel, params Query[] queries)
@@ -104,21 +149,15 @@ internal sealed class PostgresStore : IStore
     public async Task<int[]> WriteAsync(IReadOnlyList<Call> calls, CancellationToken cancel)
     {
         await using var connection = await source.OpenConnectionAsync(cancel);
-        var touched = await WriteAsync(connection, turns.Checking(calls), cancel);
+        var touched = await CommitAsync(connection, turns.Checking(calls), cancel);
+        if (Array.Exists(touched, rows => rows > 0))
+            NoteCommit();
         return touched[..calls.Count];
     }
 
     public Task<T> BeforeOtherHostsAsync<T>(string name, Func<Task<T>> work) => turns.TakeAsync(name, work);
 
-    public bool IsPassing(Exception exception) =>
-        exception is NpgsqlException { IsTransient: true } or TimeoutException
-        || exception
-            is PostgresException
-            {
-                SqlState: PostgresErrorCodes.AdminShutdown
-                    or PostgresErrorCodes.CrashShutdown
-                    or PostgresErrorCodes.CannotConnectNow
-            };
+    public bool IsPassing(Exception exception) => exception is TimeoutException || DatabaseFaults.IsOutage(exception);
 
     public Task<bool> IsCurrentAsync(CancellationToken cancel) =>
         SchemaVersion.IsCurrentAsync(this, SqlMigrations.Postgres, cancel);
@@ -169,7 +208,9 @@ internal sealed class PostgresStore : IStore
         }
         if (turns.IsInTurn)
             await WriteAsync(connection, turns.Checking([]), cancel);
+        using var commit = new CommitWatch(connection);
         await transaction.CommitAsync(cancel);
+        commit.ThrowIfUnconfirmed();
     }
 
     // PostgreSQL also analyses by itself, but a minute or more after rows arrive, and plans for a few rows until then. Empty tables are
@@ -209,12 +250,35 @@ internal sealed class PostgresStore : IStore
     private async Task ReadAsync(NpgsqlConnection connection, Query[] queries, Call[] first, CancellationToken cancel)
     {
         await using var batch = Batch(connection, first.Concat(queries.Select(query => query.Call)));
+        // a claim writes and commits while it reads
+        using var commit = new CommitWatch(connection);
         await using var reader = await batch.ExecuteReaderAsync(cancel);
         foreach (var query in queries)
         {
             while (await reader.ReadAsync(cancel))
                 query.Each(new Row(reader, Cipher));
             await reader.NextResultAsync(cancel);
+        }
+        commit.ThrowIfUnconfirmed();
+    }
+
+    /// <summary>Writes calls that are a transaction of their own, or that end one.</summary>
+    private async Task<int[]> CommitAsync(
+        NpgsqlConnection connection,
+        IEnumerable<Call> calls,
+        CancellationToken cancel
+    )
+    {
+        using var commit = new CommitWatch(connection);
+        try
+        {
+            var touched = await WriteAsync(connection, calls, cancel);
+            commit.ThrowIfUnconfirmed();
+            return touched;
+        }
+        catch (Exception failure) when (commit.HasLostAnswer(failure))
+        {
+            throw UnknownOutcomeException.After(failure);
         }
     }
 
@@ -298,6 +362,8 @@ internal sealed class PostgresStore : IStore
     {
         private bool began;
 
+        public bool HasCommitted { get; private set; }
+
         public Task ReadAsync(params Query[] queries) => store.ReadAsync(connection, queries, [], cancel);
 
         // The row of the counter stays locked until the step ends, so that the next one gets the next number.
@@ -326,17 +392,18 @@ internal sealed class PostgresStore : IStore
         {
             if (begin != BeginRepeatable)
                 Interlocked.Increment(ref store.steps);
-            if (
+            HasCommitted =
                 !began
                 && !store.turns.IsInTurn
                 && calls is IReadOnlyList<Call> step
                 && OrdinarySteps.IsOrdinary(step)
-                && await store.commits.RunAsync(step, TryCommitTogetherAsync)
-            )
+                && await store.commits.RunAsync(step, TryCommitTogetherAsync);
+            if (HasCommitted)
                 return;
             var joined = store.turns.Checking(JoinedCalls.Of(calls));
-            await store.WriteAsync(connection, began ? joined.Append(Commit) : joined, cancel);
+            await store.CommitAsync(connection, began ? joined.Append(Commit) : joined, cancel);
             began = false;
+            HasCommitted = true;
         }
 
         /// <returns>false if nothing was written; each step then commits alone to find out whether it was the cause</returns>
@@ -345,13 +412,13 @@ internal sealed class PostgresStore : IStore
             var calls = JoinedCalls.Of(OrdinarySteps.Merge(steps));
             if (steps.Count == 1)
             {
-                await store.WriteAsync(connection, calls, cancel);
+                await store.CommitAsync(connection, calls, cancel);
                 return true;
             }
             try
             {
                 // one caller who gives up must not cancel the others
-                await store.WriteAsync(connection, calls.Prepend(WaitBrieflyForLocks), CancellationToken.None);
+                await store.CommitAsync(connection, calls.Prepend(WaitBrieflyForLocks), CancellationToken.None);
                 return true;
             }
             catch (Exception failure) when (WroteNothing(failure))

@@ -31,6 +31,11 @@ public static class Refusals
         "Cơ sở dữ liệu đang tạm gián đoạn, việc vừa làm chưa được ghi. Đề nghị thử lại sau ít phút.",
         "The database is away for the moment and nothing was written. Try again in a few minutes."
     );
+    public static readonly Refusal OutcomeUnknown = new(
+        "outcome-unknown",
+        "Cơ sở dữ liệu chưa xác nhận, nên chưa rõ việc vừa làm đã được ghi hay chưa. Đề nghị đợi ít phút rồi kiểm tra, hoặc gửi lại với cùng Idempotency-Key.",
+        "The database has not confirmed this, so it may or may not be saved. Check in a few minutes, or send it again with the same Idempotency-Key."
+    );
 
     /// <param name="mostBytes">null: the limit is not known here</param>
     public static Refusal TooLarge(long? mostBytes) =>

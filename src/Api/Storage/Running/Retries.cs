@@ -18,6 +18,7 @@ internal static class Retries
     )
     {
         var started = Stopwatch.GetTimestamp();
+        var mayHaveCommitted = false;
         for (var tries = 1; ; tries++)
         {
             try
@@ -34,7 +35,12 @@ internal static class Retries
             }
             catch (Exception passing) when (database.IsPassing(passing) && Stopwatch.GetElapsedTime(started) < Patience)
             {
+                mayHaveCommitted |= DatabaseFaults.IsOutcomeUnknown(passing);
                 await Task.Delay(Random.Shared.Next(50, 150 * Math.Min(tries, 5)), cancel);
+            }
+            catch (Exception away) when (mayHaveCommitted && DatabaseFaults.IsAway(away))
+            {
+                throw UnknownOutcomeException.After(away);
             }
         }
     }

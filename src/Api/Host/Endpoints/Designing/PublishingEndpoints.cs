@@ -51,11 +51,14 @@ internal static class PublishingEndpoints
             .MapPost("scenario-updates", UpdateScenarios)
             .Describe("UpdateScenarios", "Fit failing scenarios to the draft");
         procedure.MapPost("rehearsal", Rehearse).Describe("RehearseDraft", "Run the draft through its outcomes");
-        procedure.MapPost("publications", Publish).Describe("PublishProcedure", "Publish the draft");
+        procedure.MapPost("publications", Publish).Confirmed().Describe("PublishProcedure", "Publish the draft");
         procedure
             .MapGet("publications/latest", Latest)
             .Describe("GetLatestPublication", "The latest publication and its moved cases");
-        procedure.MapPost("publications/undo", Undo).Describe("UndoPublication", "Undo the latest publication");
+        procedure
+            .MapPost("publications/undo", Undo)
+            .Confirmed()
+            .Describe("UndoPublication", "Undo the latest publication");
         procedure.MapGet("versions", Versions).Describe("ListVersions", "The versions of a procedure");
         procedure
             .MapGet("versions/{versionId}/changes", Changes)

@@ -24,6 +24,7 @@ internal static class ServiceEndpoints
         service.MapGet("cases/{id:guid}", Read).Describe("GetCaseState", "The state of a case, for a service account");
         service
             .MapPost("answers", Answer)
+            .Confirmed()
             .Accepts<ServiceAnswerRequest>("application/json")
             .Describe("AnswerMessage", "The signed answer of a service account to a step that asked");
     }

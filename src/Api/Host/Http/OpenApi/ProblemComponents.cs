@@ -60,7 +60,8 @@ internal sealed class ProblemComponents : IOpenApiDocumentTransformer
             document.AddComponent(name, Response(description, codes[0], document));
         }
         const string other =
-            "Any other refusal, a bug (500 `unexpected`), an unreachable database (503 `store-away`) "
+            "Any other refusal, a bug (500 `unexpected`), an unreachable database (503 `store-away`), "
+            + "a commit that the database has not confirmed (503 `outcome-unknown`) "
             + "or an overloaded host (503 `busy`, with `Retry-After`).";
         document.AddComponent(AnyOther, Response(other, Problems.Busy.Code, document));
         return Task.CompletedTask;

@@ -58,10 +58,13 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
         {
             await next(http);
         }
-        finally
+        // After an unknown outcome the sending stays open, so a reload does not act a second time.
+        catch (Exception fault) when (!DatabaseFaults.IsOutcomeUnknown(fault))
         {
             await SettleAsync(http, sending);
+            throw;
         }
+        await SettleAsync(http, sending);
     }
 
     private async Task SettleAsync(HttpContext http, FormSending sending)

@@ -101,6 +101,7 @@ public static class Problems
         ["too-many-files"] = StatusCodes.Status429TooManyRequests,
         ["unexpected"] = StatusCodes.Status500InternalServerError,
         ["busy"] = StatusCodes.Status503ServiceUnavailable,
+        ["outcome-unknown"] = StatusCodes.Status503ServiceUnavailable,
         ["store-away"] = StatusCodes.Status503ServiceUnavailable,
     }.ToImmutableDictionary();
 
