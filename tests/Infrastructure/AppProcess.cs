@@ -13,6 +13,7 @@ public sealed class AppProcess : IAsyncDisposable
         (_process, _folder, Url) = (process, folder, url);
 
     public string Url { get; }
+    public int ProcessId => _process.Id;
     public IReadOnlyList<string> Output => _process.Lines;
     public bool HasEnded => _process.HasEnded;
 

@@ -71,8 +71,14 @@ public sealed class PostgresServer : IAsyncDisposable
     {
         var running = await _running.Value;
         await running.EndAsync();
-        await meanwhile();
-        running.Process = Serve(running.Folder, running.Port);
+        try
+        {
+            await meanwhile();
+        }
+        finally
+        {
+            running.Process = Serve(running.Folder, running.Port);
+        }
         await running.WaitAsync();
     }
 
@@ -155,14 +161,15 @@ public sealed class PostgresServer : IAsyncDisposable
         return ChildProcess.StartGuarded(command[0], command[1..], folder: "/", signal: "INT");
     }
 
-    private static string[] AsPostgres(string tool, params string[] arguments)
+    /// <param name="tool">one of PostgreSQL's programs, or the full path of another</param>
+    public static string[] AsPostgres(string tool, params string[] arguments)
     {
         string[] command = [Path.Combine(Programs(), tool), .. arguments];
         return IsRoot ? ["setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", .. command] : command;
     }
 
     /// <summary>Debian keeps the server's programs out of the path, one folder for each version.</summary>
-    private static string Programs() =>
+    public static string Programs() =>
         Environment.GetEnvironmentVariable("PG_BIN")
         ?? (
             Directory.Exists("/usr/lib/postgresql")
