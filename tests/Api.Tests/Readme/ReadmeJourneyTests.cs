@@ -4,6 +4,7 @@ using Procedures.Tests;
 namespace Procedures.Api.Tests.Readme;
 
 /// <summary>What README shows is run as it stands there.</summary>
+[Trait("speed", "slow")]
 public sealed partial class ReadmeJourneyTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Secrecy;
 
+[Trait("needs", "postgres")]
 public sealed class EndedPostTests(PostgresServer postgres)
 {
     private sealed class HostOn(string database) : AHost

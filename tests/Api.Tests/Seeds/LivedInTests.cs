@@ -101,6 +101,7 @@ public sealed class LivedInSqliteTests(LivedInHost host) : LivedInTests(host)
 }
 
 [Collection<WithLivedInDemoOnPostgres>]
+[Trait("needs", "postgres")]
 public sealed class LivedInPostgresTests(LivedInPostgresHost host) : LivedInTests(host);
 
 public abstract class LivedInTests(AHost host)

@@ -11,6 +11,7 @@ using static Procedures.Api.Tests.Signing.TheOffice;
 namespace Procedures.Api.Tests.Signing;
 
 /// <summary>The national system is played by a PDF writer and pdfsig. The part "papers" has LibreOffice as that writer.</summary>
+[Trait("speed", "slow")]
 public sealed class NationalIssuingTests(SignedFileTests.AHostWithRoots host)
     : IClassFixture<SignedFileTests.AHostWithRoots>,
         IAsyncLifetime

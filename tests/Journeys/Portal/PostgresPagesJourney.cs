@@ -1,7 +1,7 @@
 namespace Procedures.Journeys.Portal;
 
 /// <summary>PostgreSQL answers later than a page begins; SQLite answers at once. What must not depend on it is looked at here.</summary>
-[Trait("needs", "browser")]
+[Trait("needs", "browser"), Trait("needs", "postgres")]
 public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.Demo demo)
     : IClassFixture<PostgresPagesJourney.Demo>
 {
