@@ -304,10 +304,11 @@ internal sealed class DefinitionReader(Source source)
             }
             if (!nodes[from].Ports.Contains(port))
             {
+                var ports = string.Join(", ", nodes[from].Ports.DefaultIfEmpty("–"));
                 if (nodes[from] is not UnknownNode)
                     (connection with { Node = from }).Error(
-                        $"Bước “{nodes[from].Label}” không có cổng “{port}”.",
-                        $"The step “{nodes[from].Label.En}” has no port “{port}”."
+                        $"Bước “{nodes[from].Label}” không có cổng “{port}”. Các cổng của bước: {ports}.",
+                        $"The step “{nodes[from].Label.En}” has no port “{port}”. Its ports are: {ports}."
                     );
                 continue;
             }

@@ -125,8 +125,12 @@ internal static class FormReading
         foreach (var type in Enum.GetValues<FieldType>())
             if (FieldKind.IdOf(type) == text)
                 return type;
+        var known = string.Join(", ", Enum.GetValues<FieldType>().Select(FieldKind.IdOf));
         if (text.Length > 0)
-            source.Error($"Không có loại trường “{text}”.", $"There is no type of field “{text}”.");
+            source.Error(
+                $"Không có loại trường “{text}”. Có các loại: {known}.",
+                $"There is no type of field “{text}”. The types are: {known}."
+            );
         return FieldType.Text;
     }
 }

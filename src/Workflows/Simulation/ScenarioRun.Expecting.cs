@@ -120,7 +120,7 @@ public sealed partial class ScenarioRun
     {
         if (expected.WaitsAt is { } waits)
             compare.SameSet(
-                new(["waitsAt"], "the case waits at", "Bước đang chờ") { NameOf = Names.Step },
+                new(["waitsAt"], "the current step", "Bước đang chờ") { NameOf = Names.Step },
                 waits,
                 Current
                     .State.WorkItems.Values.Select(item => item.Step)

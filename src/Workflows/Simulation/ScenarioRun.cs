@@ -291,6 +291,8 @@ public sealed partial class ScenarioRun
 
     private void Go(ScenarioStep step)
     {
+        if (step.To is { } target && !Current.Definition.Nodes.ContainsKey(target))
+            throw new InvalidOperationException($"the procedure has no step “{target}”");
         for (var done = 0; done < 200; done++)
         {
             if (

@@ -22,6 +22,26 @@ public sealed class RefusalTests(AHost host)
     }
 
     [Fact]
+    public async Task A_value_of_the_wrong_type_is_named_and_so_is_a_property_without_effect()
+    {
+        var (client, item) = await IntakeAsync();
+        var address = $"/api/work-items/{item.Text("id")}/complete";
+
+        var problem = await client.PostAsJsonAsync(address, new { version = "x" }).ProblemAsync(400, "bad-request");
+        problem.Text("detail").ShouldContain("$.version");
+
+        var misspelt = new
+        {
+            outcome = "accept",
+            data = ACase.Examples(item),
+            dossier = ACase.Dossier(item, "2026-01-05"),
+            coment = "Đủ hồ sơ",
+        };
+        var answer = await client.PostAsJsonAsync(address, misspelt).JsonAsync();
+        answer.Items("ignored").Select(name => name.GetString()).ShouldBe(["coment"]);
+    }
+
+    [Fact]
     public async Task A_missing_field_is_named_by_its_path()
     {
         var (client, item) = await IntakeAsync();

@@ -158,7 +158,7 @@ public sealed class WorkflowDocumentTests
         );
         definition.Lines.ShouldBeEmpty();
         problems.Count.ShouldBe(3);
-        problems[1].ShouldBe("$.root.connections[1] The step “A” has no port “gone”.");
+        problems[1].ShouldMatch(@"^\$\.root\.connections\[1\] The step “A” has no port “gone”\. Its ports are: \w");
     }
 
     [Fact]

@@ -145,7 +145,7 @@ public sealed class ProvinceTests
             """
         );
         var failures = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, Shipped.Definitions).Failures;
-        failures[0].ToString().ShouldBe("step 1: the case waits at is open-dossier, not cell-vote");
+        failures[0].ToString().ShouldBe("step 1: the current step is open-dossier, not cell-vote");
         failures[1].ToString().ShouldContain("step 2: complete cv was refused: already-done");
     }
 }

@@ -39,6 +39,10 @@ public sealed record CompleteRequest(
     /// <summary>The office's own words for free passages of the papers, by id. Null: those that the work item shows.</summary>
     public IReadOnlyDictionary<string, string>? Passages { get; init; }
 
+    /// <summary>Properties that the request does not have. Released clients may send such, so they are not refused.</summary>
+    [JsonExtensionData]
+    public Dictionary<string, object>? Unknown { get; set; }
+
     /// <summary>The request of somebody who sends a form as it opens.</summary>
     public static CompleteRequest Untouched(FormView form)
     {

@@ -39,12 +39,23 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
             ),
             BadHttpRequestException { StatusCode: StatusCodes.Status415UnsupportedMediaType } => Problems.WrongType,
             BadHttpRequestException { InnerException: HalfCharacterException } => WholeTextJson.Refusal,
+            BadHttpRequestException { InnerException: JsonException { Path: { Length: > 1 } path } } => Unreadable(
+                path
+            ),
             BadHttpRequestException => Refusals.BadRequest,
             DraftTooLargeException => Refusals.TooLarge(Draft.MostBytes),
             _ when DatabaseFaults.IsOutcomeUnknown(exception) => Refusals.OutcomeUnknown,
             _ when DatabaseFaults.IsAway(exception) => Refusals.StoreAway,
             _ => Refusals.Unexpected,
         };
+
+    /// <param name="path">where the JSON is broken or has a value of the wrong type, such as "$.version"</param>
+    private static Refusal Unreadable(string path) =>
+        new(
+            Refusals.BadRequest.Code,
+            $"Không đọc được nội dung gửi lên, tại {path}. Đề nghị kiểm tra lại.",
+            $"What was sent could not be read at {path}. Check the type of that value."
+        );
 }
 
 public static class FaultRegistration

@@ -80,6 +80,9 @@ internal static class WorkItemEndpoints
 
         /// <summary>The blanks in the step's papers that nobody filled or chose to leave.</summary>
         public IReadOnlyList<PaperGapView> Gaps { get; init; } = [];
+
+        /// <summary>The request's properties that had no effect because they are unknown, such as a misspelt <c>comment</c>.</summary>
+        public IReadOnlyList<string> Ignored { get; init; } = [];
     }
 
     public sealed record UnrecordedLineView(string WorkItem, string Item, string Code, string Reason)
@@ -216,6 +219,7 @@ internal static class WorkItemEndpoints
             {
                 Unrecorded = [.. unrecorded.Select(line => UnrecordedLineView.Of(line, asking.Language))],
                 Gaps = await blanks.GapsAsync(asking.Viewer, key),
+                Ignored = request.Unknown?.Keys.ToArray() ?? [],
             }
         );
     }
