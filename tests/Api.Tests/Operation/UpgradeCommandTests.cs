@@ -22,6 +22,7 @@ public sealed class UpgradeCommandTests(PostgresServer postgres) : IDisposable
     [Fact]
     public async Task The_changes_name_what_differs_and_the_tasks_of_later_formats()
     {
+        MachineTools.SkipWithout("jq");
         await Bash.RunAsync(
             $$"""
             cp -r '{{AppContext.BaseDirectory}}/workflows' .
