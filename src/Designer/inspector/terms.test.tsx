@@ -67,8 +67,10 @@ function edit(first: Json, Editor: typeof Term | typeof MergeText) {
 const type = (control: HTMLElement, value: string) => fireEvent.change(control, { target: { value } });
 
 it('offers every operator that the engine reads', () => {
-  const names = /Names =\s*(\[[^\]]+\])/.exec(repositoryFile('src/Workflows/Definitions/TermJson.cs'))?.[1];
-  const operators = names?.match(/\w+/g) ?? [];
+  const format = repositoryFile('src/Workflows/Formats/TermFormat.cs');
+  const computations = /Computations =>.*?\n {8}\];/s.exec(format)?.[0] ?? '';
+  const operators = [...computations.matchAll(/Operator\(\s*"(\w+)"/g)].map((match) => match[1]);
+  expect(operators.length).toBeGreaterThan(30);
   expect(operators).toContain('first');
   expect(termForms.map(({ id }) => id)).toEqual(expect.arrayContaining(operators));
 });
