@@ -6,7 +6,7 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Failover;
 
-/// <summary>Three members of etcd, and two PostgreSQL servers under Patroni, set up by the <see cref="Failover.Recipe"/>.</summary>
+/// <summary>Three members of etcd, two PostgreSQL servers under Patroni and the HAProxy of each host, set up by the <see cref="Failover.Recipe"/>.</summary>
 internal sealed class Cluster : IAsyncDisposable
 {
     private static readonly string Logs = Path.Combine(Repository.Root, "artifacts", "tests", "failover");
@@ -15,6 +15,7 @@ internal sealed class Cluster : IAsyncDisposable
     private readonly HttpClient http = new() { Timeout = TimeSpan.FromSeconds(5) };
     private readonly Dictionary<int, ChildProcess> etcd = [];
     private readonly Dictionary<int, ChildProcess> patroni = [];
+    private readonly Dictionary<int, ChildProcess> haproxy = [];
     private readonly Network network;
 
     public Cluster(Network network)
@@ -38,6 +39,8 @@ internal sealed class Cluster : IAsyncDisposable
             Directory.CreateDirectory(Recipe.DiskOf(machine));
         foreach (var server in Party.Servers)
             await File.WriteAllTextAsync(SettingsOf(server), Recipe.Patroni(server.Machine));
+        foreach (var host in Party.Hosts)
+            await File.WriteAllTextAsync(HaproxySettingsOf(host), Recipe.Haproxy(host));
         if (Environment.UserName == "root")
             await Bash.RunAsync($"chown -R postgres: {folder.Path}");
 
@@ -45,6 +48,8 @@ internal sealed class Cluster : IAsyncDisposable
         foreach (var server in Party.Servers)
             StartPatroni(server);
         var primary = await UntilWholeAsync();
+        foreach (var host in Party.Hosts)
+            haproxy[host.Machine] = Run("/usr/sbin/haproxy", ["-f", HaproxySettingsOf(host)]);
         var psql = PostgresServer.AsPostgres("psql", "-h", Recipe.DiskOf(primary.Machine), "-U", "postgres");
         await Bash.RunAsync($"{string.Join(' ', psql)} -v ON_ERROR_STOP=1 <<'END'\n{Recipe.CreateUser}END", "/");
     }
@@ -113,6 +118,8 @@ internal sealed class Cluster : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        foreach (var machine in haproxy.Keys.ToArray())
+            await EndAsync(haproxy, nameof(haproxy), machine);
         foreach (var machine in patroni.Keys.ToArray())
             await EndAsync(patroni, nameof(patroni), machine);
         foreach (var machine in etcd.Keys.ToArray())
@@ -154,6 +161,8 @@ internal sealed class Cluster : IAsyncDisposable
     }
 
     private string SettingsOf(Party server) => Path.Combine(Recipe.DiskOf(server.Machine), "config.yml");
+
+    private string HaproxySettingsOf(Party host) => Path.Combine(Recipe.DiskOf(host.Machine), "haproxy.cfg");
 
     private void StartPatroni(Party server) => patroni[server.Machine] = Run("/usr/bin/patroni", [SettingsOf(server)]);
 

@@ -240,7 +240,8 @@ public sealed class FailoverTests(ITestOutputHelper output) : IAsyncLifetime
         await using var office = await FaultHost.StartAsync(Settings(cluster.Recipe.Database(), ClockAt(days: 0)));
         await office.VerifyAsync("in the end");
         var ofClerks = $"from cases where procedure = '{SmallProcedures.Due}'";
-        var finished = $"select array_agg(id::text) {ofClerks} and status = 'finished' and version = 2";
+        var finished =
+            $"select array_agg(replace(id::text, '-', '')) {ofClerks} and status = 'finished' and version = 2";
         ((string[])(await cluster.AskAsync(primary, finished))!).ShouldBe(clerks.FinishedCases, ignoreOrder: true);
         (await office.CountAsync($"select count(*) {ofClerks}")).ShouldBe(clerks.FinishedCases.Count);
 

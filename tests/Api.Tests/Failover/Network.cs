@@ -25,7 +25,10 @@ internal sealed class Network : IAsyncDisposable
         foreach (var server in Party.Servers)
         {
             foreach (var host in Party.Hosts)
+            {
                 Relay(host, server, Postgres);
+                Relay(host, server, Patroni);
+            }
             Relay(server.Other, server, Postgres);
             Relay(server.Other, server, Patroni);
             for (var machine = 1; machine <= 3; machine++)

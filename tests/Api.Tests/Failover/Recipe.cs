@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Npgsql;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Failover;
@@ -35,11 +36,19 @@ internal sealed partial class Recipe(Network network, string folder)
         }
     }
 
-    /// <summary>The hosts' connection string, over the lines of one host.</summary>
-    public string Database(Party host) => WithAddresses(ConnectionString, called => network.AddressFor(host, called));
+    /// <summary>The HAProxy of a host. It calls the servers over that host's lines.</summary>
+    public string Haproxy(Party host) =>
+        WithAddresses(OnMachineOf(host, Block("haproxy")), called => network.AddressFor(host, called));
 
-    /// <summary>The same past all lines.</summary>
-    public string Database() => WithAddresses(ConnectionString, network.AddressOf);
+    /// <summary>The connection string of a host, through its HAProxy.</summary>
+    public string Database(Party host) => OnMachineOf(host, ConnectionString);
+
+    /// <summary>The same past HAProxy and all lines.</summary>
+    public string Database() =>
+        new NpgsqlConnectionStringBuilder(ConnectionString)
+        {
+            Host = $"{network.AddressOf(1)},{network.AddressOf(2)}",
+        }.ConnectionString;
 
     /// <summary>The folder that stands for the disk of a machine.</summary>
     public string DiskOf(int machine) => Path.Combine(folder, Names[machine - 1]);
@@ -56,6 +65,9 @@ internal sealed partial class Recipe(Network network, string folder)
             .Replace("/usr/lib/postgresql/15/bin", PostgresServer.Programs(), StringComparison.Ordinal);
         return PostgresFolder().Replace(text, DiskOf(machine));
     }
+
+    private string OnMachineOf(Party host, string text) =>
+        text.Replace("127.0.0.1:", $"{network.AddressOf(host.Machine)}:", StringComparison.Ordinal);
 
     private string Block(string language) =>
         Regex.Matches(page, $"```{language}\n(.*?)```", RegexOptions.Singleline).Single().Groups[1].Value;
