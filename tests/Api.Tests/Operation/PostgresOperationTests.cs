@@ -16,6 +16,19 @@ public sealed class PostgresOperationTests(PostgresServer postgres)
     private const string ShortTimeout = ";Command Timeout=3";
 
     [Fact]
+    public async Task The_store_and_the_scheduler_connect_through_a_socket_file()
+    {
+        var database = await postgres.NewDatabaseAsync();
+        var overSocket = $"{database};Host={await AskAsync(database, "show unix_socket_directories")};Pooling=false";
+
+        (await AskAsync(PostgresSettings.ForStore(overSocket), "select inet_client_addr() is null")).ShouldBe(true);
+        (await AskAsync(PostgresSettings.ForScheduler(overSocket), "select inet_client_addr() is null")).ShouldBe(true);
+        await Should.ThrowAsync<Exception>(() =>
+            AskAsync($"{overSocket};Tcp Keepalive=true;Tcp Keepalive Time=10", "select 1")
+        );
+    }
+
+    [Fact]
     public async Task A_database_in_SQL_ASCII_is_refused_at_the_start_with_the_line_that_makes_a_good_one()
     {
         var other = await postgres.NewDatabaseAsync();

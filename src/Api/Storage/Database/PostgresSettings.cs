@@ -1,9 +1,10 @@
+using System.Text.RegularExpressions;
 using Npgsql;
 
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>Completes the operator's connection string. Of two values for one key, the later one counts.</summary>
-public static class PostgresSettings
+public static partial class PostgresSettings
 {
     /// <summary>Begins the name of every session.</summary>
     internal const string Product = "procedures";
@@ -37,16 +38,24 @@ public static class PostgresSettings
         $"Application Name={Product} {Environment.ProcessId}@{Environment.MachineName}";
 
     public static string ForStore(string connection) =>
-        $"{Pool};{NoReset};{Prepared};{Probing};{connection};{NoDetails};{Name}";
+        $"{Pool};{NoReset};{Prepared};{ProbingOf(connection)};{connection};{NoDetails};{Name}";
 
     public static string ForScheduler(string connection) =>
-        $"{NoReset};{Probing};{connection};Minimum Pool Size=0;{SchedulerPool};{Name}";
+        $"{NoReset};{ProbingOf(connection)};{connection};Minimum Pool Size=0;{SchedulerPool};{Name}";
 
     internal static string ForLockWatch(string connection) =>
         $"{NoReset};{connection};Minimum Pool Size=0;Maximum Pool Size=1;Timeout=5;Command Timeout=5;{Name}";
 
     /// <summary>For work whose time grows with the database.</summary>
     public static string WithoutTimeout(string connection) => $"{connection};Command Timeout=0";
+
+    /// <summary>A socket of the file system refuses the options of TCP, and the connection would fail.</summary>
+    private static string ProbingOf(string connection) =>
+        SocketFile().IsMatch(connection) ? "Tcp Keepalive=false" : Probing;
+
+    // The string may still be invalid here: the start reports that later, in a sentence.
+    [GeneratedRegex("""(^|;)\s*(Host|Server)\s*=([^;]*,)?\s*["']?[/@]""", RegexOptions.IgnoreCase)]
+    private static partial Regex SocketFile();
 
     /// <summary>For each new connection. It is a statement, because PgBouncer refuses options in the connection string.</summary>
     internal static async Task InitialiseAsync(NpgsqlConnection connection)
