@@ -20,6 +20,7 @@ internal sealed partial class SendingRound
     private readonly int offeredBefore;
     private int offered;
     private int accepted;
+    private volatile bool hasEmptiedQueue;
     private volatile RecipientResult? refusal;
 
     public SendingRound(MailServerState before, int? perMinute, DateTimeOffset now)
@@ -37,7 +38,7 @@ internal sealed partial class SendingRound
     {
         get
         {
-            if (isPaused || refusal is not null)
+            if (isPaused || hasEmptiedQueue || refusal is not null)
                 return 0;
             var batch = before.Paused && !HasAccepted ? BatchAfterPause : FullBatch;
             return perMinute is { } most ? Math.Clamp(most - offeredBefore - offered, 0, batch) : batch;
@@ -51,6 +52,9 @@ internal sealed partial class SendingRound
     public RecipientResult? Refusal => refusal;
 
     public bool WantsSecondConnection(int firstBatch) => perMinute is null && firstBatch == FullBatch;
+
+    /// <summary>Mails that fall due from now on wait for the next round. Otherwise a steady trickle would take a connection for each mail.</summary>
+    public void NoteEmptyQueue() => hasEmptiedQueue = true;
 
     public void Note(RecipientResult result)
     {

@@ -44,7 +44,7 @@ public sealed class OutboxSender(
 
     private Instant Now => Instant.From(time.GetUtcNow());
 
-    /// <summary>Sends until nothing is due, the server takes no more, or the mails of this minute are used up.</summary>
+    /// <summary>Sends until the queue has run empty, the server takes no more, or the mails of this minute are used up.</summary>
     public async Task<OutboxRun> SendDueAsync(CancellationToken cancel = default)
     {
         if (!transport.IsConfigured)
@@ -87,7 +87,12 @@ public sealed class OutboxSender(
     private async Task<ImmutableArray<OutboxMail>> ClaimAsync(SendingRound round, CancellationToken cancel)
     {
         var size = cancel.IsCancellationRequested ? 0 : round.NextBatch;
-        return size == 0 ? [] : await outbox.ClaimAsync(size, messages: false, CancellationToken.None);
+        if (size == 0)
+            return [];
+        var mails = await outbox.ClaimAsync(size, messages: false, CancellationToken.None);
+        if (mails.Length < size)
+            round.NoteEmptyQueue();
+        return mails;
     }
 
     private async Task<OutboxRun> SendBatchesAsync(

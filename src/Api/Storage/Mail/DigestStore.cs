@@ -59,8 +59,8 @@ public sealed class DigestStore
     private static readonly Statement ReadParked = new(
         $"select id, number, subject_name, definition_version, organisation, unit_path, class, opened_at from {CaseRows.ForSystem} where faults > 0 and status in ('running', 'suspended') and (unit_path || '') >= $1:text and (unit_path || '') < $2:text"
     );
-    private static readonly Statement ReadHead = new(
-        $"select id, number, subject_name, definition_version, organisation from {CaseRows.ForSystem} where id = $1:case"
+    private static readonly ManyStatement ReadHeads = new(
+        $"select id, number, subject_name, definition_version, organisation from {CaseRows.ForSystem} where id in ($keys:case)"
     );
     private static readonly Statement ReadLines = new(
         "select person, case_id, deadline, consequence, due, told_on from digest_lines"
@@ -156,20 +156,16 @@ public sealed class DigestStore
     )
     {
         var heads = new Dictionary<CaseId, CaseSummary>();
-        await database.ReadAsync(
-            cancel,
-            [
-                .. cases
-                    .Distinct()
-                    .Select(id => new Query(ReadHead.With(id), row =>
-                        heads.Add(
-                            id,
-                            new(row.Case(0), row.Text(1), row.DecryptedText(2), row.Text(3), row.Organisation(4))
-                        )
-                    )),
-            ]
-        );
+        Query[] queries = [.. ReadHeads.Of(cases, Add)];
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
         return heads;
+
+        void Add(Row row) =>
+            heads.Add(
+                row.Case(0),
+                new(row.Case(0), row.Text(1), row.DecryptedText(2), row.Text(3), row.Organisation(4))
+            );
     }
 
     /// <summary>Returns the lines already mailed to each person, and who has switched the digest off.</summary>

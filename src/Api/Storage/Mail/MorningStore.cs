@@ -31,10 +31,10 @@ public sealed class MorningStore(
     );
 
     // Work counts as mailed once the mail has left the queue, not while it waits for an unavailable server. A person whose own step opened
-    // the work already knows of it.
+    // the work already knows of it. "+ 0" keeps PostgreSQL from reading the index of all times once for each work item.
     private const string WasMailed = """
         (exists (select 1 from told_work t left join outbox o on o.key = t.mail where t.person = a.person and t.case_id = a.case_id and t.item = a.item and (o.state is null or o.state <> 'queued'))
-        or exists (select 1 from case_events e where e.case_id = a.case_id and e.at = w.opened_at and e.person = a.person))
+        or exists (select 1 from case_events e where e.case_id = a.case_id and e.at + 0 = w.opened_at and e.person = a.person))
         """;
 
     // work that the calendar opened for a period and that nobody has touched yet
@@ -77,8 +77,8 @@ public sealed class MorningStore(
     private static readonly Statement ReadWritten = new(
         "select 1 from outbox where key in ($1:text, $2:text, $3:text) limit 1"
     );
-    private static readonly Statement ReadIsOpen = new(
-        "select 1 from work_item_assignees where case_id = $1:case and item = $2:int and person = $3:int and box in ('mine', 'queue')"
+    private static readonly ManyStatement ReadAssigned = new(
+        "select person, case_id, item from work_item_assignees where case_id in ($keys:case) and box in ('mine', 'queue')"
     );
 
     // no "on conflict": the second writer must fail, so that none of its rows is written
@@ -223,14 +223,12 @@ public sealed class MorningStore(
     )
     {
         var open = new HashSet<(PersonId, CaseId, int)>();
-        Query[] queries =
-        [
-            .. tasks
-                .Distinct()
-                .Select(task => new Query(ReadIsOpen.With(task.Case, task.Item, task.Person), _ => open.Add(task))),
-        ];
+        var named = tasks.ToHashSet();
+        var cases = named.Select(task => task.Case);
+        Query[] queries = [.. ReadAssigned.Of(cases, row => open.Add((row.Person(0), row.Case(1), row.Int(2))))];
         if (queries.Length > 0)
             await database.ReadAsync(cancel, queries);
+        open.IntersectWith(named);
         return open;
     }
 
