@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Rules;
 using Procedures.Checks;
 using Procedures.Organisations;
@@ -7,11 +6,11 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Setup;
 
 /// <summary>Compares what procedures need with what the office has entered.</summary>
-/// <param name="accounts">the enabled ones</param>
+/// <param name="hasEmail">has everybody with an enabled account</param>
 internal sealed class GapFinder(
     UnitNeeds needs,
     ReferenceData office,
-    Dictionary<PersonId, Account> accounts,
+    Dictionary<PersonId, bool> hasEmail,
     DateOnly day
 )
 {
@@ -85,7 +84,7 @@ internal sealed class GapFinder(
 
     private IEnumerable<Gap> Accounts(NeededPost[] posts)
     {
-        var stranded = posts.Where(post => !post.Holders.Any(holder => accounts.ContainsKey(holder.Person)));
+        var stranded = posts.Where(post => !post.Holders.Any(holder => hasEmail.ContainsKey(holder.Person)));
         return ByUnit(
             GapKind.Account,
             stranded.SelectMany(post => post.Holders),
@@ -99,7 +98,7 @@ internal sealed class GapFinder(
             GapKind.Address,
             posts
                 .SelectMany(post => post.Holders)
-                .Where(holder => accounts.GetValueOrDefault(holder.Person) is { Email: null }),
+                .Where(holder => hasEmail.TryGetValue(holder.Person, out var hasOne) && !hasOne),
             new("Chưa có địa chỉ thư để nhận nhắc việc", "No email address for reminders"),
             unit => $"/administration/contacts?organisation={unit}&state=missing"
         );

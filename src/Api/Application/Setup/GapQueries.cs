@@ -55,13 +55,8 @@ public sealed class GapQueries(
         DateOnly day
     ) => new(office.Definitions.Published, isChosen, office.Directory, office.Competence, day);
 
-    private async Task<Gap[]> FindAsync(UnitNeeds needs, ReferenceData office, DateOnly day)
-    {
-        var enabled = (await accounts.AllAsync())
-            .Where(account => account.Enabled)
-            .DistinctBy(account => account.Person);
-        return new GapFinder(needs, office, enabled.ToDictionary(account => account.Person), day).All();
-    }
+    private async Task<Gap[]> FindAsync(UnitNeeds needs, ReferenceData office, DateOnly day) =>
+        new GapFinder(needs, office, await accounts.WhoHasEmailAsync(), day).All();
 
     private GapView[] ViewsOf(Gap[] gaps, Language language) =>
         Array.ConvertAll(gaps, gap => new GapView(

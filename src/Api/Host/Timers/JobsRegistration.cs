@@ -10,6 +10,7 @@ namespace Procedures.Api.Host.Timers;
 internal static class JobsRegistration
 {
     private static readonly TimeSpan Tick = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan SlowTick = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Tidy = TimeSpan.FromHours(1);
 
     /// <summary>
@@ -62,9 +63,9 @@ internal static class JobsRegistration
             }
             Every<DueJob>(quartz, "due", Tick);
             Every<OpeningsJob>(quartz, "openings", Tick);
-            Every<AnchorJob>(quartz, "anchor", Tick);
-            Every<CountJob>(quartz, "count", Tick);
-            Every<RecountJob>(quartz, "recounts", TimeSpan.FromSeconds(30));
+            Every<AnchorJob>(quartz, "anchor", SlowTick);
+            Every<CountJob>(quartz, "count", SlowTick);
+            Every<RecountJob>(quartz, "recounts", SlowTick);
             Every<FreezeJob>(quartz, "freeze", Tick);
             Every<OutboxJob>(quartz, "outbox", Tick);
             Every<MessageJob>(quartz, "messages", Tick);

@@ -72,6 +72,9 @@ public sealed class AccountStore(IDatabase database)
         $"select {Columns} where a.person in ($keys:int) order by a.enabled desc, a.user_name"
     );
     private static readonly Statement All = new($"select {Columns} order by a.enabled desc, a.user_name");
+    private static readonly Statement ReadWhoHasEmail = new(
+        "select a.person, p.email is not null from accounts a left join persons p on p.id = a.person where a.enabled"
+    );
     private static readonly Statement AllUnconfirmed = new(
         $"select {Columns} where a.enabled and a.unconfirmed is not null order by p.sorted"
     );
@@ -140,6 +143,17 @@ public sealed class AccountStore(IDatabase database)
     /// <summary>Changes when an account is given, changed or first used.</summary>
     public Task<(int LastAct, long Unused)> VersionAsync() =>
         database.SingleAsync(ReadVersion.With(), row => (row.Int(0), row.Long(1)));
+
+    /// <summary>Returns everybody with an enabled account, and whether they have an email address.</summary>
+    public async Task<Dictionary<PersonId, bool>> WhoHasEmailAsync()
+    {
+        var hasEmail = new Dictionary<PersonId, bool>();
+        await database.ReadAsync(
+            default,
+            new Query(ReadWhoHasEmail.With(), row => hasEmail[row.Person(0)] = row.Flag(1))
+        );
+        return hasEmail;
+    }
 
     /// <summary>Returns all accounts, the enabled ones first.</summary>
     public async Task<IReadOnlyList<Account>> AllAsync(CancellationToken cancel = default)

@@ -10,27 +10,30 @@ public sealed record StrandedHolder(PersonId Person, string Name, string Role, O
 /// <summary>Finds open work that nobody can do, because none of its holders can sign in. Need-to-know work is never among it.</summary>
 public sealed class StrandedWorkStore(IDatabase database)
 {
-    // It begins with the few people who cannot sign in, not with the many work items.
-    private static readonly string Stranded = $"""
-        from work_item_assignees a
-        join work_items w on w.case_id = a.case_id and w.item = a.item and w.state = 'open' and w.{ByClass.Open}
-        where a.box in ('mine', 'queue')
-          and a.person in (select person from positions union select person from accounts except select person from accounts where enabled)
-          and not exists (
-            select 1 from work_item_assignees o join accounts c on c.person = o.person and c.enabled
-            where o.case_id = a.case_id and o.item = a.item and o.box in ('mine', 'queue'))
-        """;
+    private const string WithoutAccount =
+        "select person from positions union select person from accounts except select person from accounts where enabled";
 
-    private static readonly Statement ReadAny = new($"select 1 {Stranded} limit 1");
+    private static readonly Statement ReadWithoutAccount = new(WithoutAccount);
+
+    private static readonly ManyStatement ReadAny = new($"select 1 {StrandedWith("$keys:int")} limit 1");
 
     private static readonly Statement ReadHolders = new(
         $"""
-        select a.person, coalesce((select name from persons where id = a.person), ''), a.role, a.organisation, count(*) {Stranded}
+        select a.person, coalesce((select name from persons where id = a.person), ''), a.role, a.organisation, count(*)
+        {StrandedWith(WithoutAccount)}
         group by a.person, a.role, a.organisation order by count(*) desc, a.person limit $1:int
         """
     );
 
-    public async Task<bool> AnyAsync() => (await database.ListAsync(ReadAny.With(), _ => true)).Count > 0;
+    /// <summary>It runs every minute. In one statement, PostgreSQL would begin with the many work items, and not with the few people.</summary>
+    public async Task<bool> AnyAsync()
+    {
+        var people = await database.ListAsync(ReadWithoutAccount.With(), row => row.Person(0));
+        foreach (var call in ReadAny.Calls(people))
+            if (await database.AnyAsync(call))
+                return true;
+        return false;
+    }
 
     /// <summary>Returns the holders, those with the most items first.</summary>
     public Task<List<StrandedHolder>> HoldersAsync(int most) =>
@@ -41,4 +44,14 @@ public sealed class StrandedWorkStore(IDatabase database)
             row.Organisation(3),
             (int)row.Long(4)
         ));
+
+    private static string StrandedWith(string people) =>
+        $"""
+            from work_item_assignees a
+            join work_items w on w.case_id = a.case_id and w.item = a.item and w.state = 'open' and w.{ByClass.Open}
+            where a.box in ('mine', 'queue') and a.person in ({people})
+              and not exists (
+                select 1 from work_item_assignees o join accounts c on c.person = o.person and c.enabled
+                where o.case_id = a.case_id and o.item = a.item and o.box in ('mine', 'queue'))
+            """;
 }
