@@ -109,10 +109,7 @@ public abstract record Value
     public static Value From(JsonElement json) =>
         json.ValueKind switch
         {
-            JsonValueKind.String => json.GetString() is { } s
-            && DateOnly.TryParseExact(s, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
-                ? Of(day)
-                : Of(json.GetString()),
+            JsonValueKind.String => FromText(json.GetString()!),
             JsonValueKind.Number => json.TryGetDecimal(out var number) ? Of(number) : Empty,
             JsonValueKind.True => Of(true),
             JsonValueKind.False => Of(false),
@@ -120,6 +117,12 @@ public abstract record Value
             JsonValueKind.Object => new ObjectValue(json),
             _ => Empty,
         };
+
+    private static Value FromText(string text) =>
+        text is [_, _, _, _, '-', ..]
+        && DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+            ? Of(day)
+            : Of(text);
 
     /// <summary>The value at a path of names inside a JSON object; a path into a list gives the values of all rows, without the empty ones.</summary>
     public static Value At(JsonElement json, string path)

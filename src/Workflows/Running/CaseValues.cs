@@ -198,12 +198,12 @@ internal sealed class CaseValues(
     }
 
     /// <summary>Returns a value from the form being completed, or else from an earlier part of its step.</summary>
-    private Value Filled(JsonElement form, string path) =>
-        Value.At(form, path) is { IsEmpty: false } value
-        || step is null
-        || State.Parts?.GetValueOrDefault(step) is not { } begun
-            ? Value.At(form, path)
-            : begun.At(path);
+    private Value Filled(JsonElement form, string path)
+    {
+        var value = Value.At(form, path);
+        var begun = step is null ? null : State.Parts?.GetValueOrDefault(step);
+        return value.IsEmpty && begun is not null ? begun.At(path) : value;
+    }
 
     public Value Latest(ImmutableArray<string> paths) =>
         paths

@@ -20,12 +20,18 @@ internal sealed class FormScores(Run run) : RunPart(run)
             var (sheet, given) = (Sheet(step, drawn, data), data.GetProperty(field.Id).GetProperty(Scores.Given));
             foreach (var line in sheet.Lines)
                 Check(field, line, given, demands, errors);
-            var found = SheetToStore(step, drawn, data).Found(given);
+            var toStore = SheetToStore(step, drawn, data);
+            var found = toStore.Found(given);
             if (drawn.Chosen is { } choice && Value.TextAt(data, choice) is { } grade)
             {
                 found[Scores.Grade] = grade;
-                if (demands && sheet.Barred(sheet.SumOf(given)).GetValueOrDefault(grade) is { } why)
-                    errors.Add(choice, GradedWords.NotOpen(State.Subject.Name, NameOf(sheet, grade), why));
+                var sum = sheet.SumOf(given);
+                // both sheets bar the same grades, and only word the reasons differently
+                if (demands && toStore.Barred(sum).ContainsKey(grade))
+                    errors.Add(
+                        choice,
+                        GradedWords.NotOpen(State.Subject.Name, NameOf(sheet, grade), sheet.Barred(sum)[grade])
+                    );
             }
             if (GradeBefore(drawn, data, step) is var (before, column))
             {

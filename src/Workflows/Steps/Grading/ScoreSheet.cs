@@ -29,10 +29,13 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
         .. rule(drawn.Criteria).Criteria.Criteria.Where(criterion => criterion.When?.Holds(values) != false),
     ];
 
+    private ImmutableArray<ScoreLine>? knownLines;
+    private ImmutableSortedDictionary<string, Text>? barredByGates;
+
     public ImmutableArray<Band> Bands { get; } = drawn.Bands is { } bands ? rule(bands).Bands.Bands : [];
 
     public ImmutableArray<ScoreLine> Lines =>
-        drawn.By switch
+        knownLines ??= drawn.By switch
         {
             Scores.ByCriteria =>
             [
@@ -92,7 +95,7 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
     /// <summary>Why grades are not open, by the points (null: not known yet) and by the gates.</summary>
     public ImmutableSortedDictionary<string, Text> Barred(decimal? sum)
     {
-        var barred = drawn.Gates is { } gates
+        var barred = barredByGates ??= drawn.Gates is { } gates
             ? ByGates(rule(gates).Gates, values, reasonOf)
             : ImmutableSortedDictionary<string, Text>.Empty;
         if (sum is not { } points)
