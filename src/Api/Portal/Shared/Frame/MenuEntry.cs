@@ -5,6 +5,8 @@ public sealed record MenuEntry(string Address, string Icon, string Vi, string En
 {
     public string Words(bool english) => english ? En : Vi;
 
+    public string? AriaCurrent(MenuEntry? current) => this == current ? "page" : null;
+
     /// <summary>Whether the page at this path belongs to the entry.</summary>
     public bool Covers(string path) =>
         path == Address

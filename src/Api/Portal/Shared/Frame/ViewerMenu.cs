@@ -78,9 +78,9 @@ public sealed record ViewerMenu(IReadOnlyList<MenuGroup> Groups, IReadOnlyList<M
         return new(groups, BarOf(viewer, [.. groups.SelectMany(group => group.Entries)]));
     }
 
-    /// <summary>The value of aria-current. Of two entries that cover a page, the one with the longer address has it.</summary>
-    public string? Current(MenuEntry entry, string path) =>
-        Entries.Where(other => other.Covers(path)).MaxBy(other => other.Address.Length) == entry ? "page" : null;
+    /// <summary>The entry of a page. Of two entries that cover it, the one with the longer address has it.</summary>
+    public MenuEntry? EntryOf(string path) =>
+        Entries.Where(entry => entry.Covers(path)).MaxBy(entry => entry.Address.Length);
 
     private static IEnumerable<MenuGroup> GroupsOf(ViewContext context)
     {

@@ -6,9 +6,20 @@ namespace Procedures.Api.Portal.Shared.Icons;
 /// <summary>The drawings of lucide-static 1.62.0 that the pages use (LICENSE beside them), without their frame.</summary>
 internal static partial class IconFiles
 {
+    private const string Frame = """
+        class="icon" viewBox="0 0 24 24" width="20" height="20" fill="none" stroke="currentColor" stroke-width="2" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true" focusable="false"
+        """;
+
     private static readonly FrozenDictionary<string, string> Drawings = Read().ToFrozenDictionary();
+    private static readonly FrozenDictionary<string, string> Elements = Drawings.ToFrozenDictionary(
+        icon => icon.Key,
+        icon => $"<svg {Frame}>{icon.Value}</svg>"
+    );
 
     public static string Drawing(string name) => Drawings[name];
+
+    /// <summary>The whole element. A page has dozens, so each is put together only once.</summary>
+    public static string Framed(string name) => Elements[name];
 
     public static bool Has(string name) => Drawings.ContainsKey(name);
 
