@@ -29,6 +29,10 @@ internal abstract class Databases : IAsyncDisposable
 
     /// <summary>What the server has computed so far; nothing where the database is in our own process.</summary>
     public abstract TimeSpan Cpu();
+
+    /// <summary>The part of <see cref="Cpu"/> that the sessions of one database have taken.</summary>
+    public virtual TimeSpan CpuOfSessions(Database database) => TimeSpan.Zero;
+
     public abstract Task<long> BytesAsync(Database database);
     public abstract ValueTask DisposeAsync();
 }

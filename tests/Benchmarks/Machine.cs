@@ -42,6 +42,12 @@ internal static class Machine
         }
     }
 
+    /// <summary>The children that have a word in their title, each with what it has computed so far.</summary>
+    public static IEnumerable<(int Id, TimeSpan Cpu)> ChildrenTitled(int parent, string word) =>
+        from process in Processes()
+        where process.Parent == parent && TitleOf(process.Id).Split(' ', '\0').Contains(word)
+        select (process.Id, TimeSpan.FromMilliseconds(process.Ticks * 10));
+
     public static int ChildOf(int process) => Processes().First(one => one.Parent == process).Id;
 
     public static int ParentOf(int process) => Stat(process)?.Parent ?? 0;
@@ -74,6 +80,18 @@ internal static class Machine
         catch (IOException)
         {
             return null; // it has just ended
+        }
+    }
+
+    private static string TitleOf(int process)
+    {
+        try
+        {
+            return File.ReadAllText($"/proc/{process}/cmdline");
+        }
+        catch (IOException)
+        {
+            return ""; // it has just ended
         }
     }
 

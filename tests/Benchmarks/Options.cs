@@ -16,7 +16,7 @@ internal sealed record Options(string Measure, int? Cases, double Seconds, bool 
     /// <summary>An earlier build of the product, which "hour", "search" and "start-pages" measure in the same run.</summary>
     public string? EarlierProgramFolder { get; init; }
 
-    /// <summary>"hour" tries this rate alone, for a profiler to watch.</summary>
+    /// <summary>"hour" tries this rate alone, for a profiler to watch, or to compare two builds.</summary>
     public int? Rate { get; init; }
 
     /// <summary>Keeps the prepared SQLite files from one run to the next.</summary>

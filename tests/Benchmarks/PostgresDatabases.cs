@@ -8,6 +8,9 @@ internal sealed class PostgresDatabases(string? runningServer) : Databases
 {
     private readonly PostgresServer server = new() { IsDurable = true };
     private readonly List<string> temporary = [];
+
+    /// <summary>A session that has ended keeps the time at which it was last seen.</summary>
+    private readonly Dictionary<(string Database, int Process), TimeSpan> sessions = [];
     private Database? maintenance;
     private int postmaster;
 
@@ -36,6 +39,16 @@ internal sealed class PostgresDatabases(string? runningServer) : Databases
     }
 
     public override TimeSpan Cpu() => Machine.CpuOfTree(postmaster);
+
+    public override TimeSpan CpuOfSessions(Database database)
+    {
+        var name = NameOf(database);
+        foreach (var (process, cpu) in Machine.ChildrenTitled(postmaster, name))
+            sessions[(name, process)] = cpu;
+        return TimeSpan.FromTicks(
+            sessions.Where(session => session.Key.Database == name).Sum(session => session.Value.Ticks)
+        );
+    }
 
     public override async Task<long> BytesAsync(Database database) =>
         (long)(await ExecuteAsync(database, "select pg_database_size(current_database())"))!;

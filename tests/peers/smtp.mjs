@@ -62,7 +62,11 @@ async function start({ mode: modeWords, port, keyFile, certificateFile }) {
     },
     async onData(stream, session, done) {
       const chunks = [];
-      for await (const chunk of stream) chunks.push(chunk);
+      try {
+        for await (const chunk of stream) chunks.push(chunk);
+      } catch {
+        return; // the sender was stopped halfway through a mail
+      }
       const raw = Buffer.concat(chunks);
       const mail = await simpleParser(raw);
       const hangsUp = session.envelope.rcptTo.some((r) => r.address.startsWith('lost')); // it has the mail, and nobody is told

@@ -52,8 +52,34 @@ internal static class BusyMorning
         Column.Long
     );
 
+    private static readonly Statement MoveReminders = new(
+        "update deadlines set next_at = next_at + $3:long where next_at >= $1:long and next_at < $2:long"
+    );
+
+    // The outbox takes a mail of the far future for a sign that the clock was set back, and sends it. So these leave the queue.
+    private static readonly Statement HoldMails = new(
+        "update outbox set state = 'held-back' where state = 'queued' and due_at >= $1:long"
+    );
+
+    private static readonly Statement ResumeMails = new(
+        "update outbox set state = 'queued', due_at = due_at + $1:long where state = 'held-back'"
+    );
+
+    private static readonly Instant HeldFrom = Begins + TimeSpan.FromMinutes(2);
+    private static readonly Instant HeldUntil = Begins + TimeSpan.FromHours(6);
+
+    /// <summary>Reminders and mails last for some minutes only. All but the first are held back, so that warming up does not use them up.</summary>
+    public static Task HoldBackAsync(IStore store) =>
+        store.WriteAsync([MovingReminders(HeldFrom, HeldUntil), HoldMails.With(HeldFrom)]);
+
+    public static Task ResumeAsync(IStore store, Instant now) =>
+        store.WriteAsync([MovingReminders(HeldUntil, now), ResumeMails.With(now.Milliseconds - HeldFrom.Milliseconds)]);
+
     public static async Task<Database> CopyAsync(Databases databases) =>
         await databases.CopyAsync(await databases.PreparedAsync("morning", () => MakeAsync(databases)));
+
+    private static Call MovingReminders(Instant from, Instant to) =>
+        MoveReminders.With(from, from + TimeSpan.FromHours(1), to.Milliseconds - from.Milliseconds);
 
     private static async Task<Database> MakeAsync(Databases databases)
     {

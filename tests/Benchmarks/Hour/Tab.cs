@@ -12,7 +12,7 @@ internal sealed class BusyException : Exception;
 internal sealed class Tab(Func<Uri> nextHost, Tally tally, long? arrivedAt = null)
 {
     // the hosts live on another day, so a cookie container would throw their cookies away
-    private static readonly HttpClient Http = new(
+    private static readonly HttpClient OverNetwork = new(
         new SocketsHttpHandler
         {
             AllowAutoRedirect = false,
@@ -23,6 +23,8 @@ internal sealed class Tab(Func<Uri> nextHost, Tally tally, long? arrivedAt = nul
     {
         Timeout = TimeSpan.FromMinutes(2),
     };
+
+    public HttpClient Http { get; init; } = OverNetwork;
 
     public string Cookies { get; set; } = "";
 

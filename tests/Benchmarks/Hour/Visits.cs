@@ -48,6 +48,7 @@ internal static partial class Visits
         form["act"] = "send";
         var check = await tab.PostAsync("meeting: post", address, form);
         var confirmation = PageForm.With("draft", await tab.OpenAsync("meeting: check", check));
+        confirmation["leaveBlank"] = "true";
         await SendAsync(tab, "meeting", check, confirmation, [address.Split('/')[^1]]);
     }
 
