@@ -15,6 +15,7 @@ using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Portal.Shared.Lists;
 using Procedures.Api.Portal.WorkItems.Inbox;
 using Procedures.Api.Portal.WorkItems.Steps;
+using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Portal;
 
@@ -65,6 +66,7 @@ public static class PortalHost
     {
         app.UseOldForms();
         app.UseMiddleware<RepeatedForms>();
+        app.Use(ShareReadsAsync);
         app.MapStaticAssets().AllowAnonymous();
         app.MapRazorComponents<Root>();
         var forms = app.MapGroup("").ExcludeFromDescription();
@@ -81,6 +83,11 @@ public static class PortalHost
         forms.MapPost("/search", Search).WithOrder(-1).RequireAuthorization(Policies.SignedIn);
         forms.MapGet("/sign-in/provider", ProviderSignIn.BeginAsync).AllowAnonymous();
     }
+
+    private static Task ShareReadsAsync(HttpContext http, RequestDelegate next) =>
+        http.GetEndpoint()?.Metadata.GetMetadata<ReadsOnceAttribute>() is null
+            ? next(http)
+            : PageReads.RunAsync(() => next(http));
 
     private static IResult ChooseLanguage(HttpContext http, [FromForm] string? language, [FromForm] string? back)
     {

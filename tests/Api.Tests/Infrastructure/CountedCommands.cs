@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Runtime.CompilerServices;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Procedures.Api.Storage.Database;
 
@@ -13,37 +12,49 @@ internal sealed class CountedCommands
         IObserver<KeyValuePair<string, object?>>,
         IDisposable
 {
-    private readonly AsyncLocal<StrongBox<int>?> counting = new();
+    private readonly AsyncLocal<DatabaseWork?> counting = new();
     private readonly ConcurrentBag<IDisposable> heard = [];
 
     public CountedCommands() => heard.Add(DiagnosticListener.AllListeners.Subscribe(this));
 
     public async Task<(T Answer, int Commands)> OfAsync<T>(Func<Task<T>> read)
     {
-        var count = new StrongBox<int>();
-        counting.Value = count;
-        var answer = await read();
-        counting.Value = null;
-        count.Value.ShouldBeGreaterThan(0);
-        return (answer, count.Value);
+        var answer = default(T)!;
+        var work = await WorkOfAsync(async () => answer = await read());
+        return (answer, work.Commands.Count);
     }
 
-    public void Before(string sql)
+    public async Task<DatabaseWork> WorkOfAsync(Func<Task> act)
     {
-        if (counting.Value is { } count)
-            Interlocked.Increment(ref count.Value);
+        var work = new DatabaseWork();
+        counting.Value = work;
+        await act();
+        work.Commands.ShouldNotBeEmpty();
+        return work;
     }
+
+    public void Before(string sql) => counting.Value?.Commands.Enqueue(sql);
+
+    public void AfterRow() => counting.Value?.AddRows(1);
 
     void IObserver<DiagnosticListener>.OnNext(DiagnosticListener listener)
     {
         if (listener.Name == Microsoft.EntityFrameworkCore.DbLoggerCategory.Name)
-            heard.Add(listener.Subscribe(this, name => name == RelationalEventId.CommandExecuting.Name));
+            heard.Add(
+                listener.Subscribe(this, name =>
+                    name == RelationalEventId.CommandExecuting.Name
+                    || name == RelationalEventId.DataReaderDisposing.Name
+                )
+            );
     }
 
     void IObserver<KeyValuePair<string, object?>>.OnNext(KeyValuePair<string, object?> told)
     {
         if (told.Key == RelationalEventId.CommandExecuting.Name)
-            Before("");
+            Before(((CommandEventData)told.Value!).Command.CommandText);
+        // the last read finds no row
+        if (told.Value is DataReaderDisposingEventData reader)
+            counting.Value?.AddRows(Math.Max(0, reader.ReadCount - 1));
     }
 
     void IObserver<DiagnosticListener>.OnCompleted() { }

@@ -31,14 +31,19 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
             ? await SeenAsync(viewer, stored, cancel)
             : null;
 
+    /// <summary>The campaign as each of its units sees it. Null if only a circle may know of it.</summary>
+    internal SeenCampaign? ForUnits(StoredCampaign stored) =>
+        !stored.Class.IsNeedToKnow() && DrawingOf(stored) is { } drawn
+            ? new(stored, drawn, Knows: false, SeesCase: false, Keeps: false)
+            : null;
+
+    private Campaign? DrawingOf(StoredCampaign stored) =>
+        referenceData.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign;
+
     /// <summary>Returns null if the viewer may not see the campaign.</summary>
     public async Task<SeenCampaign?> SeenAsync(Viewer viewer, StoredCampaign stored, CancellationToken cancel = default)
     {
-        if (
-            referenceData.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign
-                is not { } drawn
-            || viewer.IsOpenOnly && stored.Class.IsNeedToKnow()
-        )
+        if (DrawingOf(stored) is not { } drawn || viewer.IsOpenOnly && stored.Class.IsNeedToKnow())
             return null;
         var found = await cases.FindAsync(viewer.ForReads(), stored.Id, cancel);
         var knows = stored.Class.IsNeedToKnow() && found?.Drawings.Whole == true;
@@ -71,13 +76,7 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
         {
             var knows = stored.Class.IsNeedToKnow() && launching.Contains(stored.Id) && known.Contains(stored.Id);
             if (stored.Class.IsNeedToKnow() ? knows : launching.Contains(stored.Id) || own.Contains(stored.Id))
-                if (
-                    referenceData
-                        .Current.Definitions.Find(stored.Version)
-                        ?.Nodes.GetValueOrDefault(stored.Step)
-                        ?.Campaign is
-                    { } drawn
-                )
+                if (DrawingOf(stored) is { } drawn)
                     found.Add(new(stored, drawn, knows, launching.Contains(stored.Id), Keeps: false));
         }
         return found;

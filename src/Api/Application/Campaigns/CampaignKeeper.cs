@@ -33,6 +33,7 @@ public sealed class CampaignKeeper(
         var ended = 0;
         var running = await campaigns.RunningAsync(cancel);
         Running = running.Length;
+        var withOpen = await campaigns.WithOpenAsync(running, cancel);
         foreach (var campaign in running)
         {
             var today = clock.Today;
@@ -42,7 +43,8 @@ public sealed class CampaignKeeper(
                 ?.Campaign;
             if (drawn is null)
                 continue;
-            var open = await OpenThatMatterAsync(campaign, drawn, cancel);
+            var hasOpen = withOpen.Contains((campaign.Id, campaign.Step));
+            var open = await OpenThatMatterAsync(campaign, drawn, hasOpen, cancel);
             if (asked.TryGetValue((campaign.Id, campaign.Step), out var last) && last == (today, open))
                 continue;
             var counts = Sum.Of(
@@ -72,11 +74,16 @@ public sealed class CampaignKeeper(
     }
 
     /// <summary>Returns how many cases are open; null while that number cannot end the campaign.</summary>
-    private async Task<int?> OpenThatMatterAsync(StoredCampaign campaign, Campaign drawn, CancellationToken cancel) =>
+    private async Task<int?> OpenThatMatterAsync(
+        StoredCampaign campaign,
+        Campaign drawn,
+        bool hasOpen,
+        CancellationToken cancel
+    ) =>
         drawn.Waits switch
         {
             Campaign.None => null,
-            Campaign.All => await campaigns.HasOpenAsync(campaign, cancel) ? null : 0,
+            Campaign.All => hasOpen ? null : 0,
             _ => await campaigns.OpenAsync(campaign, cancel),
         };
 

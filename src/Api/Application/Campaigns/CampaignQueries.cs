@@ -51,21 +51,32 @@ public sealed class CampaignQueries(
     internal async Task<IReadOnlyList<CampaignListView>> RunningAsync(OrganisationId unit)
     {
         var reader = views.ReaderOf(unit);
-        var pages = Paged.AllAsync<CampaignListView>(
-            async cursor =>
-                await PageAsync(reader, IsMain, cursor, Language.Vietnamese, default, CampaignStates.Running),
-            default
-        );
-        return await pages.Where(campaign => campaign.Scope > 0).ToListAsync();
+        var context = views.Context(reader, Language.Vietnamese);
+        var running = await campaigns.RunningWithinAsync(context.Organisations.ReachAt(unit, context.Today));
+        List<SeenCampaign> seen = [.. running.Where(IsMain).Select(access.ForUnits).OfType<SeenCampaign>()];
+        return (await CountAsync(seen, context, default)).FindAll(campaign => campaign.Scope > 0);
 
-        bool IsMain(CampaignHead head) => !IsRoutineQuestion(head) && !IsOfLowerUnit(head, reader);
+        bool IsMain(StoredCampaign stored)
+        {
+            var head = new CampaignHead(
+                stored.Id,
+                stored.Step,
+                stored.Version,
+                stored.Organisation,
+                stored.LaunchedAt,
+                IsReadersWork: false
+            );
+            return !IsRoutineQuestion(head) && !IsOfLowerUnit(head, reader);
+        }
     }
 
     /// <summary>One of <see cref="RunningAsync"/>, counted for each unit directly below. Empty below a grassroots organisation.</summary>
     internal async Task<Dictionary<OrganisationId, Tally>> BelowAsync(OrganisationId unit, CampaignListView campaign)
     {
         var reader = views.ReaderOf(unit);
-        if (await access.FindAsync(reader, new(Guid.Parse(campaign.Id)), campaign.Step, default) is not { } seen)
+        var ofCase = await campaigns.OfAsync(new CaseId(Guid.Parse(campaign.Id)), default);
+        var stored = ofCase.FirstOrDefault(other => other.Step == campaign.Step);
+        if (stored is null || access.ForUnits(stored) is not { } seen)
             return [];
         var context = views.Context(reader, Language.Vietnamese);
         var tallies = await OwnAsync(seen, reader, context, BoardProcedures.Shown(seen.Drawn, null), default);
@@ -104,8 +115,7 @@ public sealed class CampaignQueries(
         Func<CampaignHead, bool> isWanted,
         string? cursor,
         Language language,
-        CancellationToken cancel,
-        string? state = null
+        CancellationToken cancel
     )
     {
         var context = views.Context(viewer, language);
@@ -119,19 +129,28 @@ public sealed class CampaignQueries(
         var page = new List<SeenCampaign>();
         foreach (var some in heads.Where(isWanted).Chunk(SubCaseStore.Size + 1))
             if (page.Count <= SubCaseStore.Size)
-            {
-                var inState = (await campaigns.OfAsync(some, cancel)).Where(campaign =>
-                    state is null || campaign.State == state
-                );
-                page.AddRange(await access.SeenAsync(viewer, [.. inState], cancel));
-            }
+                page.AddRange(await access.SeenAsync(viewer, await campaigns.OfAsync(some, cancel), cancel));
         var seen = page.Take(SubCaseStore.Size).ToList();
+        return new(
+            await CountAsync(seen, context, cancel),
+            page.Count > seen.Count ? Cursor.Write(seen[^1].Stored.LaunchedAt.Milliseconds, seen[^1].Stored.Id) : null
+        );
+    }
+
+    /// <summary>Counts each campaign for the viewer's units.</summary>
+    private async Task<List<CampaignListView>> CountAsync(
+        List<SeenCampaign> seen,
+        ViewContext context,
+        CancellationToken cancel
+    )
+    {
+        var viewer = context.Viewer;
         var tallies = new Dictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>();
         foreach (var alike in seen.GroupBy(campaign => SeesWhole(campaign, viewer)))
         {
             var shown = alike.Select(campaign => (campaign.Stored, BoardProcedures.Shown(campaign.Drawn, null)));
             OrganisationId[]? only = alike.Key ? null : [.. OwnOrganisations(context)];
-            foreach (var (campaign, counts) in await campaigns.TalliesAsync(shown, only, context.Today, cancel))
+            foreach (var (campaign, counts) in await campaigns.TalliesAsync([.. shown], only, context.Today, cancel))
                 tallies[campaign] = counts;
         }
         var parts = new Dictionary<string, ILookup<(CaseId, string), (string Counted, int N)>>();
@@ -164,6 +183,7 @@ public sealed class CampaignQueries(
                 }
             );
         }
+        return items;
 
         // Count a part of a unit for all campaigns of the page at once.
         async Task<Tally> PartAsync(StoredCampaign stored, int? opens, string path)
@@ -178,11 +198,6 @@ public sealed class CampaignQueries(
                 tally.Add(counted, n);
             return tally;
         }
-
-        return new(
-            items,
-            page.Count > seen.Count ? Cursor.Write(seen[^1].Stored.LaunchedAt.Milliseconds, seen[^1].Stored.Id) : null
-        );
     }
 
     /// <param name="unit">the unit to show; null: the highest unit that the viewer sees</param>

@@ -72,7 +72,7 @@ public sealed class HomeQueries(
         if (Leadership.CommitteeOf(viewer, context.Organisations) is not { } unit)
             return null;
         LastOpened = context.Now;
-        var work = await inbox.InboxAsync(
+        var readingWork = inbox.InboxAsync(
             viewer,
             new InboxQuery(InboxQueries.Mine, Size: MostScanned) { WithQueue = true },
             language,
@@ -81,6 +81,7 @@ public sealed class HomeQueries(
         var situation = await figures.IsReadyWithinAsync(Soon, cancel)
             ? await situations.ShownAsync(unit, context)
             : null;
+        var work = await readingWork;
         var overview = situation?.Top;
         var shown = situation is null ? null : await units.ViewAsync(situation.Top, situation.Campaigns);
         var late = (overview?.Late ?? await lateWork.ShownAsync(unit)).Below(unit);

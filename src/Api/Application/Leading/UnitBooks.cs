@@ -48,16 +48,20 @@ public sealed class UnitBooks(
         var path = tree.ReachAt(top, today);
         var year = FigurePeriod.Year(today.Year);
         var months = UnitMeetingBook.MonthsUntil(today);
+        var readingMembers = members.CurrentAsync();
+        var readingMeetings = allMonths ? MeetingsAsync(months) : RecentMeetingsAsync();
+        var readingThisYear = EntriesAsync(year);
+        var readingLastYear = EntriesAsync(year.YearBefore);
         var said = await SumAsync(isForPage, nameof(UnitBooks), () => figures.SaidAsync(today, default));
         var proposals = await cases.OfAsync(path, new(months[0].Start, today), today, Figure.Proposals);
         var unanswered = proposals[Figure.Proposals].Where(proposal => proposal.Counts.N == 0);
-        return new(new(await members.CurrentAsync(), tree, said.Profiles) { Seats = said.Seats }, today)
+        return new(new(await readingMembers, tree, said.Profiles) { Seats = said.Seats }, today)
         {
             At = clock.Now,
             Thresholds = Thresholds,
-            Meetings = allMonths ? await MeetingsAsync(months) : await RecentMeetingsAsync(),
-            ThisYear = await EntriesAsync(year),
-            LastYear = await EntriesAsync(year.YearBefore),
+            Meetings = await readingMeetings,
+            ThisYear = await readingThisYear,
+            LastYear = await readingLastYear,
             OpenProposals = UnitPaths.RollUp(unanswered, proposal => tree.PathAt(proposal.Organisation, today)),
             Ratings = await RatingsAsync(top, current, today, isForPage),
         };
@@ -68,7 +72,8 @@ public sealed class UnitBooks(
         async Task<UnitMeetingBook> RecentMeetingsAsync()
         {
             Period[] recent = [.. UnitMeetingBook.RecentOf(months, current, today)];
-            var earlier = await sums.OfPastAsync(top, () => MeetingsAsync(months.Except(recent)));
+            var ofProvince = top == tree.Root ? null : sums.PastOfProvince<UnitMeetingBook>();
+            var earlier = ofProvince ?? await sums.OfPastAsync(top, () => MeetingsAsync(months.Except(recent)));
             return await MeetingsAsync(recent, earlier);
         }
     }

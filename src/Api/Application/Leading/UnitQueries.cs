@@ -136,8 +136,11 @@ public sealed class UnitQueries(
         }
     }
 
-    internal async Task<Overview> OverviewAsync(OrganisationId unit, ViewContext context, bool allMonths = true) =>
-        new(unit, await books.ShownAsync(unit, allMonths), await late.ShownAsync(unit), context);
+    internal async Task<Overview> OverviewAsync(OrganisationId unit, ViewContext context, bool allMonths = true)
+    {
+        var readingLate = late.ShownAsync(unit);
+        return new(unit, await books.ShownAsync(unit, allMonths), await readingLate, context);
+    }
 
     internal Task<IReadOnlyList<CampaignListView>> CampaignsAsync(OrganisationId unit) =>
         sums.ForLeadersOfAsync(unit, unit, () => campaigns.RunningAsync(unit));

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.Application.Papers.Issuing;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
@@ -93,6 +94,21 @@ public sealed class PaperPrinter(
             paper = paper with { Correction = correction with { Original = minutes with { Number = number } } };
         }
         return Print(paper, found, prepared);
+    }
+
+    /// <summary>Reads at once the names and facts of the papers that a page is about to print one by one.</summary>
+    internal async Task ReadAheadAsync(IReadOnlyList<(CasePaper Paper, FoundCase Case)> papers, Instant madeAt)
+    {
+        if (papers.Count < 2 || !PageReads.AreCached)
+            return;
+        var tree = referenceData.Current.Directory;
+        var people = papers.SelectMany(made =>
+            PaperWriter.PeopleIn(made.Paper, made.Case.State, made.Case.Drawing, tree)
+        );
+        await Task.WhenAll(
+            members.NamesAsync([.. people.Distinct()], madeAt),
+            dryRuns.ReadAheadForPapersAsync(papers.Select(made => (made.Case.State, made.Paper.Date)))
+        );
     }
 
     /// <summary>Prints a paper that lists exactly these cases, such as the rows of a sheet that is not sent yet.</summary>

@@ -30,7 +30,10 @@ public sealed record PrintedPaperView(
     public string FileName { get; init; } = "";
 
     /// <summary>The image of the QR code that leads to the paper's step.</summary>
-    public byte[]? Code { get; init; }
+    public byte[]? Code => DeferredCode?.Value;
+
+    /// <summary>Most papers of a sheet's preview are printed only to find their blanks, and nobody sees them.</summary>
+    public Lazy<byte[]?>? DeferredCode { get; init; }
 
     /// <summary>Photos and scans of it, as it was signed.</summary>
     public ImmutableArray<ScanView> Scans { get; init; } = [];
@@ -47,7 +50,9 @@ public sealed record PrintedPaperView(
     public PaperNotice? PartlyVoid { get; init; }
 
     /// <summary>The signs that a PDF cannot print. Only a preview has them, because they can be replaced only before the issue.</summary>
-    public IReadOnlyList<MissingSign> MissingSigns { get; init; } = [];
+    public IReadOnlyList<MissingSign> MissingSigns => DeferredMissingSigns?.Value ?? [];
+
+    internal Lazy<IReadOnlyList<MissingSign>>? DeferredMissingSigns { get; init; }
 
     /// <summary>The sheet as it is printed: the notices, and then the frozen text.</summary>
     public string Sheet => string.Concat(Notices.Select(notice => notice.Html)) + PastedSigns.Replace(Html);
@@ -170,7 +175,7 @@ public sealed class PaperQueries(
             [.. assumed.Distinct()]
         )
         {
-            Code = codes.Of(state.Id, paper.Id, content.Html),
+            DeferredCode = new(() => codes.Of(state.Id, paper.Id, content.Html)),
             FileName = isRestricted
                 ? paper.Number ?? state.Number
                 : $"{paper.Number} {paper.Drawn.Name.In(context.Language)}".Trim(),

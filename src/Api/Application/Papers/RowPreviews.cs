@@ -1,13 +1,14 @@
 using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>Prints the papers of steps that are sent together: the rows of a sheet, or the ticked lines of an agenda.</summary>
-public sealed class RowPreviews(StepPreviews previews, Views views)
+public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPrinter printer, Views views)
 {
     /// <summary>Each row costs a dry run, and a committee's list has thousands.</summary>
     public const int MostRows = 200;
@@ -58,12 +59,16 @@ public sealed class RowPreviews(StepPreviews previews, Views views)
         ViewContext context
     )
     {
+        var previewed = rows.Take(MostRows).ToArray();
+        await cases.ReadAheadAsync(context.Viewer.ForReads(), [.. previewed.Select(row => row.Key)]);
         var made = new List<PaperOfRow>();
-        foreach (var (key, request) in rows.Take(MostRows))
+        foreach (var (key, request) in previewed)
         {
             if (await previews.TryRowAsync(key, request, context) is { } step)
                 made.AddRange(step.Papers.Select(paper => new PaperOfRow(key, step, paper)));
         }
+        var ofOneCase = made.Where(row => !row.Paper.Drawn.List);
+        await printer.ReadAheadAsync([.. ofOneCase.Select(row => (row.Paper, row.Step.Case))], context.Now);
         return made;
     }
 

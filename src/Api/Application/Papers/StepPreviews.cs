@@ -117,7 +117,7 @@ public sealed class StepPreviews(
             : await printer.PrintAsync(paper, step.Case, context.Viewer);
         var printed = papers.View(paper, content, step.Case, context) with
         {
-            MissingSigns = PrintedLetters.MissingIn(content.Html),
+            DeferredMissingSigns = new(() => PrintedLetters.MissingIn(content.Html)),
         };
         return new(printed, content.Stretches) { Blanks = step.IsSketch ? [] : content.Blanks };
     }

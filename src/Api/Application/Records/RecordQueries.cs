@@ -32,11 +32,9 @@ public sealed class RecordQueries(
     {
         if (ScopeOf(viewer, new(unit), period, language) is not { } scope)
             return null;
-        var books = new List<RecordBookView>();
-        foreach (var (id, kind) in scope.Register.Rules.OfficeKinds(viewer.Today))
-            if (await OpenAsync(viewer, scope, id, kind, cancel) is { IsInUse: true } book)
-                books.Add(book.View());
-        return books;
+        var kinds = scope.Register.Rules.OfficeKinds(viewer.Today);
+        var books = await Task.WhenAll(kinds.Select(kind => OpenAsync(viewer, scope, kind.Id, kind.Rule, cancel)));
+        return [.. books.Where(book => book is { IsInUse: true }).Select(book => book!.View())];
     }
 
     /// <summary>Null for what does not exist, and for what the viewer may not know.</summary>

@@ -49,15 +49,15 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
         CaseListRow[] found = [];
         foreach (var filter in filters.TakeWhile(_ => found.Length <= HitGroup.Most))
         {
-            var page = await cases.ListAsync(context.Viewer.ForReads(), filter with { Size = HitGroup.Most + 1 });
+            var limited = filter with { Size = HitGroup.Most + 1 };
+            var page = await cases.ListWithoutStepsAsync(context.Viewer.ForReads(), limited);
             found = [.. found.UnionBy(page.Items, row => row.Id)];
         }
+        var first = await cases.WithStepsAsync([.. found.Take(shown)]);
         // the assignees of a secret step are secret too
-        var waiting = found.Take(shown).Where(row => row.Waits is { IsSecret: false } && !row.Class.IsNeedToKnow());
+        var waiting = first.Where(row => row.Waits is { IsSecret: false } && !row.Class.IsNeedToKnow());
         var holders = await inbox.AssigneesAsync(waiting.Select(row => (row.Id, row.Waits!.Item)), default);
-        var hits = found
-            .Take(shown)
-            .Select(row => HitOf(row, holders[(row.Id, row.Waits?.Item ?? 0)].FirstOrDefault(), context));
+        var hits = first.Select(row => HitOf(row, holders[(row.Id, row.Waits?.Item ?? 0)].FirstOrDefault(), context));
         return new(HitKind.Case, found.Length, [.. hits]) { Cases = [.. found.Select(row => row.Id)] };
     }
 

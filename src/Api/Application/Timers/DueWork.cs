@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Register;
@@ -36,6 +37,7 @@ public sealed class DueWork(
 
     // enough to keep the disk busy, few enough that people's own steps get through
     private const int AtOnce = 8;
+    private const int RemindersInCommit = 25;
 
     /// <summary>
     /// Runs everything that is due by <paramref name="now"/> (case time), in the order of a day, until nothing is left. Used when the clock
@@ -83,28 +85,53 @@ public sealed class DueWork(
 
     private async Task<DueRun> PassAsync(ImmutableArray<DueDeadline> due, CancellationToken cancel)
     {
-        int passed = 0,
-            reminded = 0;
+        var handled = new ConcurrentBag<DueDeadline>();
+        var loneReminders = due.GroupBy(deadline => deadline.Case)
+            .Where(ofCase => ofCase.Count() == 1)
+            .Select(ofCase => ofCase.Single())
+            .Where(IsReminder);
+        foreach (var block in loneReminders.Chunk(RemindersInCommit))
+            (await RemindTogetherAsync(block, cancel)).ForEach(handled.Add);
+
         // the deadlines of one case run in order; different cases run in parallel
         await Parallel.ForEachAsync(
-            due.GroupBy(deadline => deadline.Case),
+            due.Except(handled.ToArray()).GroupBy(deadline => deadline.Case),
             new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
             async (ofCase, stop) =>
             {
                 foreach (var deadline in ofCase)
-                {
-                    if (!await PassAsync(deadline, stop))
-                        continue;
-                    Measures.DeadlinePassed();
-                    // a deadline itself is due at the start of a day, while its reminders are due in the morning
-                    if (deadline.At == Instant.StartOf(deadline.At.Day))
-                        Interlocked.Increment(ref passed);
-                    else
-                        Interlocked.Increment(ref reminded);
-                }
+                    if (await PassAsync(deadline, stop))
+                        handled.Add(deadline);
             }
         );
-        return new(passed, reminded, 0, 0);
+        Measures.DeadlinesPassed(handled.Count);
+        var reminders = handled.Count(IsReminder);
+        return new(handled.Count - reminders, reminders, 0, 0);
+    }
+
+    /// <summary>A deadline itself is due at the start of a day, while its reminders are due in the morning.</summary>
+    private static bool IsReminder(DueDeadline due) => due.At != Instant.StartOf(due.At.Day);
+
+    private static TimePassed CommandFor(DueDeadline due) => new(due.Deadline) { By = Actor.Clock };
+
+    /// <summary>Handles reminders of different cases in one commit, and returns those that are done.</summary>
+    private async Task<List<DueDeadline>> RemindTogetherAsync(DueDeadline[] block, CancellationToken cancel)
+    {
+        cancel.ThrowIfCancellationRequested();
+        try
+        {
+            var results = await runner.HandleInOrderAsync(
+                [.. block.Select(due => (due.Case, (Command)CommandFor(due)))],
+                cancel
+            );
+            return [.. block.Where((_, index) => results[index] is RunResult.Done)];
+        }
+#pragma warning disable CA1031 // each of them is then tried alone, which logs the case that fails
+        catch (Exception e) when (e is not OperationCanceledException)
+#pragma warning restore CA1031
+        {
+            return [];
+        }
     }
 
     /// <summary>
@@ -115,11 +142,7 @@ public sealed class DueWork(
     {
         try
         {
-            var result = await runner.HandleAsync(
-                due.Case,
-                new TimePassed(due.Deadline) { By = Actor.Clock },
-                cancel: cancel
-            );
+            var result = await runner.HandleAsync(due.Case, CommandFor(due), cancel: cancel);
             if (result is RunResult.Refused refused)
                 log.LogError(
                     "Deadline {Deadline} of case {Case} was refused as {Code}; it is tried again.",

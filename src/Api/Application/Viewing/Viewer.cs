@@ -103,6 +103,8 @@ public sealed record Viewer(
     {
         get
         {
+            if (Posts is [var only])
+                return [only.Path];
             var paths = Posts.Select(post => post.Path).Distinct().ToArray();
             return
             [

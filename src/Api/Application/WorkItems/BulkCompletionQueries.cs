@@ -183,9 +183,10 @@ public sealed class BulkCompletionQueries(
         Language language
     )
     {
-        var open = (await work.OnSheetAsync(viewer, sheet, language)).ToDictionary(item =>
-            WorkItemKey.Parse(item.Id, null)
-        );
+        var readingOpen = work.OnSheetAsync(viewer, sheet, language, only: items.Count > 0 ? items.ToHashSet() : null);
+        var readingParts = PartsAsync(viewer, sheet, language);
+        var readingCampaign = inbox.CampaignNamesAsync(sheet.Campaign is { } campaign ? [campaign] : []);
+        var open = (await readingOpen).ToDictionary(item => WorkItemKey.Parse(item.Id, null));
         var gone = await GoneAsync(viewer, [.. items.Where(key => !open.ContainsKey(key))], language);
         BulkCompletionRowView[] rows =
             items.Count > 0
@@ -197,9 +198,8 @@ public sealed class BulkCompletionQueries(
                 ];
         return DrawnSheet.Of(sheet, rows, language) with
         {
-            Parts = await PartsAsync(viewer, sheet, language),
-            Campaign =
-                sheet.Campaign is { } campaign && rows.Length > 0 ? await inbox.CampaignNameAsync(campaign) : null,
+            Parts = await readingParts,
+            Campaign = rows.Length > 0 ? (await readingCampaign).Values.FirstOrDefault() : null,
             Organisation = views
                 .Context(viewer, language)
                 .Organisations.NameOf(sheet.Organisation, language == Language.English),

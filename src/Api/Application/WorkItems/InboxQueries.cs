@@ -75,10 +75,7 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
         IReadOnlyList<(WorkItemKey Key, SheetKey Sheet)> Work
     )> AgendaAsync(string sheet, OrganisationId organisation, ViewContext context)
     {
-        var open = (await inbox.MineAndQueueAsync(context.Viewer.ForReads())).Items;
-        var onAgenda = open.Where(row =>
-            row.Sheet is { } key && key.Sheet == sheet && key.Organisation == organisation
-        );
+        var onAgenda = await inbox.OnSheetsAsync(context.Viewer.ForReads(), sheet, organisation);
         var sheets = onAgenda
             .GroupBy(row => row.Sheet!.Value)
             .Select(rows => rows.OrderBy(row => InboxPlace.Of(row, null)).ToArray())

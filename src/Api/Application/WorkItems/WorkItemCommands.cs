@@ -3,6 +3,7 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Sittings;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
@@ -88,6 +89,9 @@ public sealed class WorkItemCommands(
     Views views
 )
 {
+    /// <summary>A page asks for the errors of a form, for the work that it ends and for its papers. One dry run answers all three.</summary>
+    private static readonly PageCache<(WorkItemKey, PersonId, CompleteRequest, Draft?), Decision> Tried = new();
+
     public Task<ActResult> CompleteAsync(
         Viewer viewer,
         WorkItemKey key,
@@ -173,9 +177,11 @@ public sealed class WorkItemCommands(
             return (null, Refusal.AlreadyDone);
         var context = views.Context(viewer, Language.Vietnamese);
         var command = Completing(open, request, Actor(viewer, open.State, open.Item, context));
-        if (await guards.CheckBeforeApprovalAsync(open.State, command, context) is { } refusal)
-            return (null, refusal);
-        var decision = await dryRuns.TryAsync(open.State, command);
+        var decision = await Tried.GetAsync((key, viewer.Person, request, open.Draft), async () =>
+            await guards.CheckBeforeApprovalAsync(open.State, command, context) is { } refusal
+                ? Decision.Refuse(refusal)
+                : await dryRuns.TryAsync(open.State, command)
+        );
         return (decision as Accepted, (decision as Refused)?.Refusal);
     }
 

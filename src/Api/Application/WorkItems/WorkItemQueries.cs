@@ -49,6 +49,9 @@ public sealed class WorkItemQueries(
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found)
             return await PastAsync(viewer, key, language);
         var definition = views.Definition(found.State);
+        var readingAgenda = definition.Step(found.Item.Step).Agenda is { } sheet
+            ? AgendaAsync(sheet, found, views.Context(viewer, language))
+            : null;
         var context = await views.ContextAsync(viewer, language, found.State);
         var draft = found.Draft is { } stored ? FormDraft.Read(stored) : null;
         if (typed is { } shown)
@@ -92,26 +95,31 @@ public sealed class WorkItemQueries(
             };
         if (!offer.Foreseen.IsEmpty)
             item = item with { Foreseen = await foreseen.OfAsync(offer.Foreseen, context) };
-        if (definition.Step(found.Item.Step).Agenda is not { } sheet)
+        if (readingAgenda is null)
             return item;
-        var (sheets, waiting) = await inbox.AgendaAsync(sheet, found.State.Organisation, context);
-        var lines = waiting.Where(other => other.Key != key).Take(MostLines).ToArray();
+        var agenda = await readingAgenda;
+        return item with { Agenda = agenda.Sheets, Lines = agenda.Lines };
+    }
+
+    /// <summary>Returns the viewer's other work that waits for a meeting.</summary>
+    private async Task<(IReadOnlyList<InboxSheetView> Sheets, AgendaLineView[] Lines)> AgendaAsync(
+        string sheet,
+        FoundWorkItem meeting,
+        ViewContext context
+    )
+    {
+        var (ofMeeting, waiting) = await inbox.AgendaAsync(sheet, meeting.State.Organisation, context);
+        var ownKey = new WorkItemKey(meeting.State.Id, meeting.Item.Id);
+        var lines = waiting.Where(other => other.Key != ownKey).Take(MostLines).ToArray();
         var works = new Dictionary<WorkItemKey, WorkItemView>();
-        foreach (var some in lines.GroupBy(line => line.Sheet))
-        foreach (var work in await OnSheetAsync(viewer, some.Key, language, some.Select(line => line.Key).ToHashSet()))
+        foreach (var keys in lines.GroupBy(line => line.Sheet, line => line.Key))
+        foreach (var work in await OnSheetAsync(context.Viewer, keys.Key, context.Language, keys.ToHashSet()))
             works.Add(WorkItemKey.Parse(work.Id, null), work);
-        return item with
-        {
-            Agenda = sheets,
-            Lines =
-            [
-                .. lines
-                    .Select(line => works.GetValueOrDefault(line.Key))
-                    .OfType<WorkItemView>()
-                    .Where(work => work is { Mine: true, State: "open" or "claimed" })
-                    .Select(AgendaLines.Of),
-            ],
-        };
+        var open = lines
+            .Select(line => works.GetValueOrDefault(line.Key))
+            .OfType<WorkItemView>()
+            .Where(work => work is { Mine: true, State: "open" or "claimed" });
+        return (ofMeeting, [.. open.Select(AgendaLines.Of)]);
     }
 
     /// <summary>Returns the dossier lines of a work item with all their photos. Only the case's history has those.</summary>

@@ -27,7 +27,10 @@ public static class PrintedLetters
             var words = PastedSigns
                 .Replace(text.Data)
                 .Split([' ', '\t', '\r', '\n', '\f'], StringSplitOptions.RemoveEmptyEntries);
-            var letters = Of(string.Join(' ', words)).ToList();
+            var line = string.Join(' ', words);
+            if (FontFile.Regular.Prints(line) && line.IsNormalized())
+                continue;
+            var letters = Of(line).ToList();
             foreach (var (at, letter) in letters.Index())
                 if (IsMissing(letter) && !missing.ContainsKey(letter))
                     missing[letter] = new(letter, Around(letters, at));

@@ -66,6 +66,11 @@ public sealed class CampaignStore(IDatabase database)
         """
     );
 
+    /// <summary>The running campaigns are read every few seconds, and seldom change.</summary>
+    private static readonly Recent<string, CampaignLaunched> Launches = new(places: 1_024, json =>
+        (CampaignLaunched)CaseJson.ReadEvents(json)[0]
+    );
+
     private const string Columns =
         "case_id, step, name, definition_version, organisation, class, state, launched_at, total, launch, moves, told";
 
@@ -75,6 +80,17 @@ public sealed class CampaignStore(IDatabase database)
     private static readonly Statement ReadRunning = new(
         $"select {Columns} from campaigns where state = 'running' order by launched_at, case_id"
     );
+    private static readonly Statement ReadRunningWithin = new(
+        $"""
+        select {Columns} from campaigns p where state = 'running' and {ByClass.Open}
+        and exists (select 1 from {CaseRows.ForSystem} c where c.id = p.case_id and {CaseRows.NotMistaken})
+        and exists (select 1 from sub_cases s where s.parent = p.case_id and s.unit_path >= $1:text and s.unit_path < $2:text)
+        order by launched_at desc, case_id desc
+        """
+    )
+    {
+        KeepsPlan = true,
+    };
     private static readonly Statement ReadEnding = new(
         $"select {Columns} from campaigns where state in ('answered', 'withdrawn', 'discarded') order by launched_at, case_id"
     );
@@ -126,6 +142,14 @@ public sealed class CampaignStore(IDatabase database)
     private static readonly Statement ReadCounts = new(
         "select organisation, counted, n from sub_case_counts where parent = $1:case and step = $2:text and n <> 0"
     );
+
+    // With a list of organisations in place of a range, PostgreSQL reads the counts of the whole campaign.
+    private static readonly Statement ReadCountsBetween = new(
+        "select organisation, counted, n from sub_case_counts where parent = $1:case and step = $2:text and organisation between $3:int and $4:int and n <> 0"
+    )
+    {
+        KeepsPlan = true,
+    };
     private static readonly Statement ReadCountsVersion = new(
         "select count(*), coalesce(sum(n), 0) from sub_case_counts where parent = $1:case and step = $2:text and n <> 0"
     );
@@ -440,8 +464,30 @@ public sealed class CampaignStore(IDatabase database)
         CancellationToken cancel
     )
     {
-        var tallies = await TalliesAsync([(campaign, opens)], [.. organisations], today, cancel);
-        return tallies[(campaign.Id, campaign.Step)];
+        var tallies = new Dictionary<OrganisationId, Tally>();
+        Query[] queries =
+        [
+            .. from range in RangesOf(organisations)
+            let call = ReadCountsBetween.With(campaign.Id, campaign.Step, range.First, range.Last)
+            select new Query(call, row => Add(row, tallies, today, opens)),
+        ];
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
+        return tallies;
+    }
+
+    /// <summary>Joins consecutive ids. The organisations of a commune are mostly imported together, so they make few ranges.</summary>
+    private static List<(int First, int Last)> RangesOf(IEnumerable<OrganisationId> organisations)
+    {
+        var ranges = new List<(int First, int Last)>();
+        foreach (var id in organisations.Select(organisation => organisation.Value).Distinct().Order())
+        {
+            if (ranges is [.., var (first, last)] && id == last + 1)
+                ranges[^1] = (first, id);
+            else
+                ranges.Add((id, id));
+        }
+        return ranges;
     }
 
     private static void Add(Row row, Dictionary<OrganisationId, Tally> tallies, DateOnly today, int? opens)
@@ -455,12 +501,18 @@ public sealed class CampaignStore(IDatabase database)
     /// <summary>Returns the counts of several campaigns, by launching case and step. For each it counts what its board shows first.</summary>
     /// <param name="only">null: one sum of all organisations, under the default id</param>
     public async Task<IReadOnlyDictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>> TalliesAsync(
-        IEnumerable<(StoredCampaign Campaign, int? Opens)> list,
+        IReadOnlyList<(StoredCampaign Campaign, int? Opens)> list,
         OrganisationId[]? only,
         DateOnly today,
         CancellationToken cancel
     )
     {
+        // the usual case on a first page, which a plain statement answers at a fraction of the cost
+        if (only is not null && list is [var (single, opens)])
+            return new Dictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>
+            {
+                [(single.Id, single.Step)] = await TalliesAtAsync(single, only, today, opens, cancel),
+            };
         var all = list.ToDictionary(
             entry => (entry.Campaign.Id, entry.Campaign.Step),
             entry => (entry.Opens, Tallies: new Dictionary<OrganisationId, Tally>())
@@ -550,8 +602,24 @@ public sealed class CampaignStore(IDatabase database)
     public async Task<int> OpenAsync(StoredCampaign campaign, CancellationToken cancel) =>
         await database.OneAsync(ReadOpen.With(campaign.Id, campaign.Step), row => (int)row.Long(0), cancel);
 
-    public Task<bool> HasOpenAsync(StoredCampaign campaign, CancellationToken cancel = default) =>
-        database.AnyAsync(ReadAnyOpen.With(campaign.Id, campaign.Step), cancel);
+    /// <summary>Returns those of the campaigns that still wait for a sub-case.</summary>
+    public async Task<HashSet<(CaseId Id, string Step)>> WithOpenAsync(
+        IEnumerable<StoredCampaign> running,
+        CancellationToken cancel
+    )
+    {
+        var found = new HashSet<(CaseId, string)>();
+        Query[] queries =
+        [
+            .. from campaign in running
+            select new Query(ReadAnyOpen.With(campaign.Id, campaign.Step), _ =>
+                found.Add((campaign.Id, campaign.Step))
+            ),
+        ];
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
+        return found;
+    }
 
     private async Task<ImmutableArray<StoredCampaign>> ListAsync(Call call, CancellationToken cancel) =>
         [.. await database.ListAsync(call, Read, cancel)];
@@ -567,10 +635,14 @@ public sealed class CampaignStore(IDatabase database)
             row.Text(6),
             row.Instant(7),
             row.Int(8),
-            (CampaignLaunched)CaseJson.ReadEvents(row.Text(9))[0],
+            Launches.Of(row.Text(9)),
             row.Int(10),
             row.Int(11)
         );
+
+    /// <summary>The ordinary running campaigns that count somebody in a unit, the latest first.</summary>
+    public Task<ImmutableArray<StoredCampaign>> RunningWithinAsync(string path) =>
+        ListAsync(ReadRunningWithin.With(path, SubCaseStore.EndOf(path)), default);
 
     /// <summary>Whether the launching step is this person's work.</summary>
     public Task<bool> IsKeeperAsync(StoredCampaign campaign, PersonId person, CancellationToken cancel) =>

@@ -72,8 +72,14 @@ internal static class SubCaseStatements
 
     public static readonly Statement CountCase = Count(1, OfCase, Case),
         UncountCase = Count(-1, OfCase, Case);
-    public static readonly ManyStatement CountCases = new(Count(1, "s.case_id in ($keys:case)").Sql);
-    public static readonly ManyStatement UncountCases = new(Count(-1, "s.case_id in ($keys:case)").Sql);
+    public static readonly ManyStatement CountCases = new(Count(1, "s.case_id in ($keys:case)").Sql)
+    {
+        KeepsPlan = true,
+    };
+    public static readonly ManyStatement UncountCases = new(Count(-1, "s.case_id in ($keys:case)").Sql)
+    {
+        KeepsPlan = true,
+    };
     public static readonly Statement CountRows = Count(1, OfRows, Case, Str, Long, Long),
         UncountRows = Count(-1, OfRows, Case, Str, Long, Long);
 
@@ -168,7 +174,10 @@ internal static class SubCaseStatements
     public static readonly Statement HoldCase = new("update sub_cases set state = state where case_id = $1:case");
     public static readonly ManyStatement HoldCases = new(
         "update sub_cases set state = state where case_id in ($keys:case)"
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
     public static readonly Statement HoldRows = new(
         "update sub_cases set state = state where parent = $1:case and step = $2:text and \"row\" >= $3:long and \"row\" <= $4:long"
     );

@@ -12,7 +12,6 @@ using Procedures.Api.Storage.WorkItems;
 using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Cases;
 
@@ -85,26 +84,6 @@ public sealed record ChainReport(bool Whole, int Entries, int? BrokenAt);
 /// <summary>Reads cases through the gate.</summary>
 public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceData, DraftStore drafts, CaseClock clock)
 {
-    private static readonly Statement ReadAny = new(
-        $"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForSystem} where id = $1:case"
-    );
-    private static readonly Statement ReadCase = new(
-        $"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForViewer} where id = $1 and {CircleStatements.Exists}",
-        Case,
-        Int,
-        Str,
-        Long
-    );
-    private static readonly Statement ReadEntries = new(
-        $"select {Entries.Columns} from case_events where case_id = $1 and {CircleStatements.Exists} order by number",
-        Case,
-        Int,
-        Str,
-        Long
-    );
-    private static readonly Statement ReadCircle = new(
-        "select w.class, a.role, a.organisation, a.how from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.case_id = $1:case and a.person = $2:int"
-    );
     private static readonly Statement ReadWork = new(
         """
         select w.class, a.role, a.organisation, a.how, a.person
@@ -119,43 +98,28 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
     /// <summary>Returns the case, or null if it does not exist or the reader may not see it.</summary>
     public async Task<FoundCase?> FindAsync(ReadScope scope, CaseId id, CancellationToken cancel = default)
     {
-        CaseState? state = null;
-        string? unitPath = null;
-        var entries = ImmutableArray.CreateBuilder<CaseEntry>();
-        var (worked, knowsSecret) = (scope.IsHost, scope.IsHost);
         // the reader's acts in this same request count: whoever opens a case is in its circle from that moment on
         if (scope.Now < clock.Now)
             scope = scope with { Now = clock.Now };
-        object[] eyes = [id, scope.Person, CircleStatements.PostsOf(scope), scope.Now];
-        await database.ReadAsync(
-            cancel,
-            new Query(scope.IsHost ? ReadAny.With(id) : ReadCase.With(eyes), row =>
-                (state, unitPath) = (StoredCases.StateOf(row, 0), row.Text(1))
-            ),
-            new Query(scope.IsHost ? StoredCases.ReadEntries.With(id, int.MaxValue) : ReadEntries.With(eyes), row =>
-                entries.Add(Entries.Read(row))
-            ),
-            new Query(ReadCircle.With(id, scope.Person), row =>
-            {
-                var isSecret = ((Confidentiality)row.Int(0)).IsNeedToKnow();
-                if (IsStillHis(row, scope) && !(isSecret && scope.IsOpenOnly))
-                    (worked, knowsSecret) = (true, knowsSecret || isSecret);
-            })
-        );
-        if (unitPath is null)
+        if (await CaseForReader.ReadAsync(database, scope, id, cancel) is not { UnitPath: { } unitPath } stored)
             return null;
-        state ??= StoredCases.Fold(entries)
+        var ownWork = stored.OwnWork.FindAll(work => work.IsKeptIn(scope) && !(work.IsSecret && scope.IsOpenOnly));
+        var worked = scope.IsHost || ownWork.Count > 0;
+        var knowsSecret = scope.IsHost || ownWork.Exists(work => work.IsSecret);
+        var entries = stored.Entries.ToImmutableArray();
+        var state = stored.State
+            ?? StoredCases.Fold(entries)
             ?? await StoredCases.OutlineAsync(queries => database.ReadAsync(cancel, queries), id);
         if (scope.IsOpenOnly && state.Class.IsNeedToKnow())
             return null;
         if (!scope.IsHost)
-            entries.RemoveAll(entry => IsTalkOfOthers(entry, scope.Person));
+            entries = entries.RemoveAll(entry => IsTalkOfOthers(entry, scope.Person));
         if (state.Circle is not null && !scope.IsHost)
             return await InCircleAsync(
                 scope,
                 new FoundCase(
                     state,
-                    entries.ToImmutable(),
+                    entries,
                     unitPath,
                     new SeenDrawings(referenceData.Current.Definitions, Whole: true, state.Disclosed)
                 ),
@@ -165,7 +129,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             return null;
         var found = new FoundCase(
             state,
-            entries.ToImmutable(),
+            entries,
             unitPath,
             new SeenDrawings(referenceData.Current.Definitions, knowsSecret, state.Disclosed)
         );
@@ -185,7 +149,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             new Query(ReadWork.With(id), row =>
             {
                 var holder = row.Person(4);
-                if (IsStillHis(row, ReadScope.Of(holder, current.Directory, clock.Today)))
+                if (AssignedWork.Read(row).IsKeptIn(ReadScope.Of(holder, current.Directory, clock.Today)))
                     work.Add((holder, (Confidentiality)row.Int(0)));
             })
         );
@@ -317,18 +281,22 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         var scope = Scope();
         var knows = false;
         await read([
-            new Query(ReadCircle.With(@case.Id, person), row =>
-                knows |= ((Confidentiality)row.Int(0)).IsNeedToKnow() && IsStillHis(row, scope)
+            new Query(CaseForReader.ReadOwnWork.With(@case.Id, person), row =>
+                knows |= AssignedWork.Read(row) is { IsSecret: true } work && work.IsKeptIn(scope)
             ),
             AccountStore.IfUnconfirmed(person, () => knows = false),
         ]);
         return knows ? null : seen;
     }
 
-    /// <summary>Work that came through a post ends with that post.</summary>
-    /// <param name="work">a row of <see cref="ReadCircle"/> or <see cref="ReadWork"/></param>
-    private static bool IsStillHis(Row work, ReadScope scope) =>
-        work.Text(3) == WorkItemAssigneeRow.ByName || !scope.Lost.Contains((work.Text(1), work.Organisation(2)));
+    /// <summary>Reads at once what a page is about to ask <see cref="WorkItemAsync"/> for, item by item.</summary>
+    public Task ReadAheadAsync(ReadScope scope, IReadOnlyCollection<WorkItemKey> items) =>
+        items.Count > 1 && PageReads.AreCached
+            ? Task.WhenAll(
+                CaseForReader.ReadAheadAsync(database, scope, items.Select(item => item.Case)),
+                drafts.ReadAheadAsync(items, scope.Person)
+            )
+            : Task.CompletedTask;
 
     /// <summary>An open work item with what the person has typed into it.</summary>
     public async Task<FoundWorkItem?> WorkItemAsync(
@@ -343,6 +311,28 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
 
     /// <summary>Newest first.</summary>
     public async Task<CaseListing> ListAsync(ReadScope scope, CaseFilter filter, CancellationToken cancel = default)
+    {
+        var page = await ListWithoutStepsAsync(scope, filter, cancel);
+        return page with { Items = await WithStepsAsync(page.Items, cancel) };
+    }
+
+    /// <summary>Adds <see cref="CaseListRow.Waits"/>.</summary>
+    public async Task<ImmutableArray<CaseListRow>> WithStepsAsync(
+        IReadOnlyList<CaseListRow> rows,
+        CancellationToken cancel = default
+    )
+    {
+        await using var db = database.Open();
+        var waiting = await WaitingStepsAsync(db.WorkItems, rows, cancel);
+        return [.. rows.Select(row => row with { Waits = waiting.GetValueOrDefault(row.Id) })];
+    }
+
+    /// <summary>For a caller that shows only a few of the cases that it finds.</summary>
+    public async Task<CaseListing> ListWithoutStepsAsync(
+        ReadScope scope,
+        CaseFilter filter,
+        CancellationToken cancel = default
+    )
     {
         await using var db = database.Open();
         var rows = db.CasesVisibleTo(scope);
@@ -410,9 +400,8 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
                 row.Class
             ))
             .ToListAsync(cancel);
-        var waiting = await WaitingStepsAsync(db.WorkItems, page.Take(size), cancel);
         return new(
-            [.. page.Take(size).Select(row => row with { Waits = waiting.GetValueOrDefault(row.Id) })],
+            [.. page.Take(size)],
             page.Count > size ? Cursor.Write(page[size - 1].OpenedAt.Milliseconds, page[size - 1].Number) : null
         );
     }

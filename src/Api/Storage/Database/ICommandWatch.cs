@@ -7,4 +7,7 @@ namespace Procedures.Api.Storage.Database;
 internal interface ICommandWatch
 {
     void Before(string sql);
+
+    /// <summary>Is called for each row that PostgreSQL returns.</summary>
+    void AfterRow() { }
 }

@@ -8,19 +8,12 @@ namespace Procedures.Api.Storage.Database;
 /// <param name="others">the parameters $1, $2 … beside the keys</param>
 internal sealed class ManyStatement(string sql, Column key, params Column[] others)
 {
-    private static readonly int[] Sizes = [1, 10, 50, 200, Most];
+    /// <summary>For more keys, PostgreSQL may scan the table. It can then hash the keys only if it plans with their values.</summary>
+    private const int MostKeysOfKeptPlan = 100;
 
-    private readonly Statement[] ofSize =
-    [
-        .. Sizes.Select(size => new Statement(
-            sql.Replace(
-                "$keys",
-                string.Join(", ", Enumerable.Range(others.Length + 1, size).Select(number => $"${number}")),
-                StringComparison.Ordinal
-            ),
-            [.. others, .. Enumerable.Repeat(key, size)]
-        )),
-    ];
+    private static readonly int[] Sizes = [1, 10, 50, MostKeysOfKeptPlan, 200, Most];
+
+    private Statement[]? ofSize;
 
     /// <param name="typedSql">see <see cref="TypedSql"/>: "where id in ($keys:int)"</param>
     public ManyStatement(string typedSql)
@@ -28,6 +21,9 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
 
     /// <summary>The most keys in one query. More keys are split over several queries.</summary>
     public const int Most = 500;
+
+    /// <inheritdoc cref="Statement.KeepsPlan"/>
+    public bool KeepsPlan { get; init; }
 
     /// <summary>Returns the queries for these keys, or none if there are no keys.</summary>
     /// <param name="values">of the other parameters</param>
@@ -42,6 +38,16 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
             {
                 var at = Array.FindIndex(Sizes, size => size >= some.Length);
                 var filled = some.Concat(Enumerable.Repeat(some[^1], Sizes[at] - some.Length));
+                ofSize ??= Array.ConvertAll(Sizes, OfSize);
                 return ofSize[at].With([.. values, .. filled.Cast<object?>()]);
             });
+
+    private Statement OfSize(int size)
+    {
+        var keys = string.Join(", ", Enumerable.Range(others.Length + 1, size).Select(number => $"${number}"));
+        return new(sql.Replace("$keys", keys, StringComparison.Ordinal), [.. others, .. Enumerable.Repeat(key, size)])
+        {
+            KeepsPlan = KeepsPlan && size <= MostKeysOfKeptPlan,
+        };
+    }
 }

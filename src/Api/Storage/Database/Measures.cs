@@ -29,7 +29,7 @@ public static class Measures
 
     public static void Step(long started) => Steps.Record(Stopwatch.GetElapsedTime(started).TotalSeconds);
 
-    public static void DeadlinePassed() => Deadlines.Add(1);
+    public static void DeadlinesPassed(int count) => Deadlines.Add(count);
 
     public static void MailSent() => Mails.Add(1, Outcome("sent"));
 

@@ -81,6 +81,7 @@ internal sealed class PostgresStore : IStore
 
     private async Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, Call[] begin, CancellationToken cancel)
     {
+        PageReads.StopCaching();
         await using var connection = await source.OpenConnectionAsync(cancel);
         var session = new Session(this, connection, begin, cancel);
         T result;
@@ -134,7 +135,12 @@ internal sealed class PostgresStore : IStore
         return await PostgresReplication.ReadAsync(connection, servers.Contains(',', StringComparison.Ordinal));
     }
 
-    public async Task ReadAsync(CancellationToken cancel, params Query[] queries)
+    public Task ReadAsync(CancellationToken cancel, params Query[] queries) =>
+        PageReads.RoundTrips is { } shared
+            ? shared.ReadAsync(queries, all => ReadNowAsync(all, CancellationToken.None))
+            : ReadNowAsync(queries, cancel);
+
+    private async Task ReadNowAsync(Query[] queries, CancellationToken cancel)
     {
         await using var connection = await source.OpenConnectionAsync(cancel);
         await ReadAsync(connection, queries, [], cancel);
@@ -148,6 +154,7 @@ internal sealed class PostgresStore : IStore
 
     public async Task<int[]> WriteAsync(IReadOnlyList<Call> calls, CancellationToken cancel)
     {
+        PageReads.StopCaching();
         await using var connection = await source.OpenConnectionAsync(cancel);
         var touched = await CommitAsync(connection, turns.Checking(calls), cancel);
         if (Array.Exists(touched, rows => rows > 0))
@@ -256,7 +263,10 @@ internal sealed class PostgresStore : IStore
         foreach (var query in queries)
         {
             while (await reader.ReadAsync(cancel))
+            {
                 query.Each(new Row(reader, Cipher));
+                watch?.AfterRow();
+            }
             await reader.NextResultAsync(cancel);
         }
         commit.ThrowIfUnconfirmed();
@@ -299,17 +309,17 @@ internal sealed class PostgresStore : IStore
         {
             throw PostgresTurns.Lost();
         }
-        var touched = new int[batch.BatchCommands.Count];
-        for (var i = 0; i < touched.Length; i++)
-            touched[i] = batch.BatchCommands[i].RecordsAffected;
-        return touched;
+        return [.. OfCalls(batch).Select(command => command.RecordsAffected)];
     }
+
+    private static IEnumerable<NpgsqlBatchCommand> OfCalls(NpgsqlBatch batch) =>
+        batch.BatchCommands.Where<NpgsqlBatchCommand>(command => !KeptPlans.IsSwitch(command.CommandText));
 
     // Without barriers a batch ends in one Sync: the server runs it as one transaction.
     private NpgsqlBatch Batch(NpgsqlConnection connection, IEnumerable<Call> calls)
     {
         var batch = new NpgsqlBatch(connection);
-        foreach (var call in calls)
+        foreach (var call in KeptPlans.WithSwitches(calls))
         {
             if (call.Statement.IsLong)
                 batch.Timeout = 0;
@@ -333,9 +343,7 @@ internal sealed class PostgresStore : IStore
             }
             batch.BatchCommands.Add(command);
         }
-        watch?.Before(
-            string.Join("; ", batch.BatchCommands.Cast<NpgsqlBatchCommand>().Select(command => command.CommandText))
-        );
+        watch?.Before(string.Join("; ", OfCalls(batch).Select(command => command.CommandText)));
         return batch;
     }
 

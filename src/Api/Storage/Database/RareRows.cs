@@ -4,14 +4,14 @@ namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// Reads those rows of a unit that meet a rare condition, such as being late. The database can start with the rare rows of the whole
-/// province, or with all cases of the unit. PostgreSQL knows which are fewer. SQLite does not, so this class counts and tells it.
+/// province, or with all cases of the unit. PostgreSQL estimates which are fewer. SQLite cannot, so this class counts and tells it.
 /// </summary>
 /// <param name="condition">one comparison, which an index of the table serves</param>
 /// <param name="select">makes the whole statement from the condition</param>
 internal sealed class RareRows(string table, string condition, Func<string, string> select)
 {
     /// <summary>About the cases of one commune in two years.</summary>
-    private const int Many = 4_000;
+    public const int Many = 4_000;
 
     private readonly Statement plain = new(select(condition));
     private readonly Statement fromRareRows = new(select(Unlikely(condition)));

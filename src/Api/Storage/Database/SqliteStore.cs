@@ -73,6 +73,7 @@ internal sealed class SqliteStore : IStore
 
     public async Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone, CancellationToken cancel)
     {
+        PageReads.StopCaching();
         if (alone)
             return await writer.Value.AloneAsync(step);
         var reader = Take();
@@ -86,8 +87,11 @@ internal sealed class SqliteStore : IStore
         }
     }
 
-    public Task<T> RunRepeatableAsync<T>(Func<ITransaction, Task<T>> step, CancellationToken cancel) =>
-        writer.Value.AloneAsync(step, repeatable: true);
+    public Task<T> RunRepeatableAsync<T>(Func<ITransaction, Task<T>> step, CancellationToken cancel)
+    {
+        PageReads.StopCaching();
+        return writer.Value.AloneAsync(step, repeatable: true);
+    }
 
     public Task ReadAsync(CancellationToken cancel, params Query[] queries)
     {
@@ -103,8 +107,11 @@ internal sealed class SqliteStore : IStore
         }
     }
 
-    public Task<int[]> WriteAsync(IReadOnlyList<Call> calls, CancellationToken cancel) =>
-        writer.Value.WriteAsync(calls);
+    public Task<int[]> WriteAsync(IReadOnlyList<Call> calls, CancellationToken cancel)
+    {
+        PageReads.StopCaching();
+        return writer.Value.WriteAsync(calls);
+    }
 
     public void Hurry(bool on) => writer.Value.Hurries = on;
 

@@ -42,6 +42,12 @@ internal sealed class Statement(string sql, params Column[] columns)
     public bool IsLong { get; init; }
 
     /// <summary>
+    /// PostgreSQL plans it once for each connection, without looking at its values. Left to itself, the server may plan a prepared statement
+    /// again at every call. Set it only where the same indexes serve all values.
+    /// </summary>
+    public bool KeepsPlan { get; init; }
+
+    /// <summary>
     /// Set if this statement inserts any number of that statement's rows. Each parameter is then the <see cref="ValueList"/> of its column.
     /// The SQL is for PostgreSQL; SQLite gets the rows instead.
     /// </summary>

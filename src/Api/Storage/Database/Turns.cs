@@ -14,6 +14,7 @@ public sealed class Turns(IDatabase database)
     /// <summary>Runs work that needs several turns. Everybody takes them in the same order, so no two wait for each other.</summary>
     public Task<T> TakeAllAsync<T>(IEnumerable<string> names, Func<Task<T>> work)
     {
+        PageReads.StopCaching();
         var sorted = new SortedSet<string>(names, StringComparer.Ordinal);
         var numbers = sorted.Select(name => (uint)name.GetHashCode(StringComparison.Ordinal) % doors.Length);
         foreach (var name in sorted)

@@ -22,7 +22,10 @@ internal static class DaysBeforeRegister
           and not exists (select 1 from member_rows n where n.person = r.person and (n.valid_from < r.valid_from or n.valid_from = r.valid_from and n.id > r.id))
         end order by person
         """
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
 
     /// <summary>Reads a row of <see cref="ReadRoll"/>. Null if the person was no member yet.</summary>
     public static MemberRecord? RecordOf(Row row, DateOnly day)

@@ -74,10 +74,10 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             }
             else
             {
-                facts.Add(
-                    key,
-                    together is not null && together.TryGetValue(key, out var fact) ? fact : await LoadAsync(key)
-                );
+                var value =
+                    together is not null && together.TryGetValue(key, out var fact) ? fact : await LoadAsync(key);
+                facts.Add(key, value);
+                PageFacts.Keep(key, value);
             }
         }
     }

@@ -69,7 +69,10 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         where procedure = $1:text and period = $2:text and unit_path >= $3:text and unit_path < $4:text
             and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')
         """
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
 
     // the latest row counts; a replaced row is left out, whether or not its replacement counts
     private static readonly Statement ReadSaid = new(

@@ -33,6 +33,8 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         "select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in (select person from member_rows where id > $1:long) order by person, id"
     );
 
+    private static readonly PageCache<MemberBookCache, long> CountOfPage = new();
+
     private readonly SemaphoreSlim reading = new(1);
     private volatile Known? known;
     private volatile RowCount? counted;
@@ -40,7 +42,7 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
     /// <summary>Returns the current register. The first call takes a second for a province.</summary>
     public async Task<MemberBook> CurrentAsync(CancellationToken cancel = default)
     {
-        var rows = await CountAsync(cancel);
+        var rows = await CountOfPage.GetAsync(this, () => CountAsync(cancel));
         if (known is { } now && now.Rows >= rows)
             return now.Book;
         await reading.WaitAsync(cancel);

@@ -60,9 +60,20 @@ public sealed class ProvinceSums(
         return isKept ? KeepAsync(nameof(OfPastAsync), (current, clock.Today), LifetimeOfPast, count) : count();
     }
 
+    /// <summary>The province's sum of earlier months if it is at hand, for a commune to take its part from. It counts nothing.</summary>
+    public T? PastOfProvince<T>()
+        where T : class
+    {
+        var kept = cache.Get<Kept<T>>(PlaceOf<T>(nameof(OfPastAsync)));
+        var isReady = kept is { Sum.IsValueCreated: true } && kept.Sum.Value.IsCompletedSuccessfully;
+        return isReady && kept!.Stamp.Equals((referenceData.Current, clock.Today)) ? kept.Sum.Value.Result : null;
+    }
+
+    private static object PlaceOf<T>(object key) => (typeof(T), key);
+
     private async Task<T> KeepAsync<T>(object key, object stamp, TimeSpan lifetime, Func<Task<T>> count)
     {
-        var place = (typeof(T), key);
+        var place = PlaceOf<T>(key);
         var own = new Kept<T>(stamp, new(count), time.GetTimestamp());
         Kept<T> shared;
         lock (gate)
@@ -102,7 +113,7 @@ public sealed class ProvinceSums(
         unit == referenceData.Current.Directory.Root ? GetAsync(key, count) : count();
 
     /// <summary>Drops a cached sum, for an act whose result must show at once.</summary>
-    public void Forget<T>(object key) => cache.Remove((typeof(T), key));
+    public void Forget<T>(object key) => cache.Remove(PlaceOf<T>(key));
 
     private sealed record Kept<T>(object Stamp, Lazy<Task<T>> Sum, long Since)
     {

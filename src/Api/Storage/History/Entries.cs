@@ -15,7 +15,9 @@ internal static class Entries
 
     /// <summary>A row that begins with <see cref="Columns"/>.</summary>
     public static CaseEntry Read(Row row) =>
-        WithEvents(row, row.DecryptedBytesOrNull(7) is { } payload ? RecentEvents.Of(payload) : []);
+        WithEvents(row, row.DecryptedBytesOrNull(7) is { } payload ? EventsOf(payload) : []);
+
+    public static ImmutableArray<CaseEvent> EventsOf(byte[] payload) => RecentEvents.Of(payload);
 
     public static CaseEntry WithEvents(Row row, ImmutableArray<CaseEvent> events) =>
         new(

@@ -12,6 +12,14 @@ internal static class StepStatements
         $"select {StoredCases.Of("cases")}, version, unit_path, head, (select version from register_version where id = 1) from {CaseRows.ForSystem} where id = $1:case"
     );
 
+    /// <summary>The columns of <see cref="ReadCase"/>, and then the id.</summary>
+    public static readonly ManyStatement ReadCases = new(
+        $"select {StoredCases.Of("cases")}, version, unit_path, head, (select version from register_version where id = 1), id from {CaseRows.ForSystem} where id in ($keys:case)"
+    )
+    {
+        KeepsPlan = true,
+    };
+
     public static readonly Statement ReadRegisterVersion = new("select version from register_version where id = 1");
 
     public static readonly Statement ReadIdempotency = new(
@@ -38,7 +46,10 @@ internal static class StepStatements
 
     public static readonly ManyStatement ReadHistories = new(
         "select record, valid_from, valid_to, recorded_at, cause, person from member_rows where person in ($keys:int) order by id"
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
 
     public static readonly ManyStatement ReadAccounts = new(
         "select distinct person from accounts where person in ($keys:int) and enabled"
@@ -318,7 +329,10 @@ internal static class StepStatements
         and not exists (select 1 from records n where n.person = r.person and n.kind = $1 and n.replaces = r.id)
         order by r.person, r.valid_from, r.id
         """
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
 
     public static readonly Statement ReadRecordsOfPerson = new(
         $"select r.id, r.valid_from, r.valid_to, r.data, r.state from records r where r.person = $1 {Noted.Replace("{0}", "person", StringComparison.Ordinal)}",

@@ -24,12 +24,18 @@ internal static class StoredCases
 
     private static readonly ManyStatement ReadStates = new(
         $"select id, {Of("cases")}, version from {CaseRows.ForSystem} where id in ($keys:case)"
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
 
     /// <summary>The id of the case is the last column.</summary>
     public static readonly ManyStatement ReadHistories = new(
         $"select {Entries.Columns}, case_id from case_events where case_id in ($keys:case) order by case_id, number"
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
     private static readonly ManyStatement ReadOutlines = new(
         $"select procedure, definition_version, number, organisation, subject_kind, subject_person, subject_name, class, status, outcome, opened_at, closed_at, version, id from {CaseRows.ForSystem} where id in ($keys:case)"
     );
@@ -50,7 +56,7 @@ internal static class StoredCases
     {
         var text = Packed.Open(packed);
         return text[0] == (byte)'['
-            ? new CaseEntry(1, default, null, "", null, null, default, CaseJson.ReadEvents(text)).ApplyTo(null)
+            ? new CaseEntry(1, default, null, "", null, null, default, Entries.EventsOf(packed)).ApplyTo(null)
             : CaseJson.ReadState(text);
     }
 

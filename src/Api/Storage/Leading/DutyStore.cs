@@ -32,7 +32,10 @@ public sealed class DutyStore(IDatabase database)
         where procedure = $1:text and period = $2:text and unit_path >= $3:text and unit_path < $4:text
             and outcome in ('{PeriodEnds.NoEntry}', '{PeriodEnds.NotHeld}', '{ClosingReasons.Lapsed}')
         """
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
 
     // "status <> 'running'" lets the database use the index of the cases that do not run.
     private static readonly RareRows BulkLapses = new(

@@ -47,6 +47,21 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
         )
     );
 
+    // PostgreSQL underrates the cases of a unit, and would always start with them. Here it can only start with the late deadlines.
+    // It takes a range with two ends for a narrow one.
+    private static readonly Statement FromFewLate = new(
+        Select($"{IsLate} and d.due > '-infinity' and d.unit_path >= $2:text and d.unit_path < $3:text")
+    )
+    {
+        KeepsPlan = true,
+    };
+    private static readonly Statement FindManyLate = new(
+        $"select 1 from deadlines d where {IsLate} order by d.due limit 1 offset {RareRows.Many}"
+    )
+    {
+        KeepsPlan = true,
+    };
+
     private static readonly Statement ReadUrged = new(
         Select(
             $"{IsLate} and (d.case_id, d.deadline) in (select case_id, deadline from urged_work where person = $2:int and day = $3:day)"
@@ -60,7 +75,8 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
     /// <summary>What is late in the cases of a unit and below it, the oldest first.</summary>
     public async Task<List<LateItem>> WithinAsync(string path, DateOnly today, CancellationToken cancel = default)
     {
-        var read = await LateWithin.StatementAsync(database, path, today);
+        var areFew = database is PostgresStore && !await database.AnyAsync(FindManyLate.With(today), cancel);
+        var read = areFew ? FromFewLate : await LateWithin.StatementAsync(database, path, today);
         return await ReadAsync(read.With(today, path, SubCaseStore.EndOf(path)), today, cancel);
     }
 

@@ -52,9 +52,24 @@ public sealed record FoundMember(MemberRecord Record, ImmutableArray<MemberRow> 
 /// <summary>Reads the register's people, within the reader's units.</summary>
 public sealed class MemberStore
 {
+    private static readonly PageCache<(PersonId Person, Instant KnownAt), string> NamesThen = new();
+
+    private static readonly ManyStatement ReadNamesThen = new(
+        """
+        select p.id, p.name,
+            (select r.record from member_rows r where r.person = p.id and r.recorded_at <= $1:long order by r.id + 0 desc limit 1)
+        from persons p where p.id in ($keys:int)
+        """
+    )
+    {
+        KeepsPlan = true,
+    };
     private static readonly ManyStatement ReadNames = new(
         "select id, name, unit_path from persons where id in ($keys:int)"
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
 
     private static readonly Statement CountByCell = new(
         $"select cell, sum(case when state = '{MemberStates.Official}' then 1 else 0 end), sum(case when state = '{MemberStates.Probationary}' then 1 else 0 end) from persons where state in ('{MemberStates.Official}', '{MemberStates.Probationary}') group by cell"
@@ -407,23 +422,23 @@ public sealed class MemberStore
     {
         if (people.Count == 0)
             return ImmutableDictionary<PersonId, string>.Empty;
-        var names = await NamesWhereAsync(people, _ => true, cancel);
         if (knownAt is not { } then)
-            return names;
-        await using var db = database.Open();
-        var rows = await db
-            .MemberRows.Where(row => people.Contains(row.Person))
-            .OrderBy(row => row.Id)
-            .Select(row => new
-            {
-                row.Person,
-                row.RecordedAt,
-                row.Record,
-            })
-            .ToListAsync(cancel);
-        foreach (var row in rows.Where(row => row.RecordedAt <= then))
-            names[row.Person] = MemberJson.Read(db.Cipher.Decrypt(row.Record)).Name;
+            return await NamesWhereAsync(people, _ => true, cancel);
+        var names = new Dictionary<PersonId, string>();
+        foreach (var person in people)
+            if (NamesThen.Find((person, then)) is { } cached)
+                names[person] = cached;
+        Query[] queries = [.. ReadNamesThen.Of(people.Except(names.Keys), Add, then)];
+        if (queries.Length > 0)
+            await database.ReadAsync(cancel, queries);
         return names;
+
+        void Add(Row row)
+        {
+            var name = row.IsNull(2) ? row.Text(1) : MemberJson.Read(row.DecryptedText(2)).Name;
+            names[row.Person(0)] = name;
+            NamesThen.Put((row.Person(0), then), name);
+        }
     }
 
     /// <summary>Returns the names of those of these people whom the reader may look up.</summary>

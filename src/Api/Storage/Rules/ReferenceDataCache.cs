@@ -17,8 +17,9 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     public ReferenceData Current =>
         current ?? throw new InvalidOperationException("The register is read when the host has prepared its storage.");
 
-    /// <summary>Reads the version row, and reloads the data if the version has changed.</summary>
-    public Task<ReferenceData> RefreshAsync(CancellationToken cancel = default) => RefreshAsync([], cancel);
+    /// <summary>Reads the version row, and reloads the data if the version has changed. A page has done so with its account.</summary>
+    public Task<ReferenceData> RefreshAsync(CancellationToken cancel = default) =>
+        PageReads.AreCached ? Task.FromResult(Current) : RefreshAsync([], cancel);
 
     /// <summary>Refreshes the data and reads an account and its session. Every request needs all three, so they share one round trip.</summary>
     public async Task<(ReferenceData Register, Account? Account, Session? Session)> RefreshWithAccountAsync(

@@ -72,15 +72,14 @@ internal sealed class CaseBlocks(
     {
         if (await sent.HasArrivedAsync(session))
             return sent.Results;
-        var cases = new (CaseState? State, string UnitPath, byte[] Head)[commands.Count];
+        var stored = new Dictionary<CaseId, (CaseState? State, string UnitPath, byte[] Head)>();
         long version = 0;
-        await session.ReadAsync([
-            .. commands.Select((command, at) => new Query(StepStatements.ReadCase.With(command.Case), row =>
-                    {
-                        cases[at] = (StoredCases.StateOf(row, 0), row.Text(2), row.Bytes(3));
-                        version = row.Long(4);
-                    })),
-        ]);
+        await session.ReadAsync([.. StepStatements.ReadCases.Of(commands.Select(command => command.Case), row =>
+            {
+                stored[row.Case(5)] = (StoredCases.StateOf(row, 0), row.Text(2), row.Bytes(3));
+                version = row.Long(4);
+            })]);
+        var cases = commands.Select(command => stored.GetValueOrDefault(command.Case)).ToArray();
         var current = await referenceData.AtAsync(version, session.ReadAsync);
         var now = clock.Now;
         var known = new Dictionary<FactKey, object?>();
@@ -152,7 +151,7 @@ internal sealed class CaseBlocks(
             if (
                 unwritten is not null
                 && (
-                    EffectRows.ChangesTree(accepted.Events)
+                    StepPlanner.ReachesFurther(accepted)
                     || !joined.IsEmpty
                     || !StepRows.Identities(accepted, definition, settings.SubjectKey).IsEmpty
                 )

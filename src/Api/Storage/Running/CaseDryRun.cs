@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Running;
 public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>Below this number of rows, one thread is faster than several.</summary>
-    private const int Few = 30;
+    private const int Few = 60;
 
     /// <summary>Returns why a command would be refused now, or null. A page calls this before it asks for confirmation.</summary>
     public async Task<Refusal?> RefusalOfAsync(CaseState @case, Command command, CancellationToken cancel = default) =>
@@ -42,7 +42,8 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         CancellationToken cancel = default
     )
     {
-        var (facts, now) = (current.Facts(), clock.Now);
+        var facts = PageFacts.AddTo(current.Facts());
+        var now = clock.Now;
         Task ReadAsync(Query[] queries) => database.ReadAsync(cancel, queries);
         return await Deciding.DecideAsync(
             @case,
@@ -233,7 +234,10 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
                     others.Select(at => AskerOf(rows[at].Case))
                 );
                 foreach (var (key, value) in known.Where(fact => !asked.Contains(fact.Key)))
+                {
                     facts.Add(key, value);
+                    PageFacts.Keep(key, value);
+                }
             }
             if (others.Length >= Few)
                 others.AsParallel().ForAll(at => results[at] = rows[at].Evaluate(facts));
@@ -333,6 +337,18 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         ).Row;
     }
 
+    /// <summary>Reads at once the facts that a page's calls of <see cref="CompetenceOfPaperAsync"/> will need.</summary>
+    public Task ReadAheadForPapersAsync(IEnumerable<(CaseState Case, DateOnly On)> papers)
+    {
+        var current = referenceData.Current;
+        return EvaluateManyAsync(current, [.. papers.Select(paper => RequestOf(paper.Case, paper.On))], default);
+
+        OfferRequest RequestOf(CaseState @case, DateOnly on) =>
+            new(@case, Actor.Clock, new AskedAt(@case.DefinitionVersion, Step: "", Confirms: false), facts =>
+                OfferWork.LookAtCompetence(@case, VersionOf(@case, current), facts, on, clock.Now)
+            );
+    }
+
     /// <summary>What the first form of a procedure would offer.</summary>
     public async Task<Offer?> OfferAtStartAsync(
         string procedure,
@@ -373,7 +389,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         List<FactKey>? asked = null
     )
     {
-        var facts = known ?? current.Facts();
+        var facts = known ?? PageFacts.AddTo(current.Facts());
         FactLoader? loader = null;
         while (true)
         {

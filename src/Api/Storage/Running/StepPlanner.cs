@@ -163,6 +163,10 @@ internal sealed class StepPlanner(
         );
     }
 
+    /// <summary>Checks for effects beyond the step's own case that only this planner writes.</summary>
+    public static bool ReachesFurther(Accepted accepted) =>
+        MustRunAlone(accepted) || accepted.Events.Only<PapersHandedOver>().Any();
+
     /// <summary>Checks whether the step changes the tree or takes the number of a new case.</summary>
     private static bool MustRunAlone(Accepted accepted) =>
         EffectRows.ChangesTree(accepted.Events) || accepted.Events.Only<OtherOpened>().Any();

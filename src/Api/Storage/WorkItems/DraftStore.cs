@@ -42,17 +42,33 @@ public sealed class DraftStore(IDatabase database, TimeProvider time)
     private static readonly Statement ReadAt = new(
         "select at from drafts where case_id = $1:case and item = $2:int and person = $3:int"
     );
-
-    public async Task<Draft?> FindAsync(CaseId @case, int item, PersonId person, CancellationToken cancel = default)
+    private static readonly ManyStatement ReadOfCases = new(
+        "select data, version, at, case_id, item from drafts where case_id in ($keys:case) and person = $1:int"
+    )
     {
-        Draft? draft = null;
-        await database.ReadAsync(cancel, new Query(Read.With(@case, item, person), row =>
-            {
-                using var data = JsonDocument.Parse(row.DecryptedText(0));
-                draft = new(data.RootElement.Clone(), row.Int(1), row.Instant(2));
-            }));
-        return draft;
+        KeepsPlan = true,
+    };
+
+    private static readonly PageCache<(CaseId Case, int Item, PersonId Person), Draft?> Cached = new();
+
+    public Task<Draft?> FindAsync(CaseId @case, int item, PersonId person, CancellationToken cancel = default) =>
+        Cached.GetAsync((@case, item, person), () =>
+            database.OneAsync(Read.With(@case, item, person), DraftOf, cancel)
+        );
+
+    internal async Task ReadAheadAsync(IReadOnlyCollection<WorkItemKey> items, PersonId person)
+    {
+        var saved = new Dictionary<WorkItemKey, Draft>();
+        var cases = items.Select(item => item.Case);
+        await database.ReadAsync(
+            default,
+            [.. ReadOfCases.Of(cases, row => saved[new(row.Case(3), row.Int(4))] = DraftOf(row), person)]
+        );
+        foreach (var key in items)
+            Cached.Put((key.Case, key.Item, person), saved.GetValueOrDefault(key));
     }
+
+    private static Draft DraftOf(Row row) => new(JsonElement.Parse(row.DecryptedText(0)), row.Int(1), row.Instant(2));
 
     /// <summary>Which of these work items the person has typed into without sending it, and when last. One round trip, for a page of an inbox.</summary>
     public async Task<IReadOnlyDictionary<(CaseId Case, int Item), Instant>> SavedAtAsync(
@@ -90,7 +106,8 @@ public sealed class DraftStore(IDatabase database, TimeProvider time)
             0 => Add.With(@case, item, person, stored, now),
             { } seen => Replace.With(@case, item, person, stored, now, seen),
         };
-        var touched = await database.WriteAsync([call], cancel);
+        Cached.Remove((@case, item, person));
+        var touched = await PageReads.KeepCachingAsync(() => database.WriteAsync([call], cancel));
         return touched[0] == 0 ? null
             : version is { } before ? new Draft(data, before + 1, now)
             : await FindAsync(@case, item, person, cancel);

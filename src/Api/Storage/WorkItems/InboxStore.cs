@@ -25,7 +25,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
 
     private static readonly string Kept = KeptBy("a");
     private static readonly string KeptDone = $"""
-        ($2 = '' or (($2 not like '{OpenOnly}%' or w.{ByClass.Open})
+        ({OwnWorkStatement.NothingLost} or (($2 not like '{OpenOnly}%' or w.{ByClass.Open})
         and not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and not {Kept})))
         """;
 
@@ -34,30 +34,34 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
 
     // Work that waits for others: the open items of cases in which the person has done something, except the person's own. Secret items are
     // included only if the person knows of them.
-    private static readonly string WaitingRows = $"""
-        from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id
-        where w.state = 'open' and w.case_id in (select w.case_id from work_items w where w.done_by = $1 and {KeptDone})
+    private static readonly string WaitsForOthers = $"""
+        w.state = 'open' and w.case_id in (select w.case_id from work_items w where w.done_by = $1 and {KeptDone})
         and not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and a.box in ('mine', 'queue'))
         and (w.{ByClass.Open} or exists (select 1 from work_item_assignees a join work_items s on s.case_id = a.case_id and s.item = a.item where a.case_id = w.case_id and a.person = $1 and {Kept} and s.{ByClass.NeedToKnow}))
         """;
 
-    private static readonly Statement Counts = new(
-        $"select a.box, a.returned, count(*) from work_item_assignees a where a.person = $1 and a.box in ('mine', 'queue') and {Kept} group by a.box, a.returned",
-        Int,
-        Str
+    private static readonly OwnWorkStatement Counts = new(
+        $"select a.box, a.returned, count(*) from work_item_assignees a where a.person = $1 and a.box in ('mine', 'queue') and {Kept} group by a.box, a.returned"
     );
-    private static readonly Statement CountWaiting = new($"select count(*) {WaitingRows}", Int, Str);
-    private static readonly Statement CountDone = new(
-        $"select count(*) from work_items w where w.done_by = $1 and {KeptDone}",
-        Int,
-        Str
+    private static readonly OwnWorkStatement CountWaiting = new(
+        $"select count(*) from work_items w where {WaitsForOthers}"
+    );
+    private static readonly OwnWorkStatement CountDone = new(
+        $"select count(*) from work_items w where w.done_by = $1 and {KeptDone}"
     );
 
-    private static readonly Statement Mine = Assigned("a.box = 'mine'");
-    private static readonly Statement Queue = Assigned("a.box = 'queue'");
-    private static readonly Statement MineAndQueue = Assigned("a.box in ('mine', 'queue')");
-    private static readonly Statement Returned = Assigned("a.box in ('mine', 'queue') and a.returned");
-    private static readonly Statement Waiting = new($"select {Columns}, null, null, null {WaitingRows}", Int, Str);
+    private static readonly OwnWorkStatement Mine = Assigned("a.box = 'mine'");
+    private static readonly OwnWorkStatement Queue = Assigned("a.box = 'queue'");
+    private static readonly OwnWorkStatement MineAndQueue = Assigned("a.box in ('mine', 'queue')");
+    private static readonly OwnWorkStatement OnSheets = Assigned(
+        "a.box in ('mine', 'queue') and w.state = 'open' and w.sheet_group >= $3 and w.sheet_group < $4",
+        Str,
+        Str
+    );
+    private static readonly OwnWorkStatement Returned = Assigned("a.box in ('mine', 'queue') and a.returned");
+    private static readonly OwnWorkStatement Waiting = new(
+        $"select {Columns}, null, null, null from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id where {WaitsForOthers}"
+    );
     private static readonly Statement Done = new(
         $"""
         select {Columns}, null, null, null from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id
@@ -71,10 +75,8 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
         [Int, Str, Int, Long, Case, Int, .. Enumerable.Repeat(Str, Words)]
     );
 
-    private static readonly Statement OnSheet = new(
+    private static readonly OwnWorkStatement OnSheet = new(
         $"select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.sheet_group = $3 and w.state = 'open' and a.person = $1 and a.box in ('mine', 'queue') and {Kept} limit 1",
-        Int,
-        Str,
         Str
     );
 
@@ -114,11 +116,24 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     public Task<InboxListing> ReadAsync(ReadScope scope, InboxBox box, CancellationToken cancel = default) =>
         box == InboxBox.Done
             ? DoneAsync(scope, size: 200, cancel: cancel)
-            : ReadAsync(scope, OpenIn(box).With(scope.Person, LostBy(scope)), int.MaxValue, cancel);
+            : ReadAsync(scope, OpenIn(box).With(scope), int.MaxValue, cancel);
 
     /// <summary>Returns everything that the person can act on, unordered: their own work and the queue of their posts.</summary>
     public Task<InboxListing> MineAndQueueAsync(ReadScope scope) =>
-        ReadAsync(scope, MineAndQueue.With(scope.Person, LostBy(scope)), int.MaxValue, CancellationToken.None);
+        ReadAsync(scope, MineAndQueue.With(scope), int.MaxValue, CancellationToken.None);
+
+    /// <summary>Returns the person's open work on an organisation's sheets of one name, in any campaign and on any day.</summary>
+    public async Task<ImmutableArray<InboxEntry>> OnSheetsAsync(
+        ReadScope scope,
+        string sheet,
+        OrganisationId organisation
+    )
+    {
+        var first = new SheetKey(sheet, organisation, On: null).ToString();
+        // "/" sorts directly after ".", so it ends the range
+        var rows = await database.ListAsync(OnSheets.With(scope, first, $"{first}/"), Read);
+        return await WithLimitsAsync([.. rows], default);
+    }
 
     /// <summary>Returns the person's done work, the latest first.</summary>
     /// <param name="words">parts of number or name</param>
@@ -163,24 +178,35 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
 
     private async Task<InboxListing> ReadAsync(ReadScope scope, Call call, int size, CancellationToken cancel)
     {
-        var (mine, queue, returned, waiting, done) = (0, 0, 0, 0, 0);
+        var counts = new InboxCounts(0, 0, 0, 0, 0);
         var rows = ImmutableArray.CreateBuilder<InboxEntry>();
-        await database.ReadAsync(cancel, new Query(Counts.With(scope.Person, LostBy(scope)), row =>
-            {
-                var count = row.Int(2);
-                if (row.Text(0) == "mine")
-                    mine += count;
-                else
-                    queue += count;
-                if (row.Flag(1))
-                    returned += count;
-            }), new Query(CountWaiting.With(scope.Person, LostBy(scope)), row => waiting = row.Int(0)), new Query(CountDone.With(scope.Person, LostBy(scope)), row => done = row.Int(0)), new Query(call, row => rows.Add(Read(row))));
+        await database.ReadAsync(
+            cancel,
+            new Query(Counts.With(scope), row => counts = WithBox(counts, row)),
+            new Query(CountWaiting.With(scope), row => counts = counts with { Waiting = row.Int(0) }),
+            new Query(CountDone.With(scope), row => counts = counts with { Done = row.Int(0) }),
+            new Query(call, row => rows.Add(Read(row)))
+        );
         var next =
             rows.Count > size && rows[size - 1] is { DoneAt: { } at } last
                 ? Cursor.Write(at.Milliseconds, last.Case, last.WorkItem)
                 : null;
         var entries = await WithLimitsAsync([.. rows.Take(size)], cancel);
-        return new(entries, new(mine, queue, waiting, returned, done), next);
+        return new(entries, counts, next);
+    }
+
+    /// <summary>Adds a row of <see cref="Counts"/>.</summary>
+    private static InboxCounts WithBox(InboxCounts counts, Row row)
+    {
+        var items = row.Int(2);
+        var areMine = row.Text(0) == "mine";
+        var areReturned = row.Flag(1);
+        return counts with
+        {
+            Mine = counts.Mine + (areMine ? items : 0),
+            Queue = counts.Queue + (areMine ? 0 : items),
+            Returned = counts.Returned + (areReturned ? items : 0),
+        };
     }
 
     private async Task<ImmutableArray<InboxEntry>> WithLimitsAsync(InboxEntry[] entries, CancellationToken cancel)
@@ -200,17 +226,13 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
 
     /// <summary>Checks whether the person has work waiting on a shared sheet.</summary>
     public async Task<bool> HasAsync(ReadScope scope, SheetKey sheet, CancellationToken cancel = default) =>
-        await database.AnyAsync(OnSheet.With(scope.Person, LostBy(scope), sheet.ToString()), cancel);
+        await database.AnyAsync(OnSheet.With(scope, sheet.ToString()), cancel);
 
     /// <summary>Returns the subject's name of a case in which the person has or had work.</summary>
     public async Task<string?> SubjectNameAsync(ReadScope scope, CaseId @case, CancellationToken cancel = default) =>
         scope.IsOpenOnly
             ? null
             : await database.OneAsync(SubjectName.With(@case, scope.Person), row => row.DecryptedText(0), cancel);
-
-    /// <summary>What a campaign is called; null where only a circle may know of it.</summary>
-    public async Task<string?> CampaignNameAsync(CaseId launching, CancellationToken cancel = default) =>
-        (await CampaignNamesAsync([launching], cancel)).GetValueOrDefault(launching);
 
     /// <summary>Returns the names of several campaigns, except need-to-know ones.</summary>
     public async Task<IReadOnlyDictionary<CaseId, string>> CampaignNamesAsync(
@@ -318,7 +340,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     /// <param name="assignee">the alias of the table</param>
     internal static string KeptBy(string assignee) =>
         $"""
-            ($2 = '' or (
+            ({OwnWorkStatement.NothingLost} or (
                 ({assignee}.how = '{WorkItemAssigneeRow.ByName}' or $2 not like '%|' || {assignee}.role || '@' || {assignee}.organisation || '|%')
                 and ($2 not like '{OpenOnly}%' or exists (
                     select 1 from work_items k where k.case_id = {assignee}.case_id and k.item = {assignee}.item and k.{ByClass.Open}))))
@@ -332,7 +354,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
             """
         );
 
-    private static Statement OpenIn(InboxBox box) =>
+    private static OwnWorkStatement OpenIn(InboxBox box) =>
         box switch
         {
             InboxBox.Queue => Queue,
@@ -341,14 +363,13 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
             _ => Mine,
         };
 
-    private static Statement Assigned(string which) =>
+    private static OwnWorkStatement Assigned(string which, params Column[] others) =>
         new(
             $"""
             select {Columns}, a.role, a.how, {DraftAt} from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id
             where a.person = $1 and {which} and {Kept}
             """,
-            Int,
-            Str
+            others
         );
 
     private static InboxEntry Read(Row row) =>

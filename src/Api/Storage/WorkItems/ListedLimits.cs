@@ -24,7 +24,10 @@ internal sealed class ListedLimits
         select case_id, "of", due, statutory, is_span, work_item from deadlines
         where case_id in ($keys:case) and (is_span or is_reminder)
         """
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
 
     private readonly ReferenceData referenceData;
     private readonly ILookup<CaseId, Timer> timers;

@@ -47,7 +47,8 @@ public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
             0 => Add.With(person, sheet.ToString(), stored, now),
             { } version => Replace.With(person, sheet.ToString(), stored, now, version),
         };
-        return (await database.WriteAsync([call], cancel))[0] == 0 ? null
+        var touched = await PageReads.KeepCachingAsync(() => database.WriteAsync([call], cancel));
+        return touched[0] == 0 ? null
             : seen is { } before ? new Draft(typed, before + 1, now)
             : await FindAsync(person, sheet, cancel);
     }

@@ -33,7 +33,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     /// <summary>Below this number of states, one thread reads faster than several.</summary>
     private const int Few = 60;
 
-    private static readonly Statement Rows = new(
+    private static readonly OwnWorkStatement Rows = new(
         $"""
         select w.item, {StoredCases.Of("c")}, d.data, d.version, d.at,
         (select max(s.class) from work_item_assignees b join work_items s on s.case_id = b.case_id and s.item = b.item where b.case_id = w.case_id and b.person = $1 and {InboxStore.KeptBy(
@@ -45,27 +45,27 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
             "a"
         )}
         """,
-        Int,
-        Str,
         Str
     );
 
     // a person may know of work that they had on a sheet
-    private static readonly Statement Gone = new(
+    private static readonly ManyStatement Gone = new(
         $"""
         select w.step, w.version, w.state, w.done_by, w.opened_at, case when w.state = 'open' then {StoredCases.Of(
             "c"
-        )} end, c.procedure, c.definition_version, c.number, c.organisation, c.subject_kind, c.subject_person, c.subject_name
+        )} end, c.procedure, c.definition_version, c.number, c.organisation, c.subject_kind, c.subject_person, c.subject_name, w.case_id, w.item
         from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id
-        where w.case_id = $3 and w.item = $4 and w.{ByClass.Open} and exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and a.box = 'past' and {InboxStore.KeptBy(
+        where w.case_id in ($keys) and w.{ByClass.Open} and exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and a.box = 'past' and {InboxStore.KeptBy(
             "a"
         )})
         """,
-        Int,
-        Str,
         Case,
-        Int
-    );
+        Int,
+        Str
+    )
+    {
+        KeepsPlan = true,
+    };
 
     // only the name of another holder is shown; both people see the sheet
     private static readonly Statement Typists = new(
@@ -74,7 +74,10 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         join sheet_drafts d on d.person = a.person and d.sheet_group = w.sheet_group join persons p on p.id = d.person
         where w.sheet_group = $2:text and w.state = 'open' and a.person <> $1:int and d.at >= $3:long order by d.at desc limit 3
         """
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
 
     private static readonly Statement Progress = new(
         $"""
@@ -82,7 +85,10 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         from sub_cases s join work_items w on w.case_id = s.case_id
         where s.parent = $1:case and s.unit_path >= $2:text and s.unit_path < $3:text and w.sheet_group like $4:text and w.{ByClass.Open} group by w.sheet_group
         """
-    );
+    )
+    {
+        KeepsPlan = true,
+    };
 
     // matches a sheet and the sheets of the days to which its rows were postponed
     private const string OnAnyDay = "w.sheet_group >= $1:text and w.sheet_group < $2:text";
@@ -115,9 +121,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     )
     {
         var found = new List<(int Item, byte[] State, Draft? Draft, bool Knows)>();
-        await database.ReadAsync(
-            cancel,
-            new Query(Rows.With(scope.Person, InboxStore.LostBy(scope), sheet.ToString()), row =>
+        await database.ReadAsync(cancel, new Query(Rows.With(scope, sheet.ToString()), row =>
             {
                 if (only?.Invoke(row.Case(6), row.Int(0)) != false)
                     found.Add(
@@ -134,8 +138,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
                             ((Confidentiality)row.Int(5)).IsNeedToKnow()
                         )
                     );
-            })
-        );
+            }));
         var book = referenceData.Current.Definitions;
         return found.Count <= Few ? [.. found.Select(Open)] : [.. found.AsParallel().Select(Open)];
 
@@ -158,60 +161,54 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         var found = new List<SheetGone>(items.Count);
         if (items.Count == 0)
             return found;
-        await database.ReadAsync(
-            cancel,
-            [
-                .. items.Select(item => new Query(
-                    Gone.With(scope.Person, InboxStore.LostBy(scope), item.Case, item.Item),
-                    row =>
-                    {
-                        var (opened, kind, organisation) = (row.Instant(4), row.Text(10), row.Organisation(9));
-                        var state = StoredCases.StateOf(row, 5)
-                            ?? new CaseState
-                            {
-                                Id = item.Case,
-                                Procedure = row.Text(6),
-                                DefinitionVersion = row.Text(7),
-                                Number = row.Text(8),
-                                Organisation = organisation,
-                                OpenedAt = opened,
-                                EventDate = opened.Day,
-                                Subject = new Subject(
-                                    kind,
-                                    row.RevealedPersonOrNull(11),
-                                    kind == Subject.OrganisationKind ? organisation : null,
-                                    row.DecryptedText(12)
-                                ),
-                            };
-                        var work = state.WorkItems.GetValueOrDefault(item.Item)
-                            ?? new WorkItem
-                            {
-                                Id = item.Item,
-                                Step = row.Text(0),
-                                Token = 0,
-                                Version = row.Int(1),
-                                Assignees = [],
-                                OpenedAt = opened,
-                                OpenedOn = opened.Day,
-                            };
-                        found.Add(
-                            new(
-                                state,
-                                work,
-                                row.Text(2) switch
-                                {
-                                    "open" => null,
-                                    "done" => true,
-                                    _ => false,
-                                },
-                                row.PersonOrNull(3)
-                            )
-                        );
-                    }
-                )),
-            ]
-        );
+        var wanted = items.ToHashSet();
+        var cases = items.Select(item => item.Case);
+        await database.ReadAsync(cancel, [.. Gone.Of(cases, AddIfWanted, scope.Person, InboxStore.LostBy(scope))]);
         return found;
+
+        void AddIfWanted(Row row)
+        {
+            if (wanted.Contains((row.Case(13), row.Int(14))))
+                found.Add(GoneOf(row));
+        }
+    }
+
+    private static SheetGone GoneOf(Row row)
+    {
+        var opened = row.Instant(4);
+        var organisation = row.Organisation(9);
+        var kind = row.Text(10);
+        var item = row.Int(14);
+        var state = StoredCases.StateOf(row, 5)
+            ?? new CaseState
+            {
+                Id = row.Case(13),
+                Procedure = row.Text(6),
+                DefinitionVersion = row.Text(7),
+                Number = row.Text(8),
+                Organisation = organisation,
+                OpenedAt = opened,
+                EventDate = opened.Day,
+                Subject = new Subject(
+                    kind,
+                    row.RevealedPersonOrNull(11),
+                    kind == Subject.OrganisationKind ? organisation : null,
+                    row.DecryptedText(12)
+                ),
+            };
+        var work = state.WorkItems.GetValueOrDefault(item)
+            ?? new WorkItem
+            {
+                Id = item,
+                Step = row.Text(0),
+                Token = 0,
+                Version = row.Int(1),
+                Assignees = [],
+                OpenedAt = opened,
+                OpenedOn = opened.Day,
+            };
+        bool? isDone = row.Text(2) == "open" ? null : row.Text(2) == "done";
+        return new(state, work, isDone, row.PersonOrNull(3));
     }
 
     /// <summary>

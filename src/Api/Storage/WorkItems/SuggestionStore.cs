@@ -56,11 +56,11 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     private const string Columns =
         "s.id, s.procedure, s.person, s.place, s.organisation, s.role, s.vi, s.en, s.occasion, s.data, s.since";
 
-    // a retired procedure suggests nothing
+    // A retired procedure suggests nothing. With "is true", PostgreSQL reads the procedures once, and not for each row.
     private const string Waits = """
         s.dismissed_at is null
         and not exists (select 1 from openings o where o.procedure = s.procedure and o.subject_key = s.subject_key)
-        and exists (select 1 from definitions d where d.procedure = s.procedure and d.published)
+        and (s.procedure in (select procedure from definitions where published)) is true
         """;
 
     // follows a list of hidden procedures, each between spaces

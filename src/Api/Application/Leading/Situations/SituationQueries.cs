@@ -40,16 +40,19 @@ public sealed class SituationQueries(
     /// <summary>For pages. The sums of a large province may be a minute old; the answers to urgings never are.</summary>
     internal async Task<Situation> ShownAsync(OrganisationId unit, ViewContext context)
     {
+        var thresholds = books.Thresholds;
+        var readingDuties = duties.ShownAsync(unit);
+        var readingCampaigns = units.CampaignsAsync(unit);
+        var readingUrged = UrgedWorkAsync(unit, context, thresholds);
         var top = await units.OverviewAsync(unit, context, allMonths: false);
-        var thresholds = top.Book.Thresholds;
-        var book = await duties.ShownAsync(unit);
-        var running = await units.CampaignsAsync(unit);
+        var book = await readingDuties;
+        var running = await readingCampaigns;
         return new()
         {
             Top = top,
             Duties = book,
             Unlaunched = await duties.UnlaunchedAsync(unit, book.Use, thresholds),
-            Urgings = new(await UrgedWorkAsync(unit, context, thresholds), context),
+            Urgings = new(await readingUrged, context),
             Campaigns = running,
             Campaign = await CampaignAsync(top, running, campaign =>
                 sums.ForLeadersOfAsync(unit, (campaign.Id, campaign.Step), () => campaigns.BelowAsync(unit, campaign))

@@ -5,6 +5,7 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Papers;
 using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
 using Procedures.Steps;
@@ -16,6 +17,7 @@ namespace Procedures.Api.Portal.WorkItems.Inbox;
 /// case. For the other rows, the page keeps the input and shows the errors. It always shows the current state of the cases, so reloading it
 /// or sending it twice does no harm.
 /// </summary>
+[ReadsOnce]
 public abstract class BulkCompletionPageBase : PortalPage
 {
     /// <summary>
@@ -122,9 +124,10 @@ public abstract class BulkCompletionPageBase : PortalPage
         }
         if (Sheet?.Sheet is { } drawn)
         {
+            var readingOthers = Typists.SayAsync(Viewer.Person, drawn, Language);
             if ((Kept = await Drafts.FindAsync(Viewer, drawn)) is { } draft)
                 Typed = SheetForm.OfDraft(Sheet, draft.Data).WithFilledBlanks();
-            Others = await Typists.SayAsync(Viewer.Person, drawn, Language);
+            Others = await readingOthers;
         }
         if (Sheet is null || IsPost)
             return;
@@ -294,7 +297,8 @@ public abstract class BulkCompletionPageBase : PortalPage
     private async Task<FormErrors> ErrorsOfSheetAsync(SheetForm typed)
     {
         var errors = Preview.OpenBlanks > 0 ? BlankFields.StillOpen(Preview.OpenBlanks, Language) : FormErrors.None;
-        if (Sheet!.Sheet is not null && await CountAsync(typed.Filled()) is { Refuses: true, IsOver: true } over)
+        var hasQuota = Sheet!.Rows.Any(row => row.Item?.Together?.Quota is not null);
+        if (hasQuota && await CountAsync(typed.Filled()) is { Refuses: true, IsOver: true } over)
         {
             foreach (var refusal in over.Groups.Select(group => group.Refusal).OfType<string>())
                 errors = errors.With("quota", refusal);

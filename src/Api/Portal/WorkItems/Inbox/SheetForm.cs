@@ -30,6 +30,11 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     private Dictionary<string, string>? passages;
     private FormCollection? shortened;
 
+    /// <summary>A sent row is asked for by the preview, by the warnings and by the write.</summary>
+    private readonly Dictionary<BulkCompletionRowView, CompleteRequest> completions = new(
+        ReferenceEqualityComparer.Instance
+    );
+
     /// <summary>Everything as it was typed.</summary>
     public IFormCollection Inputs => form;
 
@@ -106,7 +111,10 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
     public string? Of(string what, BulkLineView line) => Word(Name(what, line.Key));
 
     /// <summary>Builds the request that completes a row: the shared values, overridden by the row's own.</summary>
-    public CompleteRequest Completion(BulkLineView line, BulkCompletionRowView row)
+    public CompleteRequest Completion(BulkLineView line, BulkCompletionRowView row) =>
+        completions.GetValueOrDefault(row) ?? (completions[row] = ReadCompletion(line, row));
+
+    private CompleteRequest ReadCompletion(BulkLineView line, BulkCompletionRowView row)
     {
         var item = row.Item!;
         bool IsAsked(FieldView field) => item.Form.Fields.Any(same => same.Id == field.Id);

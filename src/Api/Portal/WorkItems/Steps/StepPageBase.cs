@@ -6,6 +6,7 @@ using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Sittings;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Portal.Sittings;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
@@ -17,6 +18,7 @@ namespace Procedures.Api.Portal.WorkItems.Steps;
 /// The base of the step page and its check-answers page. Every post saves the input as a draft and then redirects. Errors are computed from
 /// the draft when the page opens again. The check-answers page posts only the version of that draft, so exactly what was shown is done.
 /// </summary>
+[ReadsOnce]
 public abstract class StepPageBase : PortalPage
 {
     /// <summary>A value of <see cref="Checked"/>: only the rows of one list are checked.</summary>
@@ -179,12 +181,13 @@ public abstract class StepPageBase : PortalPage
         switch (act.Split(':'))
         {
             case ["send"]:
-                if (await WrongAsync(typed.Completion, typed.Dossier) is { } wrong)
+                var request = typed.Completion;
+                if (await WrongAsync(request, typed.Dossier) is { } wrong)
                     await SaveAsync(typed, $"{Here}?checked=send#{ErrorSummary.Id}", wrong);
                 else if (
                     NeedsCheck(typed.Outcome)
-                    || (await Acts.EndsAsync(Viewer, Key, typed.Completion, Language)).Count > 0
-                    || (await PreviewAsync(typed.Completion)).NeedsCheck
+                    || (await Acts.EndsAsync(Viewer, Key, request, Language)).Count > 0
+                    || (await PreviewAsync(request)).NeedsCheck
                 )
                     await KeepAsync(typed, Here + "/check?draft={draft}", isValid: true);
                 else
