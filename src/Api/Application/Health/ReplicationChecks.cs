@@ -26,8 +26,8 @@ internal sealed class ReplicationChecks(IDatabase database) : IChecks
     )
     {
         Remedy = new(
-            "Dữ liệu mới chỉ có trên một máy. Khởi động lại máy dự phòng; “patronictl list” cho biết máy nào đang thiếu.",
-            "New data is on one machine only. Bring the standby back; “patronictl list” shows which server is missing."
+            "Dữ liệu mới chỉ có trên một máy. Khởi động lại máy dự phòng; “patronictl -c /etc/patroni/config.yml list” cho biết máy nào đang thiếu.",
+            "New data is on one machine only. Bring the standby back; “patronictl -c /etc/patroni/config.yml list” shows which server is missing."
         ),
     };
 
@@ -41,8 +41,8 @@ internal sealed class ReplicationChecks(IDatabase database) : IChecks
     )
     {
         Remedy = new(
-            "Khởi động lại máy dự phòng. Nếu máy này vừa được nâng thành máy chính, hoặc cần làm việc ngay với một máy, chạy “alter system set synchronous_standby_names = ''” rồi “select pg_reload_conf()”. Nếu dùng Patroni thì không chạy hai lệnh đó, mà xem “patronictl list”.",
-            "Bring the standby back. If this server was just promoted, or must work alone for now, run “alter system set synchronous_standby_names = ''” and then “select pg_reload_conf()”. With Patroni, do not run these: read “patronictl list”."
+            "Khởi động lại máy dự phòng. Nếu máy này vừa được nâng thành máy chính, hoặc cần làm việc ngay với một máy, chạy “alter system set synchronous_standby_names = ''” rồi “select pg_reload_conf()”. Nếu dùng Patroni thì không chạy hai lệnh đó, mà xem “patronictl -c /etc/patroni/config.yml list”.",
+            "Bring the standby back. If this server was just promoted, or must work alone for now, run “alter system set synchronous_standby_names = ''” and then “select pg_reload_conf()”. With Patroni, do not run these: read “patronictl -c /etc/patroni/config.yml list”."
         ),
     };
 

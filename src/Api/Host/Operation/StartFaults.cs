@@ -103,7 +103,7 @@ internal static partial class StartFaults
 
     // the message of a server names the user or the database at most, never the password
     private static string? Postgres(Exception fault) =>
-        fault switch
+        (DatabaseFaults.ServerErrorIn(fault) ?? fault) switch
         {
             PostgresException
             {

@@ -23,6 +23,15 @@ public static class DatabaseFaults
                 // no server has answered, or none of several is the primary
                 or (NpgsqlException and not PostgresException);
 
+    /// <summary>Returns the error that PostgreSQL sent, if any. With several servers, Npgsql wraps it with the failures of the others.</summary>
+    public static PostgresException? ServerErrorIn(Exception exception) =>
+        exception is NpgsqlException { InnerException: AggregateException ofServers }
+            ? ofServers.InnerExceptions.OfType<PostgresException>().FirstOrDefault(error => !error.IsTransient)
+            : exception as PostgresException;
+
+    internal static bool IsMissingDatabase(Exception exception) =>
+        ServerErrorIn(exception)?.SqlState == PostgresErrorCodes.InvalidCatalogName;
+
     /// <summary>Whether reading a case failed because of what is stored, so that another try would fail too.</summary>
     internal static bool IsDamage(Exception exception) =>
         exception is not OperationCanceledException && !IsAway(exception);

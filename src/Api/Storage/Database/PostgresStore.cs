@@ -184,7 +184,7 @@ internal sealed class PostgresStore : IStore
         {
             return await source.OpenConnectionAsync(cancel);
         }
-        catch (PostgresException absent) when (absent.SqlState == PostgresErrorCodes.InvalidCatalogName)
+        catch (NpgsqlException absent) when (DatabaseFaults.IsMissingDatabase(absent))
         {
             await PostgresDatabase.CreateAsync(connectionString, cancel);
             return await source.OpenConnectionAsync(cancel);

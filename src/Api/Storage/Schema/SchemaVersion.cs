@@ -33,17 +33,13 @@ internal static class SchemaVersion
         {
             await store.ReadAsync(cancel, new Query(Applied.With(), row => applied = row.TextOrNull(0)));
         }
-        catch (DbException absent)
-            when (absent
-                    is SqliteException { SqliteErrorCode: 1 }
-                        or PostgresException
-                        {
-                            SqlState: PostgresErrorCodes.UndefinedTable or PostgresErrorCodes.InvalidCatalogName
-                        }
-            )
+        catch (DbException absent) when (IsMissingTable(absent) || DatabaseFaults.IsMissingDatabase(absent))
         {
-            // no such table, or no such database
+            return null;
         }
         return applied;
     }
+
+    private static bool IsMissingTable(DbException fault) =>
+        fault is SqliteException { SqliteErrorCode: 1 } || fault.SqlState == PostgresErrorCodes.UndefinedTable;
 }
