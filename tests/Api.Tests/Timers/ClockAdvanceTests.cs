@@ -3,7 +3,9 @@ using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
+using Procedures.Running;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Timers;
@@ -80,11 +82,15 @@ public class ClockAdvanceTests
     }
 
     [Fact]
-    public async Task A_step_that_is_done_is_reminded_of_no_more()
+    public async Task A_step_that_is_done_or_suspended_is_reminded_of_no_more()
     {
         await using var host = await TimersHost.StartAsync("2026-02-13T08:00");
         var @case = await host.ReceivedAsync(LastDayBeforeTet);
-        await host.MoveToAsync("2026-03-23T08:00");
+        var suspended = await host.ReceivedAsync(LastDayBeforeTet, "Người xin vào Đảng 015");
+        // their first reminders share a commit
+        (await host.MoveToAsync("2026-03-23T08:00")).Reminders.ShouldBe(2);
+        var suspension = new Suspend("Chờ xác minh", host.Clock.Today) { By = TimersHost.Secretary };
+        (await host.Runner.HandleAsync(suspended.Id, suspension)).ShouldBeOfType<RunResult.Done>();
         await host.CompleteAsync(
             await host.StateAsync(@case.Id),
             "ceremony",
@@ -95,7 +101,7 @@ public class ClockAdvanceTests
         var run = await host.MoveToAsync("2026-05-01T08:00");
 
         run.Reminders.ShouldBe(0);
-        (await host.EnvelopesAsync()).Count(mail => mail.Kind == MailKinds.Reminder).ShouldBe(1);
+        (await host.EnvelopesAsync()).Count(mail => mail.Kind == MailKinds.Reminder).ShouldBe(2);
     }
 
     [Fact]

@@ -126,10 +126,11 @@ public sealed class DueWork(
             );
             return [.. block.Where((_, index) => results[index] is RunResult.Done)];
         }
-#pragma warning disable CA1031 // each of them is then tried alone, which logs the case that fails
+#pragma warning disable CA1031 // each of them is then tried alone
         catch (Exception e) when (e is not OperationCanceledException)
 #pragma warning restore CA1031
         {
+            log.LogWarning(e, "{Count} reminders failed in one commit. Each is tried alone.", block.Length);
             return [];
         }
     }
