@@ -377,6 +377,17 @@ public sealed class MeetingTests
     }
 
     [Fact]
+    public void The_invited_are_notified_of_the_new_day_also_when_the_old_one_has_passed()
+    {
+        var @case = Opened();
+        @case.Completes("meeting", data: """{"plannedOn":"2026-03-12"}""");
+        @case
+            .On("14-03-2026")
+            .Completes("meeting", "postpone", data: """{"newDate":"2026-03-14"}""", comment: "Mưa lũ");
+        (Calls(@case)[1].News, Calls(@case)[1].On).ShouldBe((MeetingNews.Postponed, new DateOnly(2026, 3, 14)));
+    }
+
+    [Fact]
     public void A_meeting_that_is_not_held_needs_a_reason_and_nothing_else()
     {
         var @case = Opened();

@@ -266,9 +266,11 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             {
                 // keep the participants' attendance counts, although this meeting does not take place
                 Record = Rows is null ? null : MeetingRecord.Kept(context.Visit(Id)?.Record),
-                // notify the people who were invited to a day that has not passed
+                // notify the people who were invited to a day that has not passed, or who must come on a new day
                 Brings =
-                    Invited(context) is { } invited && invited.Day >= context.Today && !IsInvitedElsewhere(invited.Said)
+                    Invited(context) is { } invited
+                    && (invited.Day >= context.Today || chosen.Id == Postpone)
+                    && !IsInvitedElsewhere(invited.Said)
                         ?
                         [
                             .. MeetingInvitation.CancelledForLeavers(this, context),
