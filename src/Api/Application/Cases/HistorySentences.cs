@@ -486,7 +486,7 @@ internal sealed class HistorySentences(
         var vi = $"{Step(done.Step)}: {outcome.Vi}";
         var en = $"{Step(done.Step)}: {outcome.En}";
         if (done.Explanation is { } words)
-            (vi, en) = ($"{vi}. {words.Vi}", $"{en}. {words.En}");
+            (vi, en) = ($"{vi}. {words.Vi.TrimEnd('.')}", $"{en}. {words.En.TrimEnd('.')}");
         if (done is { ReturnTo: { } to, Next: null })
             (vi, en) = ($"{vi}, trở lại bước “{Step(to)}”", $"{en}, back to “{Step(to)}”");
         if (done.How == Holder.OnBehalf)
