@@ -28,7 +28,9 @@ export function install(folder, packages) {
   const isInstalled = ['all', packages].some((which) => textOf(installedLock(which)) === textOf(lock));
   if (isInstalled) return;
   const omit = packages === 'production' ? '--omit=dev' : '';
-  npm(folder, `ci ${omit} --prefer-offline --no-audit --no-fund --loglevel=error`);
+  const command = `ci ${omit} --no-audit --no-fund`;
+  // npm's cached list of a package's versions may be older than the lock file
+  npm(folder, `${command} --prefer-offline --silent || npm ${command} --prefer-online --loglevel=error`);
   copyFileSync(lock, installedLock(packages));
 }
 
