@@ -24,6 +24,7 @@ const licenceOf = new Map([
 const bundled = ['elkjs', '@xyflow/react', 'lucide-static', 'react', 'react-dom'];
 
 const designer = fileURLToPath(new URL('../src/Designer', import.meta.url));
+const portal = fileURLToPath(new URL('../src/Api/Browser', import.meta.url));
 const fonts = fileURLToPath(new URL('../src/Api/OfficeFiles/Pdf/Fonts', import.meta.url));
 
 /** @type {(...path: string[]) => string} */
@@ -50,13 +51,13 @@ function nugetComponents(program, packages) {
 /** @type {(xml: string, tag: string) => string | undefined} */
 const element = (xml, tag) => new RegExp(`<${tag}>([^<]+)`).exec(xml)?.[1]?.replaceAll('&amp;', '&');
 
-/** @type {() => Component[]} */
-function npmComponents() {
-  const names = new Set(bundled);
+/** @type {(project: string, roots: string[]) => Component[]} */
+function npmComponents(project, roots) {
+  const names = new Set(roots);
   const components = [];
   // the set grows while the loop runs
   for (const name of names) {
-    const folder = join(designer, 'node_modules', name);
+    const folder = join(project, 'node_modules', name);
     const manifest = JSON.parse(read(folder, 'package.json'));
     const owner = manifest.author?.name ?? manifest.author ?? '';
     // where a package offers a choice, we take the first licence
@@ -86,7 +87,11 @@ function ownNotices(components) {
 const section = (title, text) => console.log(`${'='.repeat(80)}\n${title}\n${'='.repeat(80)}\n\n${text}\n`);
 
 const [program = '', packages = ''] = process.argv.slice(2);
-const components = [...nugetComponents(program, packages), ...npmComponents()];
+const components = [
+  ...nugetComponents(program, packages),
+  ...npmComponents(designer, bundled),
+  ...npmComponents(portal, ['idb']),
+];
 const unread = components.filter((component) => !accepted.includes(component.licence));
 if (unread.length > 0) throw new Error(`Read the licence of: ${unread.map(({ name }) => name).join(', ')}`);
 

@@ -51,7 +51,7 @@ public static class Repository
     /// <summary>The files of a folder of the repository and of all below it, without what builds and packages put there.</summary>
     public static IEnumerable<string> SourceFiles(string folder, string pattern)
     {
-        string[] generated = ["bin", "obj", "node_modules", "designer-app"];
+        string[] generated = ["bin", "obj", "node_modules", "designer-app", "portal-app"];
         var path = Path.Combine(Root, folder);
         var below = Directory.EnumerateDirectories(path).Where(child => !generated.Contains(Path.GetFileName(child)));
         return Directory.EnumerateFiles(path, pattern).Concat(below.SelectMany(child => SourceFiles(child, pattern)));

@@ -8,6 +8,7 @@ using Procedures.Api.Application.Search;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Demo;
+using Procedures.Api.Portal.Devices;
 using Procedures.Api.Portal.Rules;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Frame;
@@ -35,6 +36,7 @@ public static class PortalHost
         services.AddScoped<Uploads>();
         services.AddScoped<RowUploads>();
         services.AddSingleton<PostedBack>();
+        services.AddSingleton<DeviceTickets>();
         services.AddSingleton<IAntiforgeryAdditionalDataProvider, FormOpenings>();
         // a committee's list has thousands of rows, and each has several values
         services.Configure<FormOptions>(form => form.ValueCountLimit = MostValues);
@@ -73,6 +75,7 @@ public static class PortalHost
         // a forged post can change only the language, and a page from before the sign-in must be able to post this too
         forms.MapPost("/language", ChooseLanguage).AllowAnonymous().DisableAntiforgery();
         forms.MapTyping();
+        forms.MapDevices();
         forms.MapRowFiles();
         forms.MapSheets();
         forms.MapDemoForms(app.Services.GetRequiredService<DemoMode>());

@@ -92,6 +92,13 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
         Navigation.NavigateTo(address);
     }
 
+    /// <summary>Redirects after a post that has finished a piece of work.</summary>
+    private protected void Finish(string address)
+    {
+        OutboxPosts.MarkDone(Http);
+        Go(address);
+    }
+
     /// <summary>Answers a post with the same page, showing everything typed and the errors.</summary>
     /// <param name="form">the values to show, if they differ from the posted ones</param>
     private protected void Refuse(FormErrors errors, IFormCollection? form = null)
@@ -104,6 +111,7 @@ public abstract class PortalPage : PortalComponent, IHandleEvent
     private protected void ShowAgain(string stage, IFormCollection? form = null, string at = "")
     {
         RepeatedForms.AllowAgain(Http);
+        OutboxPosts.MarkRefused(Http);
         if (KeptForms.Keep(Http, form ?? Posted, Viewer.Account, PostErrors))
             Navigation.NavigateTo(Http.WithQuery(Again, stage) + at);
     }

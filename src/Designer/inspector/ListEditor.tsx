@@ -132,7 +132,7 @@ export function ListEditor({
   };
 
   return (
-    <div className="list" data-path={path}>
+    <div className="list-editor" data-path={path}>
       {value.length === 0 && empty !== undefined && <p className="hint">{empty}</p>}
       <ol ref={list} aria-label={name}>
         {value.map((item, index) => {

@@ -92,10 +92,10 @@ export function outwards(control: Element, panel: Element): boolean {
 export function addRow(control: Element, panel: Element): boolean {
   for (let each: Element | null = control; each !== null && each !== panel; each = each.parentElement) {
     const add: HTMLElement | null = each.querySelector<HTMLElement>(
-      ':scope > .add, :scope > .list > .add, :scope > .section-body > .list > .add, :scope > .section-body > .add',
+      ':scope > .add, :scope > .list-editor > .add, :scope > .section-body > .list-editor > .add, :scope > .section-body > .add',
     );
     if (add === null) continue;
-    if (each.matches('.list')) {
+    if (each.matches('.list-editor')) {
       const row: Element | null = control.closest('.item-body');
       if (row !== null && each.contains(row)) outwards(row.querySelector('*') ?? row, panel);
     }

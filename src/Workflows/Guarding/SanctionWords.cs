@@ -12,7 +12,7 @@ public static class SanctionWords
     private const string Terms = "terms.";
 
     /// <summary>Why a grade is not open, worded to follow "vì".</summary>
-    internal static readonly Text NeutralReason = new(
+    public static readonly Text NeutralReason = new(
         "chưa đủ điều kiện theo quy định",
         "a condition of the rules is not met"
     );

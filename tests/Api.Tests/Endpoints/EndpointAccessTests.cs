@@ -39,7 +39,7 @@ public sealed class EndpointAccessTests(AHost host)
             .Where(route => route.StartsWith("api/", StringComparison.Ordinal))
             .Distinct()
             .Order();
-        open.ShouldBe(["api/demo/accounts", "api/sign-in"]);
+        open.ShouldBe(["api/demo/accounts", "api/device/session", "api/sign-in"]);
     }
 
     [Theory]

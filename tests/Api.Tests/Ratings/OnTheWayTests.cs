@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
@@ -124,6 +125,17 @@ public sealed class OnTheWayTests
             .OfType<string>()
             .Distinct()
             .ShouldBe(["chưa đủ điều kiện theo quy định"]);
+
+        // nor may the secretary's phone
+        var item = @case.WorkItems.Values.Single();
+        var secretary = host.ViewerOf(TimersHost.As(Roles.CommitteeSecretary, item.Assignees[0].Organisation));
+        foreach (var readsCopy in new[] { false, true })
+        {
+            var view = await host.Get<WorkItemQueries>()
+                .WorkItemAsync(secretary with { ReadsCopy = readsCopy }, new(@case.Id, item.Id), Language.Vietnamese);
+            var json = JsonSerializer.Serialize(view.ShouldNotBeNull());
+            json.Contains(JsonEncodedText.Encode("bị kỷ luật").Value, StringComparison.Ordinal).ShouldBe(!readsCopy);
+        }
 
         await rating.Forms.DoAsync(rating.Of(member.Id), "decision-vote");
         (await rating.FoundAsync(member.Id)).Grade.ShouldBe("not-completed");

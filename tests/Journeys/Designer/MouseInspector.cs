@@ -576,7 +576,8 @@ internal sealed partial class MouseInspector(IPage page, Blueprint blueprint, IR
     /// <summary>Ids are taken when their field is left: a click beside it.</summary>
     private Task LeaveAsync() => Panel.Locator(".kind-line").ClickAsync();
 
-    private Task AddAsync(string path) => Panel.Locator($".list[data-path=\"{path}\"] > button.add").ClickAsync();
+    private Task AddAsync(string path) =>
+        Panel.Locator($".list-editor[data-path=\"{path}\"] > button.add").ClickAsync();
 
     private Task UnfoldAsync(string item) => At(item).Locator("> .item-head > .item-open").ClickAsync();
 

@@ -32,6 +32,9 @@ public sealed class Browser : IAsyncDisposable
             + "AvoidCorsURLLoaderRestartOnRedirect,OptimizationHints,NetworkTimeServiceQuerying,AimEnabled,PreconnectToSearch",
     ];
 
+    private static readonly string Chromium = Environment.GetEnvironmentVariable("CHROMIUM")
+        ?? "/usr/bin/chromium-headless-shell";
+
     private static readonly string Fonts = Path.Combine(Repository.Root, "tests/Journeys/Infrastructure/fonts.conf");
 
     /// <summary>Milliseconds. It costs nothing when all is well, and machines are busy.</summary>
@@ -58,12 +61,42 @@ public sealed class Browser : IAsyncDisposable
                 ViewportSize = new() { Width = width, Height = 800 },
             }
         );
-        context.SetDefaultTimeout(Patience);
-        var payer = Costs.CurrentPayer();
-        context.Page += (_, page) => page.DOMContentLoaded += (_, _) => Costs.Count(Costs.Pages, payer);
-        await context.AddInitScriptAsync(PageWaits.MarkSentForms);
+        await PrepareAsync(context);
         Here.GetOrAdd(TestContext.Current.Test!.UniqueID, _ => []).Add(context);
         return await context.NewPageAsync();
+    }
+
+    /// <summary>Starts another Chromium, which keeps its storage in a folder. It has one page, and the caller closes it.</summary>
+    public async Task<IBrowserContext> StartWithProfileAsync(string folder, string url, int width)
+    {
+        var (playwright, _) = await _running.Value;
+        var context = await playwright.Chromium.LaunchPersistentContextAsync(
+            folder,
+            new()
+            {
+                ExecutablePath = Chromium,
+                Args = Flags,
+                Env = new Dictionary<string, string> { ["FONTCONFIG_FILE"] = Fonts },
+                BaseURL = url,
+                Locale = "vi-VN",
+                TimezoneId = "Asia/Ho_Chi_Minh",
+                ViewportSize = new() { Width = width, Height = 740 },
+            }
+        );
+        Costs.Count(Costs.Peers);
+        await PrepareAsync(context);
+        return context;
+    }
+
+    private static async Task PrepareAsync(IBrowserContext context)
+    {
+        context.SetDefaultTimeout(Patience);
+        var payer = Costs.CurrentPayer();
+        context.Pages.ToList().ForEach(CountLoads);
+        context.Page += (_, page) => CountLoads(page);
+        await context.AddInitScriptAsync(PageWaits.MarkSentForms);
+
+        void CountLoads(IPage page) => page.DOMContentLoaded += (_, _) => Costs.Count(Costs.Pages, payer);
     }
 
     /// <summary>Closes what a test has opened.</summary>
@@ -97,8 +130,7 @@ public sealed class Browser : IAsyncDisposable
     {
         Assertions.SetDefaultExpectTimeout(Patience);
         var playwright = await Playwright.CreateAsync();
-        var chromium = Environment.GetEnvironmentVariable("CHROMIUM") ?? "/usr/bin/chromium-headless-shell";
-        if (!File.Exists(chromium))
+        if (!File.Exists(Chromium))
             throw new InvalidOperationException(
                 "The journeys need Chromium: install the package 'chromium-headless-shell', or set CHROMIUM to a browser's path."
             );
@@ -107,7 +139,7 @@ public sealed class Browser : IAsyncDisposable
             await playwright.Chromium.LaunchAsync(
                 new()
                 {
-                    ExecutablePath = chromium,
+                    ExecutablePath = Chromium,
                     Headless = true,
                     Args = Flags,
                     Env = new Dictionary<string, string> { ["FONTCONFIG_FILE"] = Fonts },

@@ -8,20 +8,24 @@ internal static class PageWaits
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
-    /// <summary>For every page of a browser. A form waits for a draft that is on its way, so its page may stay a while after the click.</summary>
+    /// <summary>For every page of a browser. Our script may hold a form back, so its page may stay a while after the click.</summary>
     public const string MarkSentForms = """
         addEventListener('submit', event => {
-          if (event.target.matches('form[data-save]') && !event.submitter?.hasAttribute('formaction'))
+          if (event.defaultPrevented && !event.target.closest('#designer') && !event.submitter?.hasAttribute('formaction'))
             document.documentElement.dataset.left = '';
         });
         """;
 
-    /// <summary>Until the page has loaded. After a form with a draft was sent, that is the next page.</summary>
+    /// <summary>Until the page has loaded. After a form was held back, that is the next page.</summary>
     public static Task LoadedAsync(this IPage page) =>
         UntilAsync(
             page,
             "() => document.documentElement.dataset.left === undefined && document.readyState === 'complete'"
         );
+
+    /// <summary>The form that was sent last has stayed on its page, so no next page is awaited.</summary>
+    public static Task StayAsync(this IPage page) =>
+        page.EvaluateAsync("() => delete document.documentElement.dataset.left");
 
     /// <summary>The paper beside a form arrives after the page, and also when the window grows wide. It moves the form.</summary>
     public static async Task PaperShownAsync(this IPage page)

@@ -43,11 +43,16 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
                 }
             );
         await page.Locator("main button[value=send]").ClickAsync();
-        await Assertions.Expect(page.Locator(".errors a[href$='#f-scan']")).ToHaveCountAsync(1);
+        await Assertions.Expect(page.Locator(".attachment .error")).ToContainTextAsync("Chỉ nhận tệp PDF");
+        await Assertions.Expect(page.Locator(".typing")).ToContainTextAsync("Có tệp không gửi được");
+        await page.StayAsync();
         await Assertions.Expect(page.GetByLabel("Ghi chú")).ToHaveValueAsync("Bản quét tờ đơn");
         await LookAsync(page);
 
         var scan = Encoding.ASCII.GetBytes("%PDF-1.4\n1 0 obj <<>> endobj\ntrailer <<>>\n%%EOF\n");
+        // the session ends meanwhile: the text and the file both come back
+        await page.Context.ClearCookiesAsync(new() { Name = "session" });
+        await page.GetByLabel("Ghi chú").FillAsync("Bản quét tờ đơn, có chữ ký");
         await page.Locator("#f-scan")
             .SetInputFilesAsync(
                 new FilePayload
@@ -57,25 +62,14 @@ public sealed class ActsJourney(Browser browser, DemoApp app) : IClassFixture<De
                     Buffer = scan,
                 }
             );
-        // the session ends meanwhile: what was typed comes back, the file is asked for again
-        await page.Context.ClearCookiesAsync(new() { Name = "session" });
-        await page.GetByLabel("Ghi chú").FillAsync("Bản quét tờ đơn, có chữ ký");
-        await page.Locator("main button[value=send]").ClickAsync();
+        await Assertions.Expect(page.Locator(".attachment")).ToContainTextAsync("Chưa gửi");
+        await page.GetByRole(AriaRole.Link, new() { Name = "Đăng nhập lại" }).ClickAsync();
         await page.GetByLabel("Tên đăng nhập").FillAsync(Accounts.CellSecretary);
         await page.GetByLabel("Mật khẩu").FillAsync("demo");
         await page.GetByRole(AriaRole.Button, new() { Name = "Đăng nhập", Exact = true }).ClickAsync();
-        await Assertions.Expect(page.GetByText("Tệp thì đề nghị chọn lại.")).ToBeVisibleAsync();
+        await Assertions.Expect(page.Locator(".attachment")).ToContainTextAsync("đơn xin.pdf");
         await Assertions.Expect(page.GetByLabel("Ghi chú")).ToHaveValueAsync("Bản quét tờ đơn, có chữ ký");
 
-        await page.Locator("#f-scan")
-            .SetInputFilesAsync(
-                new FilePayload
-                {
-                    Name = "đơn xin.pdf",
-                    MimeType = "application/pdf",
-                    Buffer = scan,
-                }
-            );
         await official.PressInMenuAsync("Lưu nháp");
         var kept = page.GetByRole(AriaRole.Link, new() { Name = "Tệp đã gửi 1" });
         await LookAsync(page);

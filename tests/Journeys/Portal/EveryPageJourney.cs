@@ -116,6 +116,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
             ("/notices", null),
             ("/account/contact", null),
             ("/account/sessions", null),
+            ("/device", null),
             ("/account/second-factor", null),
             ("/guide", null),
             ("/clock", null),

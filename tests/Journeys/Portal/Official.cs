@@ -51,7 +51,7 @@ internal sealed class Official(IPage page, string url)
         var form = page.APIRequest.CreateFormData();
         form.Set("_handler", "sign-in").Set("userName", user).Set("password", "demo");
         var answer = await page.APIRequest.PostAsync(
-            "/sign-in",
+            $"{url}/sign-in",
             new()
             {
                 Form = form,

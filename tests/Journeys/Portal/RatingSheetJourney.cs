@@ -86,8 +86,8 @@ public sealed class RatingSheetJourney(Browser browser)
             page.GetByRole(AriaRole.Button, new() { Name = "Đưa 1 đồng chí xuống mức dưới" }).ClickAsync()
         );
         await SendAsync("Chờ xác nhận");
-        var keptInBrowser = await page.EvaluateAsync<string[]>("() => Object.keys(localStorage)");
-        keptInBrowser.ShouldNotContain(place => place.StartsWith("typed:", StringComparison.Ordinal));
+        await Assertions.Expect(page.Locator(".unsent")).ToBeEmptyAsync();
+        await Assertions.Expect(page.Locator(".conflicts")).ToBeEmptyAsync();
 
         ILocator Row(int at) => page.Locator("tr:not(.below)", new() { HasText = Names[at] });
         ILocator Box(int at, string field) => Row(at).Locator($"[name$='.{field}']");

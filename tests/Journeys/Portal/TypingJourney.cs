@@ -34,7 +34,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
         await SignInAsync(page, Accounts.CellSecretary);
         await Assertions.Expect(page.GetByText("Đã lấy lại nội dung đồng chí gõ trước đó.")).ToBeVisibleAsync();
         await Assertions.Expect(Residence(page)).ToHaveValueAsync("Thôn 2, gõ khi phiên đã hết");
-        (await page.EvaluateAsync<int>("localStorage.length")).ShouldBe(0);
+        await Assertions.Expect(page.Locator("[data-said]")).ToHaveTextAsync(Saved());
     }
 
     [Fact]
@@ -51,7 +51,8 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
             .Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Đăng nhập", Exact = true }))
             .ToBeVisibleAsync();
         await SignInAsync(page, Accounts.CellSecretary);
-        await Assertions.Expect(page.GetByText("Đã lấy lại nội dung đồng chí gõ trước đó.")).ToBeVisibleAsync();
+        // the press goes out now, and the form is not complete
+        await Assertions.Expect(page.Locator(".errors")).ToBeVisibleAsync();
         await Assertions.Expect(Residence(page)).ToHaveValueAsync("Thôn 3");
         page.Url.ShouldContain(item);
     }
@@ -133,7 +134,7 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
     }
 
     [Fact]
-    public async Task Any_form_that_is_sent_after_the_session_has_ended_is_filled_in_again()
+    public async Task Any_form_that_is_sent_after_the_session_has_ended_stays_on_its_page()
     {
         var official = await (await Official.AtAsync(browser, await app.UrlAsync())).SignInOnPageAsync(
             Accounts.CellSecretary
@@ -144,18 +145,28 @@ public sealed partial class TypingJourney(Browser browser, DemoApp app)
         await page.GetByLabel("Đến hết ngày").FillAsync("16/01/2026");
         await page.GetByLabel("Không có người làm thay").CheckAsync();
         await page.Context.ClearCookiesAsync(new() { Name = "session" });
-        await official.PressAsync("Tiếp tục");
-        await Assertions.Expect(page.GetByText("nội dung chưa được ghi")).ToBeVisibleAsync();
-        // not for somebody else
-        await SignInAsync(page, "bithu.xa01");
-        await Assertions.Expect(page.GetByLabel("Đến hết ngày")).ToHaveValueAsync("");
-        await page.Context.ClearCookiesAsync(new() { Name = "session" });
-        await page.ReloadAsync();
-        await SignInAsync(page, Accounts.CellSecretary);
+        await page.Clock.SetSystemTimeAsync(TimeProvider.System.GetUtcNow().AddMinutes(1).UtcDateTime);
+        var send = page.GetByRole(AriaRole.Button, new() { Name = "Tiếp tục" });
+        var signIn = page.GetByRole(AriaRole.Link, new() { Name = "Đăng nhập lại" });
+        await send.ClickAsync();
+        var tab = await page.Context.RunAndWaitForPageAsync(() => signIn.ClickAsync());
+        // not as somebody else
+        await SignInAsync(tab, "bithu.xa01");
+        await send.ClickAsync();
+        await Assertions.Expect(signIn).ToBeVisibleAsync();
+        await tab.GotoAsync("/sign-in");
+        await SignInAsync(tab, Accounts.CellSecretary);
         await Assertions.Expect(page.GetByLabel("Đến hết ngày")).ToHaveValueAsync("16/01/2026");
         await Assertions.Expect(page.GetByLabel("Không có người làm thay")).ToBeCheckedAsync();
         await official.PressAsync("Tiếp tục");
         await Assertions.Expect(page.GetByRole(AriaRole.Main)).ToContainTextAsync("16/01/2026");
+        // a token that is still valid is not renewed, or a form from a second tab would act again
+        var token = await page.Locator("[name=__RequestVerificationToken]").First.InputValueAsync();
+        var session = await page.APIRequest.GetAsync(
+            "/api/device/session",
+            new() { Headers = [new("RequestVerificationToken", token)] }
+        );
+        (await session.TextAsync()).ShouldContain(token);
         await page.GotoAsync("/account/absence");
         await Assertions.Expect(page.GetByLabel("Đến hết ngày")).ToHaveValueAsync("");
     }

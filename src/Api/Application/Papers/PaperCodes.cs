@@ -16,11 +16,15 @@ public sealed class PaperCodes(MailAddresses addresses)
     /// <summary>
     /// Returns null for a paper that nobody signs, such as a ballot. It must not lead back to the case or reveal whose it is.
     /// </summary>
-    public byte[]? Of(CaseId @case, string paper, string html)
+    public byte[]? Of(CaseId @case, string paper, string html) =>
+        html.Contains("class=\"sign\"", StringComparison.Ordinal) ? Draw(addresses.OfPaper(@case, paper)) : null;
+
+    /// <summary>For a form that is filled in by hand, and typed into its step later.</summary>
+    public byte[] OfStep(string workItem) => Draw(addresses.Of($"/work-items/{workItem}"));
+
+    private static byte[] Draw(string address)
     {
-        if (!html.Contains("class=\"sign\"", StringComparison.Ordinal))
-            return null;
-        using var squares = QRCodeGenerator.GenerateQrCode(addresses.OfPaper(@case, paper), QRCodeGenerator.ECCLevel.L);
+        using var squares = QRCodeGenerator.GenerateQrCode(address, QRCodeGenerator.ECCLevel.L);
         using var picture = new PngByteQRCode(squares);
         // with named colours the picture has a palette; PDFsharp cannot read the plain black and white one
         return picture.GetGraphic(DotsPerSquare, Black, White, drawQuietZones: false);

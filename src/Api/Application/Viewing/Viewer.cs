@@ -47,9 +47,12 @@ public sealed record Viewer(
     /// <summary>Hides all need-to-know data, even if the viewer is in the circle. Used for exported lists.</summary>
     public bool IsOpenOnly
     {
-        get => field || IsUnconfirmed;
+        get => field || IsUnconfirmed || ReadsCopy;
         init;
     }
+
+    /// <summary>The page will be stored on the viewer's device, so it shows nothing restricted or private.</summary>
+    public bool ReadsCopy { get; init; }
 
     /// <summary>Somebody else may know the password. The viewer reads nothing restricted, and takes no part in the two-person rule.</summary>
     public bool IsUnconfirmed { get; init; }

@@ -22,6 +22,9 @@ public sealed record AgendaLineView(string Id, string Item, FieldView? Asks, boo
     /// <summary>What is presented to the meeting, such as a text to read out or an answer that was received.</summary>
     public IReadOnlyList<ToTellView> ToTell { get; init; } = [];
 
+    [JsonIgnore]
+    public bool IsRestricted { get; init; }
+
     /// <summary>A tick implies nothing more: no field to fill in, no paper, and no choice among answers.</summary>
     [JsonIgnore]
     public bool IsPlain => this is { Asks: null, Paper: null, Answer: null };
@@ -86,6 +89,7 @@ internal static class AgendaLines
                 || !IsStraight(work)
         )
         {
+            IsRestricted = work.IsRestricted,
             Paper =
                 papers is [var paper] ? paper.Name
                 : work.OwnPapers is [var printed, ..] ? printed

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Viewing;
+using Procedures.Guarding;
 using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Steps;
@@ -37,7 +38,7 @@ internal static class MeasuredFields
                     context.Say(grade.Short),
                     CanEnd(grade.Accumulates, grade.Decides),
                     grade.Needed,
-                    grade.Barred is { } why ? context.Say(why) : null
+                    WhyBarred(grade.Barred, context)
                 )
                 {
                     Decides = grade.Decides,
@@ -76,7 +77,7 @@ internal static class MeasuredFields
                     band.Id,
                     context.Say(band.Name),
                     band.From,
-                    band.Barred is { } why ? context.Say(why) : null
+                    WhyBarred(band.Barred, context)
                 )),
             ],
             [
@@ -92,4 +93,8 @@ internal static class MeasuredFields
             scores.Ceiling,
             scores.Chosen
         );
+
+    /// <summary>The reason may be a sanction, which a copy on a device must not name.</summary>
+    private static string? WhyBarred(Text? reason, ViewContext context) =>
+        reason is { } why ? context.Say(context.Viewer.ReadsCopy ? SanctionWords.NeutralReason : why) : null;
 }

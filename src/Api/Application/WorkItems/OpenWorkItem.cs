@@ -70,7 +70,7 @@ internal sealed class OpenWorkItem(
             Trouble = Say(offer.Trouble),
             EmptyBody = offer.EmptyBody,
             Warnings = [.. offer.Warnings.Select(warning => context.Say(warning))],
-            Obstacles = MayDoWork ? offer.Obstacles : [],
+            Obstacles = MayDoWork && !context.Viewer.ReadsCopy ? offer.Obstacles : [],
             NeedsFacts = step.NeedsFacts,
             InPlace = assignment?.How is not (null or Holder.AsHolder),
             FollowsAnswers = Conditions().Any(condition => FieldViews.ReadsAnswers(condition, step.Fields)),
@@ -97,6 +97,7 @@ internal sealed class OpenWorkItem(
             EventDate = step.EventDate,
             MayWarn = step.Checks.Any(check => check.Warns),
             IsRestricted = Projection.ClassOf(item.Step, @case.Class, definition).IsNeedToKnow(),
+            DevicePermit = DevicePermit.OfStep(step, offer, @case, definition),
             DraftIsStale = draft is not null && draft.ItemVersion != item.Version,
             Draft = draft is null
                 ? null
@@ -155,7 +156,8 @@ internal sealed class OpenWorkItem(
             return null;
         if (FieldViews.At(offer.AsLastMeeting, field) is { } before && before.ToString() == shown.ToString())
             return context.Say("Như kỳ họp trước", "As at the last meeting");
-        if (offer.Meeting is not { } meeting)
+        // the other case may be a restricted one
+        if (offer.Meeting is not { } meeting || context.Viewer.ReadsCopy)
             return null;
         var isUnchanged =
             meeting.Sheet.TryGetProperty(field, out var taken)

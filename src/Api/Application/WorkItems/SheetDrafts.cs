@@ -14,8 +14,14 @@ public sealed class SheetDrafts(SheetDraftStore drafts, InboxStore inbox)
         drafts.FindAsync(viewer.Person, sheet, cancel);
 
     /// <inheritdoc cref="SheetDraftStore.SaveAsync"/>
-    public Task<Draft?> SaveAsync(Viewer viewer, SheetKey sheet, JsonElement typed, int? seen) =>
-        drafts.SaveAsync(viewer.Person, sheet, typed, seen);
+    public async Task<Draft?> SaveAsync(Viewer viewer, SheetKey sheet, JsonElement typed, int? seen)
+    {
+        if (await drafts.SaveAsync(viewer.Person, sheet, typed, seen) is { } saved)
+            return saved;
+        // the same content is no conflict: a device sends its draft again if the answer was lost
+        var other = await FindAsync(viewer, sheet);
+        return other is not null && JsonElement.DeepEquals(other.Data, typed) ? other : null;
+    }
 
     public Task DropAsync(Viewer viewer, SheetKey sheet) => drafts.DropAsync(viewer.Person, sheet);
 }

@@ -86,7 +86,8 @@ public sealed class WorkItemQueries(
             context
         );
         item = item with { AskedBy = AskedBy(found.State, context) };
-        if (item is { Mine: true, Prints: true })
+        var hidesPassages = viewer.ReadsCopy && item.DevicePermit is { MayPrintPrivate: true };
+        if (item is { Mine: true, Prints: true } && !hidesPassages)
             item = item with { Passages = StandingPassages.Of(found) };
         if (item.Mine && Sitting.Of(found.State, definition) is { } sitting)
             item = item with

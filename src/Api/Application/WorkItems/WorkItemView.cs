@@ -125,6 +125,10 @@ public sealed record WorkItemView
     /// <summary>The work is need-to-know, so no other case may mention it.</summary>
     internal bool IsRestricted { get; init; }
 
+    /// <summary>Null: a browser may store nothing of this work.</summary>
+    [JsonIgnore]
+    public DevicePermit? DevicePermit { get; init; }
+
     /// <summary>Id of the date field that says on which day it happened; null: the day of typing.</summary>
     public string? EventDate { get; init; }
 

@@ -108,6 +108,7 @@ public static class WorkItemViews
             ToConfirm = first.ToConfirm is { } entered ? entered with { Sheet = [.. entered.Sheet.Select(Own)] } : null,
             Sheet = first.Sheet is { } beside ? beside with { Result = null } : null,
             Together = row,
+            DevicePermit = @case.Class.IsNeedToKnow() ? null : first.DevicePermit,
             Draft = null,
             DraftVersion = null,
             Warnings = [.. offer.Warnings.Select(warning => context.Say(warning))],

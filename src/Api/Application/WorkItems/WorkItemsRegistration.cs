@@ -11,6 +11,7 @@ internal static class WorkItemsRegistration
             .AddSingleton<WorkItemQueries>()
             .AddSingleton<WorkItemCommands>()
             .AddSingleton<InboxQueries>()
+            .AddSingleton<DeviceQueries>()
             .AddSingleton<HandOver>()
             .AddSingleton<BulkCompletionQueries>()
             .AddSingleton<BulkCommands>()

@@ -6,7 +6,7 @@ namespace Procedures.Api.Host.Http;
 internal static class SecurityHeaders
 {
     private const string Policy =
-        "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+        "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; font-src 'self'; connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     public static WebApplication UseSecurityHeaders(this WebApplication app)
     {
@@ -16,6 +16,9 @@ internal static class SecurityHeaders
                 AddTo(http.Response.Headers);
                 if (http.IsApi())
                     http.Response.Headers.CacheControl = "no-store";
+                // without this, a service worker would serve only the folder of its script
+                if (http.Request.Path == "/portal-app/worker.js")
+                    http.Response.Headers["Service-Worker-Allowed"] = "/";
                 return next(http);
             }
         );

@@ -68,7 +68,7 @@ async function renew() {
   if (request !== asked) return;
   pane.removeAttribute('aria-busy');
   if (!papers) return;
-  isBehind = pane.querySelector(`:is(${boxes}):focus`) !== null;
+  isBehind = pane.querySelector(':focus')?.matches(boxes) === true;
   if (isBehind) return;
   // words that are not saved yet stay
   for (const box of /** @type {NodeListOf<Box>} */ (papers.querySelectorAll(boxes))) {

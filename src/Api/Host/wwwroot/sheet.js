@@ -112,7 +112,7 @@ for (const form of [...document.querySelectorAll("main form")].filter(form => fo
 // In a table Enter leads to the next row, and what was copied from a spreadsheet is spread over rows and columns.
 for (const table of document.querySelectorAll("table[data-grid]")) {
   const rows = () => [...table.tBodies].flatMap(body => [...body.rows]).filter(row => !row.classList.contains("below"));
-  const boxes = row => [...row.querySelectorAll("td :is(input:not([type=hidden], [type=checkbox]), select)")];
+  const boxes = row => [...row.querySelectorAll("td input:not([type=hidden]):not([type=checkbox]), td select")];
   const placeOf = box => { const row = box.closest("tr"); return row && !row.classList.contains("below") && boxes(row).includes(box) ? { row: rows().indexOf(row), column: box.closest("td").cellIndex } : null; };
   const at = (row, column) => { const cell = rows()[row]?.cells[column]; return cell && boxes(rows()[row]).find(box => cell.contains(box)); };
   table.addEventListener("keydown", event => {

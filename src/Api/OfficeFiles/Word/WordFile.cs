@@ -16,12 +16,15 @@ public readonly record struct WordPaper(string Html, byte[]? Code = null, bool I
 
     /// <summary>Returns the papers of a page. Each is an article of the class <c>paper</c>. A <c>register</c> is landscape.</summary>
     public static IReadOnlyList<WordPaper> On(string page) =>
-        [
-            .. new HtmlParser()
-                .ParseDocument(page)
-                .QuerySelectorAll("article.paper")
-                .Select(paper => new WordPaper(paper.InnerHtml, IsAcross: paper.ClassList.Contains("register"))),
-        ];
+        [.. new HtmlParser().ParseDocument(page).QuerySelectorAll("article.paper").Select(Read)];
+
+    private static WordPaper Read(AngleSharp.Dom.IElement paper)
+    {
+        var picture = paper.QuerySelector("img.code");
+        picture?.Remove();
+        var code = picture?.GetAttribute("src")?.Split(',') is [_, var data] ? Convert.FromBase64String(data) : null;
+        return new(paper.InnerHtml, code, IsAcross: paper.ClassList.Contains("register"));
+    }
 }
 
 /// <summary>

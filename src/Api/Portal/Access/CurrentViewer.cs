@@ -21,6 +21,10 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
 
     public Language Language => accessor.HttpContext?.Language() ?? Language.Vietnamese;
 
+    /// <summary>The page is fetched to be stored on a device.</summary>
+    public bool AsksForCopy =>
+        accessor.HttpContext?.Request is { Method: "GET" } request && request.Headers.ContainsKey("Offline-Copy");
+
     public async Task<Viewer?> OfAsync(ClaimsPrincipal user)
     {
         if (user.FindFirstValue(AccountClaims.Account) is not { } id)
@@ -30,7 +34,11 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
         var stamp = user.FindFirstValue(AccountClaims.Stamp) ?? "";
         var viewer = await logins.ViewerAsync(id, stamp, user.FindFirstValue(AccountClaims.Session));
         if (viewer is not null)
-            viewer = viewer with { OneTime = user.HasClaim(claim => claim.Type == AccountClaims.OneTime) };
+            viewer = viewer with
+            {
+                OneTime = user.HasClaim(claim => claim.Type == AccountClaims.OneTime),
+                ReadsCopy = AsksForCopy,
+            };
         found = (id, viewer);
         return viewer;
     }

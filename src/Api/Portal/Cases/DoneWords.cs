@@ -17,10 +17,6 @@ internal static class DoneWords
             ),
             "draft" => new("Đã lưu nháp. Chưa gửi đi đâu cả.", "The draft is saved. Nothing has been sent."),
             "restored" => new("Đã lấy lại nội dung đồng chí gõ trước đó.", "What you typed before is back."),
-            "restored-but-files" => new(
-                "Đã lấy lại nội dung đồng chí gõ trước đó. Tệp thì đề nghị chọn lại.",
-                "What you typed before is back. Choose the files again."
-            ),
             "agenda" => new("Đã thêm vào chương trình.", "Added to the agenda."),
             "asked" => new("Đã gửi câu hỏi đến từng đồng chí.", "Each member was asked."),
             "answered" => new("Đã ghi ý kiến.", "The answer is recorded."),

@@ -25,6 +25,7 @@ public static class MeetingFields
         Combined = "combined",
         InvitedElsewhere = "invitedElsewhere",
         NewDate = "newDate",
+        Photos = "meetingPhotos",
         Dissent = VoteSheetFields.Dissent,
         MinutesKeptAt = VoteSheetFields.MinutesKeptAt,
         SecondPerson = VoteSheetFields.SecondPerson;
@@ -161,6 +162,7 @@ public static class MeetingFields
                     ],
             new(Dissent, FieldType.LongText, new("Ý kiến khác", "Dissenting opinions")),
             new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Where the minutes are kept")),
+            new(Photos, FieldType.File, new("Ảnh buổi họp, biên bản", "Photos of the meeting or its minutes")),
             .. meeting.Confirmed
                 ? (Field[])
                     [

@@ -8,8 +8,8 @@ using Procedures.Api.Portal.Shared.Lists;
 namespace Procedures.Api.Portal.Shared.Forms;
 
 /// <summary>
-/// Refuses a form whose page was opened before somebody else signed in, and redirects through the sign-in back to that page. The page
-/// itself keeps what was typed (typing.js).
+/// Refuses a form whose page was opened before somebody else signed in, and redirects through the sign-in back to that page. The page's
+/// script keeps what was typed.
 /// </summary>
 public static class OldForms
 {

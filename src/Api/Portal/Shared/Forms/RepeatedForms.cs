@@ -46,10 +46,12 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
             await next(http);
             return;
         }
+        if (OutboxPosts.KeyOf(http) is not null)
+            OutboxPosts.PrepareAnswer(http);
         if (await forms.BeginAsync(sending, http.RequestAborted) is { } first)
         {
             if (first.Address is { } address)
-                http.Response.Redirect(address);
+                OutboxPosts.Repeat(http, address);
             else
                 http.Response.StatusCode = StatusCodes.Status409Conflict;
             return;
@@ -69,7 +71,7 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
 
     private async Task SettleAsync(HttpContext http, FormSending sending)
     {
-        var address = http.Response.Headers.Location.FirstOrDefault();
+        var address = http.Response.Headers.Location is [{ } location] ? OutboxPosts.Remember(http, location) : null;
         var hasActed = http.Items[HasActed] as bool? ?? address is not null;
         try
         {
@@ -96,6 +98,9 @@ internal sealed class RepeatedForms(RequestDelegate next, SentForms forms)
             $"{http.User.FindFirstValue(AccountClaims.Account)}",
             request.Path + request.QueryString,
         ];
+        // an outbox repeats a form with a new token, and perhaps without its private fields
+        if (OutboxPosts.KeyOf(http) is { } key)
+            return forms.SendingOf([.. content, key], page: key, openedAt);
         foreach (
             var (name, values) in form.Where(field => field.Key != TokenField)
                 .OrderBy(field => field.Key, StringComparer.Ordinal)

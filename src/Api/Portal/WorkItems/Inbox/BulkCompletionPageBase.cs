@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.WebUtilities;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Shared;
@@ -379,16 +380,31 @@ public abstract class BulkCompletionPageBase : PortalPage
             .ToArray();
         if (Sheet.Sheet is { } done && left.Length == 0)
             await Drafts.DropAsync(Viewer, done);
-        Go(
-            Sheet.Sheet is null || Sheet.Rows.Count <= PickedItems.Most
-                ? Address(Sheet.Rows.Select(row => row.Key), left.Length > 0 ? string.Join('.', left) : null)
-                : Addresses.With(
-                    Here,
-                    ("sent", (rows.Length - left.Length).ToString(CultureInfo.InvariantCulture)),
-                    ("left", left.Length > 0 ? All : null),
-                    ("from", From)
-                )
-        );
+        var isShort = Sheet.Sheet is null || Sheet.Rows.Count <= PickedItems.Most;
+        var next = isShort
+            ? Address(Sheet.Rows.Select(row => row.Key), left.Length > 0 ? string.Join('.', left) : null)
+            : Addresses.With(
+                Here,
+                ("sent", (rows.Length - left.Length).ToString(CultureInfo.InvariantCulture)),
+                ("left", left.Length > 0 ? All : null),
+                ("from", From)
+            );
+        GoAfterWriting(next, typed, isComplete: left.Length == 0);
+    }
+
+    /// <summary>A device keeps what was typed into rows that somebody else has done meanwhile, and shows it to its author.</summary>
+    private void GoAfterWriting(string next, SheetForm typed, bool isComplete)
+    {
+        var missed = OutboxPosts.KeyOf(Http) is null ? [] : typed.MissedRows().Take(MostRowsWithErrors).ToArray();
+        if (missed.Length > 0)
+        {
+            OutboxPosts.MarkRefused(Http);
+            Go(QueryHelpers.AddQueryString(next, "missed", string.Join('.', missed)));
+        }
+        else if (isComplete)
+            Finish(next);
+        else
+            Go(next);
     }
 
     /// <summary>Nothing is saved or written from a form that no draft could keep. It is shown again as it was typed.</summary>

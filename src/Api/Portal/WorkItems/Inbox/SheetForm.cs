@@ -94,6 +94,16 @@ public sealed class SheetForm(BulkCompletionView sheet, IFormCollection form)
             ? IsPutOff(line)
             : !form.ContainsKey(Name("version", line.Key)) || form.ContainsKey(Name("take", line.Key));
 
+    /// <summary>The keys of the ticked rows that no longer wait for this user.</summary>
+    public IEnumerable<string> MissedRows()
+    {
+        const string ticked = "take.";
+        var keys = form
+            .Keys.Where(name => name.StartsWith(ticked, StringComparison.Ordinal))
+            .Select(name => name[ticked.Length..]);
+        return keys.Except(sheet.Rows.Where(row => row.IsOpen).Select(row => row.Key.ToString()));
+    }
+
     /// <summary>It is written, and not put off.</summary>
     public bool IsCompleted(BulkLineView line) => IsTaken(line) && !IsPutOff(line);
 

@@ -30,6 +30,8 @@ internal sealed record PostedStep(
     {
         var outcome = OutcomeOf(item, form);
         var data = VoteCounts.WithWhatFollows(PostedForm.Read(item.Form.Fields, form), item.Form.Fields);
+        if (form.ContainsKey(OutboxPosts.WithoutPrivate))
+            data = WithSavedPrivateValues(data, item);
         if (Word(form, "act") is "send" or "example" && Word(form, "allInFavour") is { } all)
             data = VoteCounts.WithAllInFavour(data, item.Form.Fields, all);
         if (Word(form, "act") is "send" && Word(form, "nobodyAgainst") is not null)
@@ -63,6 +65,14 @@ internal sealed record PostedStep(
         {
             Passages = PostedPassages.Read(item.Passages, form),
         };
+    }
+
+    private static JsonElement WithSavedPrivateValues(JsonElement data, WorkItemView item)
+    {
+        var withheld = item.Form.Fields.IntersectBy(item.DevicePermit?.PrivateFields ?? [], field => field.Id);
+        foreach (var field in withheld.Where(field => field is { ReadOnly: false, Value: not null }))
+            data = FormEdits.Put(data, field.Id, JsonSerializer.SerializeToNode(field.Value));
+        return data;
     }
 
     private static int? DraftVersionOf(IFormCollection form) =>

@@ -82,6 +82,8 @@ public abstract class StepPageBase : PortalPage
     /// <summary>With a roll, the outcomes come first, so that nobody fills in the roll of a meeting that did not take place.</summary>
     private protected bool HasRoll => View is { ToConfirm: null, Sheet: { } sheet } && SheetRoll.Of(sheet) is not null;
 
+    private protected string TitleOnDevice => $"{View!.Step.Name} · {View.Case.Subject.Name}";
+
     private string EndOfForm => HasRoll ? $"{Here}#agenda" : $"{Here}#f-outcome";
 
     protected override async Task LoadAsync()
@@ -393,7 +395,7 @@ public abstract class StepPageBase : PortalPage
         if (result.Refusal is { } refusal)
             await RefuseAsync(typed, FormErrors.Of(refusal, Language));
         else
-            Go(next);
+            Finish(next);
     }
 
     /// <summary>The user's next step in the case, if he can do it at once. Else the page of the case.</summary>

@@ -1,0 +1,37 @@
+// Signing out warns of unsent work, and then clears the device.
+import { onSubmit, submitNatively } from '../forms/submitting';
+import { isUnsent } from '../outbox/items';
+import { loadOutbox, ownItems, remove } from '../outbox/outbox';
+import { say } from '../page';
+import { forgetDevice } from './copies';
+
+export function guardSignOut(): void {
+  for (const form of document.querySelectorAll<HTMLFormElement>('form[action$="/sign-out"]')) {
+    onSubmit(form, (event, pressed) => {
+      event.preventDefault();
+      void signOut(form, pressed);
+    });
+  }
+}
+
+async function signOut(form: HTMLFormElement, pressed: HTMLButtonElement): Promise<void> {
+  await loadOutbox();
+  const unsent = new Set(
+    ownItems()
+      .filter(isUnsent)
+      .map((item) => `• ${item.title}`),
+  );
+  const warning = [
+    say('Máy này còn việc CHƯA GỬI:', 'This device has UNSENT work:'),
+    ...unsent,
+    say('Đăng xuất sẽ xóa hẳn nội dung đó. Vẫn đăng xuất?', 'Signing out deletes it for good. Sign out anyway?'),
+  ];
+  if (unsent.size > 0 && !confirm(warning.join('\n'))) return;
+  try {
+    await remove(ownItems());
+    sessionStorage.clear();
+    await forgetDevice();
+  } finally {
+    submitNatively(form, pressed);
+  }
+}

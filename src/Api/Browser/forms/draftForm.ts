@@ -1,0 +1,275 @@
+// The form of a step or a sheet. Whatever is typed or pressed goes into the outbox, and is sent from there.
+import { copiedAt } from '../device/copies';
+import { moveDays } from '../device/copyNote';
+import { isUnsent, newId, rebased, type Entry, type FormItem } from '../outbox/items';
+import { add, find, ownForms, ownItems, remove, update, watchOutbox } from '../outbox/outbox';
+import { obstacleOf, privateEntries, send, sendIfIdle } from '../outbox/sender';
+import { button, isCopy, navigate, person, say, signInAddress, work } from '../page';
+import { connect } from '../server';
+import { answersOf } from './answers';
+import { Attachments } from './attachments';
+import { carryOthers, entriesOf, fill, fits, permitOf, type StoragePermit } from './entries';
+import { needsOpenPage, noConnection, noteOf, showNote, signInAgain, type Note } from './notes';
+import { onSubmit, submitNatively } from './submitting';
+
+const PAUSE_IN_TYPING_MILLISECONDS = 1500;
+
+/** Only these wait for a signal. Any other button asks for a page, which is of no use later. */
+const FINISHING_ACTS = ['send', 'submit', 'hand-out'];
+
+export class DraftForm {
+  /** The id of this window's item. */
+  readonly id = newId();
+  readonly ready: Promise<void>;
+
+  private readonly permit: StoragePermit;
+  private readonly attachments: Attachments;
+  private readonly draftField: HTMLInputElement;
+  private writing: Promise<unknown>;
+  private pauseTimer: number | undefined;
+  private notice: Note | undefined;
+  /** The button whose answer this page waits for. */
+  private pressed: HTMLButtonElement | 'earlier' | undefined;
+  private hasUnwrittenInput = false;
+  private isFilling = false;
+  private isLeaving = false;
+  /** Some restored values have no field on this page. */
+  private lacksFields = false;
+
+  constructor(
+    readonly form: HTMLFormElement,
+    loading: Promise<void>,
+  ) {
+    this.permit = permitOf(form);
+    this.attachments = new Attachments(form);
+    this.draftField = form.elements.namedItem('draft') as HTMLInputElement;
+    privateEntries.set(this.id, this.split().withheld);
+    this.ready = loading.then(() => this.restore()).then(() => watchOutbox(() => this.follow()));
+    this.writing = this.ready;
+
+    // the browser's own memory of fields would lay older words over the draft
+    form.autocomplete = 'off';
+    form.addEventListener('input', () => this.onInput());
+    form.addEventListener('change', () => void this.writing.then(() => needsOpenPage() && sendIfIdle(work)));
+    onSubmit(form, (event, pressed) => {
+      // a file that is made of what was typed leaves the page as it is
+      if (pressed.hasAttribute('formaction')) return;
+      event.preventDefault();
+      void this.onPress(pressed);
+    });
+    addEventListener('beforeunload', (event) => {
+      const isStuck = obstacleOf(work) !== undefined || this.item?.state === 'failed';
+      if (isStuck && needsOpenPage() && !this.isLeaving) event.returnValue = true;
+    });
+  }
+
+  get draftVersion(): string {
+    return this.draftField.value;
+  }
+
+  private get item(): FormItem | undefined {
+    return find<FormItem>(this.id);
+  }
+
+  private split(): { entries: Entry[]; withheld: Entry[] } {
+    const all = entriesOf(this.form);
+    return {
+      entries: all.filter(([name]) => !this.permit.isPrivate(name)),
+      withheld: all.filter(([name]) => this.permit.isPrivate(name)),
+    };
+  }
+
+  /** The form as it is now, before anything is known to be unsaved. */
+  private snapshot(): FormItem {
+    return {
+      kind: 'form',
+      id: this.id,
+      person,
+      work,
+      page: location.pathname,
+      title: this.permit.title,
+      state: 'saved',
+      changedAt: Date.now(),
+      isDelayed: isCopy,
+      isInMemory: !this.permit.isGranted,
+      action: this.form.getAttribute('action') ?? location.pathname,
+      draftAddress: this.form.hasAttribute('data-typed') ? this.form.dataset['save'] : undefined,
+      draft: this.draftVersion,
+      entries: this.split().entries,
+      answers: answersOf(this.form),
+      revision: 0,
+      savedRevision: 0,
+      needsPrivate: false,
+    };
+  }
+
+  /** Takes over what an earlier visit has left, if that is newer than this page. */
+  private async restore(): Promise<void> {
+    const copyTime = copiedAt(location.pathname);
+    const ofPage = ownForms().filter((item) => item.page === location.pathname && item.entries.length > 0);
+    const isNewer = (item: FormItem): boolean =>
+      isCopy
+        ? item.state === 'waiting' || (item.state !== 'failed' && item.changedAt > (copyTime ?? 0))
+        : item.state === 'waiting' && (item.request !== undefined || Number(item.draft) >= Number(this.draftVersion));
+    const earlier = ofPage.filter((item) => isNewer(item) && fits(this.form, item.entries)).at(-1);
+
+    if (earlier && this.permit.isGranted && !this.hasUnwrittenInput) {
+      await this.takeOver(earlier);
+    } else if (!isCopy) {
+      const reason = ofPage.find((item) => item.state === 'unfinished')?.reason;
+      if (reason) this.notice = { when: 'refused', content: [reason] };
+      await remove(ofPage.filter((item) => item.state === 'saved'));
+      // if the signal goes now, the older copy of this page must show today's draft
+      if (copyTime !== undefined && this.draftVersion !== '0') await add(this.snapshot());
+    }
+    if (isCopy) moveDays(this.form, !earlier && this.draftVersion === '0');
+  }
+
+  private async takeOver(earlier: FormItem): Promise<void> {
+    this.isFilling = true;
+    this.attachments.restore(earlier.entries);
+    fill(this.form, earlier.entries);
+    this.lacksFields = carryOthers(this.form, earlier.entries);
+    this.isFilling = false;
+    if (earlier.press) this.pressed = 'earlier';
+    if (earlier.needsPrivate) privateEntries.delete(this.id);
+    const restored = say('Đã lấy lại nội dung đồng chí gõ trước đó.', 'What you typed before is back.');
+    if (!isCopy && !earlier.press && !earlier.needsPrivate) this.notice = { when: 'notice', content: [restored] };
+    await update<FormItem>(earlier.id, (item) => ({ ...item, id: this.id }));
+  }
+
+  private onInput(): void {
+    if (this.isFilling || !this.form.hasAttribute('data-typed')) return;
+    // whoever types has not finished after all
+    const again = say(
+      'Nội dung đã sửa. Xong thì bấm gửi lại.',
+      'You have changed it. Press the button again to send it.',
+    );
+    if (this.pressed) this.notice = { when: 'refused', content: [again] };
+    else if (this.notice?.content[0] !== again) this.notice = undefined;
+    this.pressed = undefined;
+    if (!this.hasUnwrittenInput) this.writing = this.writing.then(() => this.write());
+    this.hasUnwrittenInput = true;
+    clearTimeout(this.pauseTimer);
+    this.pauseTimer = setTimeout(() => sendIfIdle(work), PAUSE_IN_TYPING_MILLISECONDS);
+  }
+
+  private async write(press?: Entry): Promise<void> {
+    this.hasUnwrittenInput = false;
+    const now = this.snapshot();
+    const { withheld } = this.split();
+    const hasNewPrivate = JSON.stringify(withheld) !== JSON.stringify(privateEntries.get(this.id) ?? withheld);
+    privateEntries.set(this.id, withheld);
+    const change = (item: FormItem): FormItem => {
+      const typed = {
+        ...item,
+        entries: now.entries,
+        answers: now.answers,
+        changedAt: now.changedAt,
+        revision: item.revision + 1,
+        needsPrivate: item.needsPrivate || hasNewPrivate,
+      };
+      if (item.isConflict) return typed;
+      const request = item.request?.isPress ? undefined : item.request;
+      const isDelayed = item.isDelayed || item.press !== undefined;
+      return { ...typed, state: 'waiting', press, request, isDelayed, reason: undefined, next: undefined };
+    };
+    await update(this.id, change, now);
+  }
+
+  private async onPress(pressed: HTMLButtonElement): Promise<void> {
+    // a double tap must not replace a press that may have arrived
+    if (this.isLeaving || (this.pressed === pressed && this.item?.state !== 'failed')) return;
+    this.notice = undefined;
+    await this.attachments.stored;
+    const hasOtherFiles = [...this.form.querySelectorAll('input')].some((input) => input.files?.length);
+    const finishes = pressed.name !== 'act' || FINISHING_ACTS.includes(pressed.value);
+    if (!finishes || hasOtherFiles) return this.askServer(pressed);
+
+    const press: Entry = [pressed.name || '_button', pressed.value];
+    const isWaitingAlready = (): boolean => String(this.item?.press) === String(press);
+    this.writing = this.writing.then(() => (isWaitingAlready() ? undefined : this.write(press)));
+    await this.writing;
+    this.pressed = pressed;
+    await send(work);
+    if (obstacleOf(work) === 'signed-out' && !needsOpenPage()) this.leave(`${signInAddress()}&old=1`);
+  }
+
+  /** Posts the form as it does without script, once the server is known to answer. */
+  private async askServer(pressed: HTMLButtonElement): Promise<void> {
+    this.notice = { when: 'sending', content: [say('Đang kết nối…', 'Connecting…')] };
+    await this.writing;
+    this.follow();
+    const isWaiting = ownItems().some((item) => item.work === work && item.state === 'waiting');
+    const obstacle = isWaiting ? await send(work).then(() => obstacleOf(work)) : await connect();
+    if (!obstacle) return this.handToBrowser(pressed);
+
+    const ownPage = pressed.value.replace(/^(record|open):/, '/work-items/');
+    if (copiedAt(ownPage) !== undefined && !needsOpenPage()) return this.leave(ownPage);
+    const away = [
+      noConnection(),
+      say('Nút này cần có mạng. Nội dung vẫn còn.', 'This button needs a signal. Nothing is lost.'),
+    ];
+    this.notice = { when: obstacle, content: obstacle === 'away' ? away : signInAgain(needsOpenPage()) };
+    this.follow();
+  }
+
+  private async handToBrowser(pressed: HTMLButtonElement): Promise<void> {
+    if (this.isLeaving) return;
+    this.isLeaving = true;
+    this.attachments.useServerIds();
+    // the page that answers will show this content, and then removes the item
+    await update<FormItem>(this.id, (item) => ({ ...item, next: item.action, isDelayed: false }));
+    submitNatively(this.form, pressed);
+    this.allowPressesSoon();
+  }
+
+  private leave(address: string): void {
+    this.isLeaving = true;
+    navigate(address);
+    this.allowPressesSoon();
+  }
+
+  /** The next page may never come, or its user may stop it. */
+  private allowPressesSoon(): void {
+    setTimeout(() => (this.isLeaving = false), 10_000);
+  }
+
+  /** Follows the item, whichever window has sent it. */
+  private follow(): void {
+    const { item, pressed } = this;
+    if (this.isLeaving) return;
+    if (item && pressed && item.state !== 'waiting') {
+      this.pressed = undefined;
+      if (item.next) return this.leave(item.next);
+      // the server answers this form with a page, which only the browser's own sending can show
+      if (!item.reason && pressed !== 'earlier') return void this.handToBrowser(pressed);
+      if (!item.reason) return this.leave(location.pathname);
+    }
+    const hasNewDraft = item !== undefined && item.draft !== this.draftVersion;
+    if (item) this.draftField.value = item.draft;
+    const isSettled = item !== undefined && !isUnsent(item) && !this.hasUnwrittenInput;
+    if (this.lacksFields && isSettled && !isCopy) return this.leave(`${location.pathname}?done=restored`);
+    if (hasNewDraft && !item.press && !this.lacksFields) this.form.dispatchEvent(new Event('kept', { bubbles: true }));
+    showNote(this.form, item?.isConflict ? this.conflictNote(item) : this.currentNote(), item?.status);
+  }
+
+  private currentNote(): Note | undefined {
+    const note = noteOf(this.item);
+    const isMoreUrgent = this.notice?.when === 'notice' && note !== undefined && note.when !== 'notice';
+    return isMoreUrgent ? note : (this.notice ?? note);
+  }
+
+  private conflictNote({ reason = '', otherDraft }: FormItem): Note {
+    // a new page shows the server's version, beside whatever the device has stored
+    const compare = button(say('Xem bản kia', 'Look at the other'), () =>
+      needsOpenPage() ? open(location.pathname) : this.leave(location.pathname),
+    );
+    if (otherDraft === undefined) return { when: 'refused', content: [reason, ' ', compare] };
+    const overwrite = button(say('Lưu nội dung ở đây', 'Save what is here'), async () => {
+      await update<FormItem>(this.id, (item) => rebased(item, otherDraft));
+      await send(work);
+    });
+    return { when: 'refused', content: [reason, ' ', overwrite, ' ', compare] };
+  }
+}

@@ -1,0 +1,79 @@
+// Forms without a draft on the server. The browser sends them itself, unless that would lose what was typed.
+import type { Entry } from '../outbox/items';
+import { element, isCopy, person, render, say } from '../page';
+import { connect } from '../server';
+import { entriesOf, fill, permitOf } from './entries';
+import { noConnection, signInAgain } from './notes';
+import { shrinkInPlace } from './photos';
+import { onSubmit, submitNatively } from './submitting';
+
+/** A page this young has just proved its signal and its session. */
+const FRESH_MILLISECONDS = 20_000;
+
+const openedAt = Date.now();
+const prefix = `typed:${person}:`;
+
+interface Typed {
+  entries: Entry[];
+  submitted: boolean;
+}
+
+export function guardPlainForms(): void {
+  if (!person) return;
+  const forms = [...document.querySelectorAll<HTMLFormElement>('form[method=post]:not([data-save])')];
+  for (const form of forms.filter((form) => !form.matches('[action$="/sign-out"]'))) checkBeforeSending(form);
+  try {
+    forgetSentForms();
+    for (const form of forms.filter((form) => permitOf(form).isGranted)) keepInTab(form);
+  } catch {
+    // this browser has no storage
+  }
+}
+
+function checkBeforeSending(form: HTMLFormElement): void {
+  const note = element('p', { className: 'note soon floating' });
+  note.setAttribute('role', 'alert');
+  let shrinking: Promise<unknown> | undefined;
+
+  form.addEventListener('change', ({ target }) => {
+    if (target instanceof HTMLInputElement && [...(target.files ?? [])].some((file) => file.type === 'image/jpeg'))
+      shrinking = Promise.all([shrinking, shrinkInPlace(target)]);
+  });
+  onSubmit(form, (event, pressed) => {
+    if (!isCopy && !shrinking && Date.now() - openedAt < FRESH_MILLISECONDS) return;
+    event.preventDefault();
+    note.remove();
+    void Promise.all([connect(), shrinking]).then(([obstacle]) => {
+      // the forms of the frame have nothing to lose on the way through the sign-in
+      const mayGo = !obstacle || (obstacle === 'signed-out' && !form.closest('main'));
+      if (mayGo) return submitNatively(form, pressed);
+      const away = [noConnection(), say('Giữ trang này, có mạng thì bấm lại.', 'Keep this page open, and try again.')];
+      render(note, obstacle === 'away' ? away : signInAgain(true));
+      document.querySelector('main')?.append(note);
+    });
+  });
+}
+
+const read = (key: string): Typed | null => JSON.parse(sessionStorage.getItem(key) ?? 'null') as Typed | null;
+
+/** A form that led to another page has acted. */
+function forgetSentForms(): void {
+  const ofOtherPages = Object.keys(sessionStorage).filter(
+    (key) => key.startsWith(prefix) && key !== prefix + location.pathname,
+  );
+  for (const key of ofOtherPages) if (read(key)?.submitted) sessionStorage.removeItem(key);
+}
+
+/** Keeps what is typed until it is sent or the tab is closed. */
+function keepInTab(form: HTMLFormElement): void {
+  const key = prefix + location.pathname;
+  const { isPrivate } = permitOf(form);
+  const keep = (submitted: boolean): void => {
+    const entries = entriesOf(form).filter(([name]) => !isPrivate(name));
+    sessionStorage.setItem(key, JSON.stringify({ entries, submitted } satisfies Typed));
+  };
+  const earlier = read(key);
+  if (earlier) fill(form, earlier.entries);
+  form.addEventListener('input', () => keep(false));
+  form.addEventListener('submit', (event) => keep(!event.defaultPrevented));
+}

@@ -1,0 +1,32 @@
+// Holds a form back and sends it later. Safari 15 has neither requestSubmit nor a reliable event.submitter.
+import { element } from '../page';
+
+let lastClicked: HTMLButtonElement | null = null;
+let released: HTMLFormElement | undefined;
+
+// the Enter key also clicks a button
+document.addEventListener(
+  'click',
+  ({ target }) => (lastClicked = target instanceof Element ? target.closest('button') : null),
+  { capture: true },
+);
+
+export function onSubmit(form: HTMLFormElement, handle: (event: Event, pressed: HTMLButtonElement) => void): void {
+  form.addEventListener('submit', (event) => {
+    if (released === form || event.defaultPrevented) return;
+    handle(event, lastClicked?.form === form ? lastClicked : element('button', {}));
+  });
+}
+
+/** Lets the browser send the form as it does without script. */
+export function submitNatively(form: HTMLFormElement, pressed: HTMLButtonElement): void {
+  // a form cannot be sent again while its first submit event is still running
+  setTimeout(() => {
+    // the pressed button may have left the page since
+    const twin = form.appendChild(pressed.cloneNode() as HTMLButtonElement);
+    released = form;
+    twin.click();
+    released = undefined;
+    twin.remove();
+  });
+}

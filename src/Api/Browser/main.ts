@@ -1,0 +1,48 @@
+// The script of every page. See docs/developers/decisions/outbox-on-the-device.md.
+import './polyfills';
+import '../Host/wwwroot/site.js';
+import '../Host/wwwroot/sheet.js';
+import '../Host/wwwroot/step.js';
+import '../Host/wwwroot/rows.js';
+import './forms/withoutHas';
+import { loadDevice, refreshCopies } from './device/copies';
+import { showCopyNote } from './device/copyNote';
+import { showDevicePage } from './device/devicePage';
+import { guardSignOut } from './device/signOut';
+import { showConflicts } from './forms/conflicts';
+import { DraftForm } from './forms/draftForm';
+import { offerUsualAnswers } from './forms/entries';
+import { guardPlainForms } from './forms/plainForms';
+import { importEarlierDrafts } from './outbox/earlierDrafts';
+import { showOutbox } from './outbox/list';
+import { loadOutbox } from './outbox/outbox';
+import { keepSending } from './outbox/sender';
+import { tidyOutbox } from './outbox/tidying';
+
+async function load(): Promise<void> {
+  await Promise.all([loadDevice(), loadOutbox()]);
+  await importEarlierDrafts();
+  await tidyOutbox();
+}
+
+// The forms listen at once, because somebody may type before the device's storage has answered.
+const loading = load();
+const form = document.querySelector<HTMLFormElement>('form[data-save]');
+const draftForm = form && new DraftForm(form, loading);
+if (form) offerUsualAnswers(form);
+guardPlainForms();
+guardSignOut();
+
+void (draftForm?.ready ?? loading).then(() => {
+  showCopyNote();
+  showOutbox();
+  showConflicts(draftForm);
+  showDevicePage();
+  keepSending();
+  return refreshCopies();
+});
+
+// a page that the browser has kept in memory does not know what was sent since
+addEventListener('pageshow', (event) => {
+  if (event.persisted && form) location.reload();
+});

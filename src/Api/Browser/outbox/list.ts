@@ -1,0 +1,123 @@
+// Shows at the top of every page what is unsent, and what has become of work that had to wait.
+import { button, element, formatTime, main, person, render, say, signInAddress, work } from '../page';
+import { awaitsCheck, fileIdsOf, isUnsent, type FileItem, type FormItem, type Item } from './items';
+import { contentOf, itemsOfEverybody, notify, ownForms, ownItems, remove, update, watchOutbox } from './outbox';
+import { obstacleOf, send } from './sender';
+
+/** A draft that goes out at once should not flash up on the next page. */
+const QUIET_MILLISECONDS = 3000;
+
+export function showOutbox(): void {
+  const place = element('div', { className: 'unsent no-print', hidden: true });
+  place.setAttribute('aria-live', 'polite');
+  main.prepend(place);
+  watchOutbox(() => render(place, person ? ownItems().filter(isListed).map(noteOf) : noteForStranger()));
+  setTimeout(notify, QUIET_MILLISECONDS);
+}
+
+function isListed(item: Item): boolean {
+  if (item.kind === 'file' && item.state === 'failed') return true;
+  // a step's own page shows the state beside its form
+  const isShownByForm = item.work === work && (item.kind === 'form' || document.querySelector('form[data-save]'));
+  if (item.state === 'arrived') return item.kind === 'form' && item.isDelayed;
+  if (isShownByForm && !(item.kind === 'form' && isUnsent(item) && item.page !== location.pathname)) return false;
+  if (item.state !== 'waiting') return item.state !== 'saved';
+  const isPartOfForm = ownForms().some((form) => isUnsent(form) && fileIdsOf(form).includes(item.id));
+  return !isPartOfForm && (item.isDelayed || Date.now() - item.changedAt >= QUIET_MILLISECONDS);
+}
+
+/** Nobody is signed in, so the note says nothing about the work itself. */
+function noteForStranger(): HTMLElement[] {
+  if (!itemsOfEverybody().some(isUnsent)) return [];
+  const words = say(
+    'Máy này còn việc chưa gửi. Người đã nhập đăng nhập thì việc sẽ được gửi.',
+    'This device has unsent work. It is sent when its author signs in.',
+  );
+  const signIn =
+    location.pathname === '/sign-in' ? '' : element('a', { href: '/sign-in' }, say('Đăng nhập', 'Sign in'));
+  return [element('div', { className: 'note soon' }, element('p', {}, words, ' ', signIn))];
+}
+
+function noteOf(item: Item): HTMLElement {
+  const tone = { waiting: 'soon', saved: '', unfinished: 'soon', arrived: 'done', failed: 'late' }[item.state];
+  const [heading, advice] = wordsOf(item);
+  const note = element(
+    'div',
+    { className: `note ${tone}` },
+    element('p', {}, element('strong', {}, heading), ' ', titleOf(item)),
+    element('p', { className: 'soft' }, item.reason ?? advice),
+    element('div', { className: 'acts' }, ...actionsOf(item)),
+  );
+  note.dataset['state'] = item.state;
+  return note;
+}
+
+function titleOf(item: Item): string {
+  if (item.kind === 'file') return `${item.name} · ${item.title}`;
+  const files = fileIdsOf(item).length;
+  return files === 0 ? item.title : `${item.title} · ${say(`${files} ảnh, tệp`, `photos or files: ${files}`)}`;
+}
+
+function wordsOf(item: Item): [heading: string, advice: string] {
+  const time = formatTime(item.changedAt);
+  if (item.state === 'arrived')
+    return [say('Đã gửi xong:', 'Sent:'), say(`Máy chủ đã ghi nhận, ${time}.`, `The server recorded it at ${time}.`)];
+  if (item.state === 'failed')
+    return [
+      say('Không gửi được:', 'Could not be sent:'),
+      say('Nội dung vẫn còn trên máy. Đề nghị mở ra xem.', 'It is still on this device. Open it to see why.'),
+    ];
+  if (item.state === 'unfinished')
+    return [
+      say('Chưa xong:', 'Not finished:'),
+      say(
+        'Máy chủ đã lưu nháp. Đồng chí cần kiểm tra rồi bấm gửi.',
+        'The server has the draft. Check it, and send it.',
+      ),
+    ];
+  const obstacle = obstacleOf(item.work);
+  const advice =
+    obstacle === 'signed-out'
+      ? say('Đăng nhập lại để gửi.', 'Sign in again to send it.')
+      : say('Khi có mạng, mở trang này để gửi.', 'Open this page when you have a signal, and it is sent.');
+  return [
+    obstacle ? say('Chưa gửi:', 'Not sent:') : say('Đang gửi:', 'Sending:'),
+    `${say(`Giữ trên máy từ ${time}.`, `On this device since ${time}.`)} ${advice}`,
+  ];
+}
+
+const link = (label: string, href: string): HTMLElement => element('a', { className: 'button small', href }, label);
+
+function actionsOf(item: Item): HTMLElement[] {
+  if (item.state === 'waiting' && obstacleOf(item.work) === 'signed-out')
+    return [link(say('Đăng nhập lại', 'Sign in again'), signInAddress())];
+  if (item.kind === 'form') return actionsOfForm(item);
+  const retry = button(say('Gửi lại', 'Try again'), async () => {
+    await update<FileItem>(item.id, (file) => ({ ...file, state: 'waiting', reason: undefined }));
+    await send(item.work);
+  });
+  const mayRetry = item.state === 'failed' && item.scanAddress;
+  return [...(mayRetry ? [retry] : []), downloadButton(item), discardButton(item)];
+}
+
+function actionsOfForm(item: FormItem): HTMLElement[] {
+  if (isUnsent(item)) return [link(say('Mở', 'Open'), item.page)];
+  const label = awaitsCheck(item) ? say('Kiểm tra và gửi', 'Check and send') : say('Mở', 'Open');
+  return [link(label, item.next ?? item.page), button(say('Ẩn lời nhắc', 'Dismiss'), () => remove([item]))];
+}
+
+export function downloadButton(file: FileItem): HTMLElement {
+  return button(say(`Tải ${file.name} về máy`, `Download ${file.name}`), async () => {
+    const content = await contentOf(file);
+    const href = content ? URL.createObjectURL(new Blob([content])) : `/files/${file.fileId}`;
+    element('a', { href, download: file.name }).click();
+  });
+}
+
+export function discardButton(item: Item): HTMLElement {
+  return button(say('Xóa khỏi máy', 'Delete from this device'), async () => {
+    const question = say('Xóa rồi không lấy lại được. Vẫn xóa?', 'This cannot be undone. Delete it?');
+    const files = item.kind === 'form' ? fileIdsOf(item).map((id) => ({ id })) : [];
+    if (confirm(question)) await remove([item, ...files]);
+  });
+}

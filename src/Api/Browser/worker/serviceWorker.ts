@@ -1,0 +1,51 @@
+// Shows the copy of a page when the server does not answer. It stores and sends nothing: the pages do that.
+import { CACHE, DEVICE_PAGE } from './cache';
+
+declare const self: ServiceWorkerGlobalScope;
+
+const FIRST_WAIT_MILLISECONDS = 6000;
+/** After one page has failed, the next will probably fail too. */
+const NEXT_WAIT_MILLISECONDS = 2000;
+
+/** People begin here. Other pages without a copy may be slow for a good reason, and get all the time they need. */
+const START_PAGES = ['/', '/work', '/my-cell', '/sign-in'];
+const SERVER_DOWN = [502, 503, 504];
+
+let wait = FIRST_WAIT_MILLISECONDS;
+
+const cached = (path: string): Promise<Response | undefined> => caches.match(path, { cacheName: CACHE });
+
+/** A weak signal may stop in the middle of a page. */
+async function fetchWhole(request: Request): Promise<Response> {
+  const response = await fetch(request);
+  if (SERVER_DOWN.includes(response.status)) throw new Error('The server is down.');
+  await response.clone().arrayBuffer();
+  wait = FIRST_WAIT_MILLISECONDS;
+  return response;
+}
+
+async function openPage(request: Request): Promise<Response> {
+  const { pathname } = new URL(request.url);
+  const copy = await cached(pathname);
+  if (!copy && !(await cached(DEVICE_PAGE))) return fetch(request);
+  try {
+    if (!copy && !START_PAGES.includes(pathname)) return await fetch(request);
+    const timeout = new Promise<never>((_, reject) => setTimeout(reject, wait));
+    return await Promise.race([fetchWhole(request), timeout]);
+  } catch {
+    wait = NEXT_WAIT_MILLISECONDS;
+    return copy ?? Response.redirect(DEVICE_PAGE);
+  }
+}
+
+/** The name of a script or a stylesheet changes with its content, so a stored one is never out of date. */
+const openAsset = async (request: Request): Promise<Response> => (await cached(request.url)) ?? fetch(request);
+
+self.addEventListener('install', () => void self.skipWaiting());
+self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
+self.addEventListener('fetch', (event) => {
+  const { request } = event;
+  if (request.method !== 'GET') return;
+  if (request.mode === 'navigate') event.respondWith(openPage(request));
+  else if (request.url.includes('/portal-app/')) event.respondWith(openAsset(request));
+});

@@ -1,0 +1,53 @@
+namespace Procedures.Api.Portal.Shared.Forms;
+
+/// <summary>
+/// Answers a form that a device's outbox has posted. A script cannot read a redirect, so it gets the address with status 200, and a header
+/// that says what the server has kept. See docs/developers/decisions/outbox-on-the-device.md.
+/// </summary>
+internal static class OutboxPosts
+{
+    /// <summary>A form with this field lacks its private fields, which keep the values of the draft.</summary>
+    public const string WithoutPrivate = "_withoutPrivate";
+
+    private const string ResultHeader = "Form-Result";
+    private const string Done = "done";
+    private const string Saved = "saved";
+    private const string Refused = "refused";
+
+    /// <summary>The same for every attempt to send one press of a button. Null: the browser has sent the form itself.</summary>
+    public static string? KeyOf(HttpContext http) =>
+        http.Request.Headers["Outbox-Key"] is [{ Length: > 0 } key] ? key : null;
+
+    /// <summary>The author has nothing more to do. Without a mark, a redirect means that the form is only a draft.</summary>
+    public static void MarkDone(HttpContext http) => http.Items[ResultHeader] = Done;
+
+    /// <summary>Something that was typed is stored nowhere, so the device must keep it.</summary>
+    public static void MarkRefused(HttpContext http) => http.Items[ResultHeader] = Refused;
+
+    public static void PrepareAnswer(HttpContext http) =>
+        http.Response.OnStarting(() =>
+        {
+            var isRedirect = http.Response.StatusCode == StatusCodes.Status302Found;
+            http.Response.Headers[ResultHeader] = isRedirect ? ResultOf(http) : Refused;
+            if (isRedirect)
+                http.Response.StatusCode = StatusCodes.Status200OK;
+            return Task.CompletedTask;
+        });
+
+    /// <summary>Returns what is stored for a repeat of this request: the address, and for an outbox also the result.</summary>
+    public static string Remember(HttpContext http, string address) =>
+        KeyOf(http) is null ? address : $"{ResultOf(http)} {address}";
+
+    public static void Repeat(HttpContext http, string remembered)
+    {
+        if (KeyOf(http) is not null && remembered.Split(' ', 2) is [var result, var address])
+        {
+            http.Items[ResultHeader] = result;
+            http.Response.Redirect(address);
+        }
+        else
+            http.Response.Redirect(remembered);
+    }
+
+    private static string ResultOf(HttpContext http) => http.Items[ResultHeader] as string ?? Saved;
+}

@@ -1,0 +1,74 @@
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Steps;
+
+namespace Procedures.Api.Portal.WorkItems.Steps;
+
+/// <summary>Sorts the fields of a meeting into the parts of its form. The page and the printed form have the same order.</summary>
+internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
+{
+    public IEnumerable<FieldView> Ticked => Fields.Where(input => input.Shown && IsTicked(input));
+
+    public IEnumerable<FieldView> Open => Plain.Where(IsOpen);
+
+    public IEnumerable<FieldView> Added => Plain.Where(IsAdded);
+
+    public IEnumerable<FieldView> Head => Fields.Where(IsOfHead);
+
+    public IEnumerable<FieldView> Folded => Plain.Where(IsFolded);
+
+    private IReadOnlyList<FieldView> Fields => item.Form.Fields;
+
+    /// <summary>The first required choice with only a few options, such as how long the meeting took.</summary>
+    public FieldView? Quick =>
+        Fields.FirstOrDefault(input =>
+            input is { Type: "choice", Required: true, Shown: true, OnlyWith: null, Options.Count: > 1 and <= 4 }
+        );
+    private IEnumerable<FieldView> Plain =>
+        Fields.Where(input =>
+            input is { Shown: true, OnlyWith: null }
+            && input.Id is not (MeetingFields.Roll or MeetingFields.Rest or MeetingFields.Motions)
+            && !IsOfHead(input)
+            && input != Quick
+            && !IsTicked(input)
+        );
+
+    public FieldView? Motions => Fields.FirstOrDefault(input => input is { Id: MeetingFields.Motions, Shown: true });
+
+    /// <summary>The minutes print these values, so the page shows them even when they are prefilled.</summary>
+    private static bool IsOfHead(FieldView field) =>
+        field.Id
+            is MeetingFields.MeetingDate
+                or MeetingFields.Place
+                or MeetingFields.Chair
+                or MeetingFields.MinutesTaker;
+
+    /// <summary>Rows that are there already and only have to be ticked off.</summary>
+    private bool IsTicked(FieldView field) =>
+        field.Id == MeetingFields.Lines && item.Lines.Any(line => !line.IsAlone)
+        || field is { Type: "repeat", Value: { ValueKind: JsonValueKind.Array } rows }
+            && rows.GetArrayLength() > 0
+            && rows.EnumerateArray().All(row => JsonWords.Property(row, field.Fields![0].Id) is not null)
+            && field.Fields?.Any(column => column.Id == MeetingFields.Done) == true;
+
+    /// <summary>Fields that must be written or corrected are shown open, and so are attached files. The others are folded.</summary>
+    private bool IsOpen(FieldView field) =>
+        field
+            == Plain.FirstOrDefault(otherField =>
+                otherField.Type == "longText" && otherField.Id != MeetingFields.Dissent
+            )
+        || field is { Required: true, Value: null } or { Type: "file", Value: not null }
+        || HasError(field);
+
+    /// <summary>Optional extras of a meeting, each folded under its own name: a proposal, tasks for the next month.</summary>
+    private bool IsAdded(FieldView field) =>
+        !IsOpen(field)
+        && field is { Required: false, Type: "longText" or "repeat" or "file" }
+        && field.Id is not (MeetingFields.Lines or MeetingFields.Dissent)
+        && field.Fields?.Any(column => column.Id == MeetingFields.Done) != true;
+
+    private bool IsFolded(FieldView field) => !IsOpen(field) && !IsAdded(field);
+
+    public bool HasError(FieldView field) =>
+        errors.ByPath.Keys.Any(path => path == field.Id || path.StartsWith(field.Id + "[", StringComparison.Ordinal));
+}

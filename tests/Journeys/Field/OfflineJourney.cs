@@ -1,0 +1,236 @@
+using System.IO.Compression;
+using Microsoft.Playwright;
+using Procedures.Journeys.Portal;
+using static Microsoft.Playwright.Assertions;
+
+namespace Procedures.Journeys.Field;
+
+/// <summary>A secretary works where there is no signal.</summary>
+[Trait("needs", "browser")]
+[Collection<WithShortInboxes>]
+public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelper log)
+{
+    private const int MostBytesOfStepPage = 80_000;
+
+    [Fact]
+    public async Task A_meeting_with_a_photo_is_recorded_without_a_signal_and_arrives_after_a_restart()
+    {
+        const string secretary = "bithu.o23";
+        const string conclusion = "Sửa cầu treo trước mùa mưa";
+        using var village = new Village(await app.UrlAsync(), secretary);
+        var meeting = await village.MeetingAsync();
+        await using var phone = new Phone(browser, await app.UrlAsync());
+        await phone.SignInAsync(secretary);
+        await phone.MarkAsOwnAsync();
+        await phone.Page.ShouldFitItsWidthAsync();
+
+        phone.Signal.Become(Reception.Stalled);
+        await phone.Page.GotoAsync("/work");
+        await phone.Page.GetByRole(AriaRole.Link, new() { Name = "Sinh hoạt chi bộ" }).ClickAsync();
+        await Expect(phone.Page.Locator(".copy-note")).ToBeVisibleAsync();
+        phone.Signal.Become(Reception.Cut);
+        await FillMeetingAsync(phone, conclusion);
+        await phone.PressSendAsync();
+        await Expect(phone.Note).ToContainTextAsync("đang chờ gửi");
+
+        await phone.RestartAsync();
+        await phone.Page.GotoAsync($"/work-items/{meeting}");
+        await Expect(phone.Page.Locator("[name='f.conclusion']")).ToHaveValueAsync(conclusion);
+        await phone.Page.GotoAsync("/cases");
+        await Expect(phone.Unsent).ToContainTextAsync("Chưa gửi: Sinh hoạt chi bộ");
+        phone.Signal.Become(Reception.Good);
+        await Expect(phone.Unsent).ToContainTextAsync("Đăng nhập lại");
+        await phone.SignInAsync(secretary);
+        await ConfirmAsync(phone);
+
+        (await village.IsDoneAsync(meeting)).ShouldBeTrue();
+        (await village.ValueAsync(meeting, "conclusion")).GetString().ShouldBe(conclusion);
+        (await village.ValueAsync(meeting, "meetingPhotos")).GetArrayLength().ShouldBe(1);
+        phone.ScriptErrors.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task A_first_visit_to_a_step_loads_at_most_80_kB_compressed()
+    {
+        using var village = new Village(await app.UrlAsync(), "bithu.o24");
+        var official = await Official.AtAsync(browser, await app.UrlAsync(), Widths.Phone);
+        await official.BecomeAsync("bithu.o24");
+        var responses = new List<IResponse>();
+        official.Page.Response += (_, response) => responses.Add(response);
+
+        await official.Page.GotoAsync(
+            $"/work-items/{await village.MeetingAsync()}",
+            new() { WaitUntil = WaitUntilState.NetworkIdle }
+        );
+
+        var bytes = 0L;
+        foreach (var response in responses)
+        {
+            using var packed = new MemoryStream();
+            await using (var gzip = new GZipStream(packed, CompressionLevel.Optimal, leaveOpen: true))
+                await gzip.WriteAsync(await response.BodyAsync());
+            log.WriteLine($"{packed.Length} bytes: {response.Url}");
+            bytes += packed.Length;
+        }
+        responses.ShouldContain(response => response.Request.ResourceType == "script");
+        bytes.ShouldBeLessThanOrEqualTo(MostBytesOfStepPage);
+    }
+
+    [Fact, Trait("part", "field")]
+    public async Task A_meeting_keeps_the_day_on_which_it_was_typed_not_that_of_its_copy_or_its_arrival()
+    {
+        await using var demo = await DemoApp.StartAsync();
+        using var village = new Village(demo.Url, Accounts.CellSecretary);
+        await village.Api.HoldMeetingAsync(new { });
+        await village.Api.MoveToAsync("2026-02-02T09:00");
+        var meeting = await village.MeetingAsync();
+        await using var phone = new Phone(browser, demo.Url);
+        await phone.SignInAsync(Accounts.CellSecretary);
+        await phone.MarkAsOwnAsync();
+
+        phone.Signal.Become(Reception.Cut);
+        await phone.Page.Clock.SetSystemTimeAsync(TimeProvider.System.GetUtcNow().AddDays(1).UtcDateTime);
+        await phone.Page.GotoAsync($"/work-items/{meeting}");
+        await Expect(phone.Page.Locator("[name='f.meetingDate']")).ToHaveValueAsync("03/02/2026");
+        await FillMeetingAsync(phone, "Họp tối mồng 3");
+        await phone.PressSendAsync();
+        await Expect(phone.Note).ToContainTextAsync("đang chờ gửi");
+        await phone.Page.GotoAsync("/device");
+        await village.Api.MoveToAsync("2026-02-05");
+        phone.Signal.Become(Reception.Good);
+        await ConfirmAsync(phone);
+
+        (await village.ValueAsync(meeting, "meetingDate")).GetString().ShouldBe("2026-02-03");
+    }
+
+    [Fact, Trait("part", "field")]
+    public async Task A_draft_from_another_device_is_shown_beside_the_phones_and_holds_up_no_other_step()
+    {
+        const string secretary = "bithu.o25";
+        await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.Ordinary));
+        using var village = new Village(await app.UrlAsync(), secretary);
+        var disputed = await village.StartAsync(FieldProcedure.Ordinary, "Người xin vào Đảng 821");
+        var other = await village.StartAsync(FieldProcedure.Ordinary, "Người xin vào Đảng 822");
+        await using var phone = new Phone(browser, await app.UrlAsync());
+        await phone.SignInAsync(secretary);
+        await phone.MarkAsOwnAsync();
+        phone.Signal.Become(Reception.Cut);
+        foreach (var item in new[] { disputed, other })
+        {
+            await phone.Page.GotoAsync($"/work-items/{item}");
+            await phone.Page.GetByLabel("Ghi chú").FillAsync("Gõ ở thôn");
+            await phone.PressSendAsync();
+            await Expect(phone.Note).ToContainTextAsync("đang chờ gửi");
+        }
+        await phone.Page.GotoAsync("/device");
+        var atDesk = new { data = new { note = "Gõ ở xã" } };
+        await village.Api.AskAsync(secretary, HttpMethod.Put, $"/api/work-items/{disputed}/draft", atDesk);
+
+        phone.Signal.Become(Reception.Good);
+
+        await Expect(phone.Unsent.Locator("[data-state=arrived]")).ToContainTextAsync("822");
+        await phone.Unsent.Locator("[data-state=failed] a").ClickAsync();
+        await Expect(phone.Page.Locator(".conflicts td")).ToHaveTextAsync(["Gõ ở thôn", "Gõ ở xã"]);
+        await phone.Page.ShouldFitItsWidthAsync();
+        await phone.Page.ShouldBeAccessibleAsync();
+        await phone.PressAsync("Dùng nội dung trên máy");
+        await Expect(phone.Page.GetByLabel("Ghi chú")).ToHaveValueAsync("Gõ ở thôn");
+        (await village.IsDoneAsync(disputed)).ShouldBeFalse();
+    }
+
+    [Fact, Trait("part", "field")]
+    public async Task A_sheet_is_filled_in_without_a_signal_and_a_row_that_was_done_meanwhile_is_shown()
+    {
+        await using var demo = await AppHost.StartAsync(
+            new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = SmallRating.Folder }
+        );
+        using var village = new Village(demo.Url, Accounts.CellSecretary);
+        var free = await village.StartAsync(SmallRating.Id, "Người xin vào Đảng 824");
+        var taken = await village.StartAsync(SmallRating.Id, "Người xin vào Đảng 825");
+        await using var phone = new Phone(browser, demo.Url);
+        await phone.SignInAsync(Accounts.CellSecretary);
+        await phone.MarkAsOwnAsync();
+        phone.Signal.Become(Reception.Cut);
+        await phone.Page.Locator("a[href^='/work/sheets/small-papers']").ClickAsync();
+        await Expect(phone.Page.Locator(".copy-note")).ToBeVisibleAsync();
+        await phone.PressAsync("Tất cả xong đúng hạn");
+        await phone.Page.Locator($"[name='f.{free}.points']").FillAsync("81");
+        await phone.Page.Locator($"[name='f.{taken}.points']").FillAsync("83");
+        await phone.PressSendAsync();
+        await Expect(phone.Note).ToContainTextAsync("đang chờ gửi");
+        await phone.Page.GotoAsync("/device");
+        await village.Api.DoAsync(taken, Accounts.CellSecretary);
+
+        phone.Signal.Become(Reception.Good);
+
+        await Expect(phone.Unsent).ToContainTextAsync("người khác đã ghi trước");
+        (await village.IsDoneAsync(free)).ShouldBeTrue();
+        await phone.Unsent.GetByRole(AriaRole.Link).ClickAsync();
+        await Expect(phone.Page.Locator(".conflicts tr", new() { HasText = "825: Tổng điểm" }))
+            .ToContainTextAsync("83");
+        await Expect(phone.Page.Locator(".conflicts a")).ToHaveAttributeAsync("href", $"/work-items/{taken}");
+    }
+
+    [Fact, Trait("part", "field")]
+    public async Task A_draft_that_an_earlier_release_left_in_the_browser_is_sent()
+    {
+        await app.PublishAsync(FieldProcedure.JsonOf(FieldProcedure.Ordinary));
+        using var village = new Village(await app.UrlAsync(), "bithu.o28");
+        var item = await village.StartAsync(FieldProcedure.Ordinary, "Người xin vào Đảng 823");
+        var page = (await (await Official.AtAsync(browser, await app.UrlAsync())).SignInAsync("bithu.o28")).Page;
+        await page.EvaluateAsync(
+            """
+            path => localStorage.setItem(
+              `typed:${document.querySelector('main').dataset.person}:${path}`,
+              JSON.stringify({ path, entries: [['draft', '0'], ['f.note', 'Bản cũ']], draft: '0', address: `/api${path}/draft`, at: 0 }))
+            """,
+            $"/work-items/{item}"
+        );
+
+        await page.ReloadAsync();
+
+        await Expect(page.Locator(".unsent")).ToContainTextAsync("Chưa xong");
+        (await village.ValueAsync(item, "note")).GetString().ShouldBe("Bản cũ");
+        (await page.EvaluateAsync<int>("localStorage.length")).ShouldBe(0);
+    }
+
+    [Fact, Trait("part", "field")]
+    public async Task The_printed_form_has_the_order_of_the_page_and_its_code_leads_to_the_step()
+    {
+        using var village = new Village(await app.UrlAsync(), "bithu.o24");
+        var meeting = await village.MeetingAsync();
+        var official = await Official.AtAsync(browser, await app.UrlAsync());
+        await official.BecomeAsync("bithu.o24");
+        using var folder = new TemporaryFolder();
+
+        var pdf = await official.Page.APIRequest.GetAsync($"/work-items/{meeting}/pack/pdf");
+
+        await File.WriteAllBytesAsync(folder.File("pack.pdf"), await pdf.BodyAsync());
+        var text = await Bash.RunAsync("pdftotext -raw pack.pdf -", folder.Path);
+        text.ShouldMatch("(?s)Họp bao lâu.*điểm danh.*Kết luận.*Việc cho tháng sau.*Ngày họp.*Biểu quyết bằng thẻ");
+        var code = await Bash.RunAsync(
+            "pdftoppm -r 400 -singlefile pack.pdf page; zbarimg -q --raw page.ppm",
+            folder.Path
+        );
+        code.Trim().ShouldEndWith($"/work-items/{meeting}");
+    }
+
+    private static async Task FillMeetingAsync(Phone phone, string conclusion)
+    {
+        var page = phone.Page;
+        await page.GetByRole(AriaRole.Radio, new() { Name = "90 phút" }).CheckAsync();
+        await page.Locator("[data-all]").ClickAsync();
+        await page.Locator("a[href='#agenda']").ClickAsync();
+        await page.Locator("[name='f.conclusion']").FillAsync(conclusion);
+        await page.Locator("[name='upload.meetingPhotos']").SetInputFilesAsync(Phone.Photo(conclusion));
+    }
+
+    private static async Task ConfirmAsync(Phone phone)
+    {
+        await phone.Unsent.GetByRole(AriaRole.Link, new() { Name = "Kiểm tra và gửi" }).ClickAsync();
+        await phone.Page.GetByLabel("Để trống chỗ chưa điền").CheckAsync();
+        await phone.Page.Locator("main form button.main").ClickAsync();
+        await Expect(phone.Page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã ghi nhận");
+        await Expect(phone.Unsent).ToBeEmptyAsync();
+    }
+}

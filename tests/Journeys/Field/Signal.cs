@@ -1,0 +1,113 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+
+namespace Procedures.Journeys.Field;
+
+internal enum Reception
+{
+    Good,
+    Cut,
+
+    /// <summary>The phone shows a signal, but nothing gets through.</summary>
+    Stalled,
+
+    /// <summary>The server handles a post, and its answer is lost.</summary>
+    DropsAnswers,
+}
+
+/// <summary>The way from a phone to the host. It works below the browser, so the service worker meets its faults too.</summary>
+internal sealed class Signal : IDisposable
+{
+    private readonly TcpListener listener = new(IPAddress.Loopback, 0);
+    private readonly ConcurrentDictionary<TcpClient, bool> connections = [];
+    private readonly int hostPort;
+    private volatile Reception reception;
+    private int droppedAnswers;
+
+    public Signal(string hostUrl)
+    {
+        hostPort = new Uri(hostUrl).Port;
+        listener.Start();
+        Url = $"http://{listener.LocalEndpoint}";
+        _ = AcceptAsync();
+    }
+
+    public string Url { get; }
+
+    public int DroppedAnswers => droppedAnswers;
+
+    public void Become(Reception next)
+    {
+        reception = next;
+        if (next != Reception.Cut)
+            return;
+        foreach (var connection in connections.Keys)
+            connection.Dispose();
+    }
+
+    public void Dispose()
+    {
+        listener.Dispose();
+        Become(Reception.Cut);
+    }
+
+    private async Task AcceptAsync()
+    {
+        try
+        {
+            while (true)
+                _ = RelayAsync(await listener.AcceptTcpClientAsync());
+        }
+        catch (Exception closed) when (closed is SocketException or InvalidOperationException)
+        {
+            // the test is over
+        }
+    }
+
+    private async Task RelayAsync(TcpClient phone)
+    {
+        using var host = new TcpClient { NoDelay = true };
+        var isPost = false;
+        phone.NoDelay = true;
+        connections[phone] = true;
+        await host.ConnectAsync(IPAddress.Loopback, hostPort);
+        await Task.WhenAny(CopyAsync(phone, host, PassesRequest), CopyAsync(host, phone, PassesAnswer));
+        connections.TryRemove(phone, out _);
+        phone.Dispose();
+
+        bool PassesRequest(byte[] bytes)
+        {
+            isPost = bytes.AsSpan().StartsWith("POST "u8) || (isPost && !bytes.AsSpan().StartsWith("GET "u8));
+            return true;
+        }
+
+        bool PassesAnswer(byte[] bytes)
+        {
+            var isDropped = isPost && reception == Reception.DropsAnswers;
+            if (isDropped)
+                Interlocked.Increment(ref droppedAnswers);
+            return !isDropped;
+        }
+    }
+
+    private async Task CopyAsync(TcpClient from, TcpClient to, Func<byte[], bool> passes)
+    {
+        var bytes = new byte[16_384];
+        try
+        {
+            while (await from.GetStream().ReadAsync(bytes) is > 0 and var count)
+            {
+                while (reception == Reception.Stalled)
+                    await Task.Delay(20);
+                if (reception == Reception.Cut || !passes(bytes))
+                    return;
+                await to.GetStream().WriteAsync(bytes.AsMemory(0, count));
+            }
+        }
+        catch (Exception closed) when (closed is IOException or InvalidOperationException)
+        {
+            // one side has hung up
+        }
+    }
+}
