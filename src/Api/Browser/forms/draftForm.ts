@@ -3,7 +3,7 @@ import { copiedAt } from '../device/copies';
 import { moveDays } from '../device/copyNote';
 import { isUnsent, newId, rebased, type Entry, type FormItem } from '../outbox/items';
 import { add, find, ownForms, ownItems, remove, update, watchOutbox } from '../outbox/outbox';
-import { obstacleOf, privateEntries, send, sendIfIdle } from '../outbox/sender';
+import { obstacleOf, PAUSE_IN_TYPING_MILLISECONDS, privateEntries, send, sendIfIdle } from '../outbox/sender';
 import { button, isCopy, navigate, person, say, signInAddress, work } from '../page';
 import { connect } from '../server';
 import { answersOf } from './answers';
@@ -11,8 +11,6 @@ import { Attachments } from './attachments';
 import { carryOthers, entriesOf, fill, fits, permitOf, type StoragePermit } from './entries';
 import { needsOpenPage, noConnection, noteOf, showNote, signInAgain, type Note } from './notes';
 import { onSubmit, submitNatively } from './submitting';
-
-const PAUSE_IN_TYPING_MILLISECONDS = 1500;
 
 /** Only these wait for a signal. Any other button asks for a page, which is of no use later. */
 const FINISHING_ACTS = ['send', 'submit', 'hand-out'];

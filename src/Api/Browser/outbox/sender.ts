@@ -7,6 +7,7 @@ import type { DraftAnswer, Entry, FileItem, FormItem, FormRequest, Item, PressAn
 import { contentOf, find, loadOutbox, notify, ownFiles, ownForms, ownItems, remove, update } from './outbox';
 import { postDraft, postFile, postPress, postScan, type FileAnswer } from './requests';
 
+export const PAUSE_IN_TYPING_MILLISECONDS = 1500;
 const RETRY_MILLISECONDS = 4000;
 
 const LOST_FILE = say(
@@ -53,7 +54,10 @@ export function keepSending(): void {
     for (const item of ownItems().filter(isWaiting)) sendIfIdle(item.work);
   };
   sendAll();
-  setInterval(sendAll, RETRY_MILLISECONDS);
+  setInterval(() => {
+    const isBeingTyped = (item: Item): boolean => Math.abs(Date.now() - item.changedAt) < PAUSE_IN_TYPING_MILLISECONDS;
+    if (!ownItems().some(isBeingTyped)) sendAll();
+  }, RETRY_MILLISECONDS);
   addEventListener('online', sendAll);
   addEventListener('pagehide', sendAll);
   document.addEventListener('visibilitychange', () => (document.hidden ? sendAll() : void loadOutbox().then(sendAll)));

@@ -127,8 +127,8 @@ public static class MeetingFields
                         new(Motions, FieldType.Repeat, new("Biểu quyết bằng thẻ", "Motions by card"))
                         {
                             Help = new(
-                                "Để trống số tán thành: mọi người có mặt đều tán thành",
-                                "Without a count everybody present is in favour"
+                                "Để trống số tán thành: những người biểu quyết còn lại tán thành",
+                                "Without a count, all other voters are in favour"
                             ),
                             Fields =
                             [

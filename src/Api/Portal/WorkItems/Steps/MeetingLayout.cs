@@ -24,6 +24,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
         Fields.FirstOrDefault(input =>
             input is { Type: "choice", Required: true, Shown: true, OnlyWith: null, Options.Count: > 1 and <= 4 }
         );
+
     private IEnumerable<FieldView> Plain =>
         Fields.Where(input =>
             input is { Shown: true, OnlyWith: null }
@@ -32,6 +33,9 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
             && input != Quick
             && !IsTicked(input)
         );
+
+    private FieldView? MainText =>
+        Plain.FirstOrDefault(input => input is { Type: "longText", Id: not MeetingFields.Dissent });
 
     public FieldView? Motions => Fields.FirstOrDefault(input => input is { Id: MeetingFields.Motions, Shown: true });
 
@@ -53,10 +57,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
 
     /// <summary>Fields that must be written or corrected are shown open, and so are attached files. The others are folded.</summary>
     private bool IsOpen(FieldView field) =>
-        field
-            == Plain.FirstOrDefault(otherField =>
-                otherField.Type == "longText" && otherField.Id != MeetingFields.Dissent
-            )
+        field == MainText
         || field is { Required: true, Value: null } or { Type: "file", Value: not null }
         || HasError(field);
 
