@@ -121,6 +121,8 @@ public sealed class OfflineJourney(Browser browser, DemoApp app, ITestOutputHelp
             await phone.Page.GetByLabel("Ghi chú").FillAsync("Gõ ở thôn");
             await phone.PressSendAsync();
             await Expect(phone.Note).ToContainTextAsync("đang chờ gửi");
+            // an input that changes nothing does not cancel the press
+            await phone.Page.GetByLabel("Ghi chú").DispatchEventAsync("input");
         }
         await phone.Page.GotoAsync("/device");
         var atDesk = new { data = new { note = "Gõ ở xã" } };

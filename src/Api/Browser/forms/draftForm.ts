@@ -138,6 +138,8 @@ export class DraftForm {
 
   private onInput(): void {
     if (this.isFilling || !this.form.hasAttribute('data-typed')) return;
+    // a script that only recounts a sum must not cancel the press
+    if (this.pressed && this.isUnchanged()) return;
     // whoever types has not finished after all
     const again = say(
       'Nội dung đã sửa. Xong thì bấm gửi lại.',
@@ -150,6 +152,11 @@ export class DraftForm {
     this.hasUnwrittenInput = true;
     clearTimeout(this.pauseTimer);
     this.pauseTimer = setTimeout(() => sendIfIdle(work), PAUSE_IN_TYPING_MILLISECONDS);
+  }
+
+  private isUnchanged(): boolean {
+    const { entries, withheld } = this.split();
+    return JSON.stringify([entries, withheld]) === JSON.stringify([this.item?.entries, privateEntries.get(this.id)]);
   }
 
   private async write(press?: Entry): Promise<void> {
@@ -217,7 +224,8 @@ export class DraftForm {
     this.isLeaving = true;
     this.attachments.useServerIds();
     // the page that answers will show this content, and then removes the item
-    await update<FormItem>(this.id, (item) => ({ ...item, next: item.action, isDelayed: false }));
+    if (!this.item?.isConflict)
+      await update<FormItem>(this.id, (item) => ({ ...item, next: item.action, isDelayed: false }));
     submitNatively(this.form, pressed);
     this.allowPressesSoon();
   }
@@ -255,7 +263,8 @@ export class DraftForm {
   private currentNote(): Note | undefined {
     const note = noteOf(this.item);
     const isMoreUrgent = this.notice?.when === 'notice' && note !== undefined && note.when !== 'notice';
-    return isMoreUrgent ? note : (this.notice ?? note);
+    const warnsOfLoss = obstacleOf(work) !== undefined && needsOpenPage();
+    return isMoreUrgent || warnsOfLoss ? note : (this.notice ?? note);
   }
 
   private conflictNote({ reason = '', otherDraft }: FormItem): Note {
