@@ -8,7 +8,8 @@ internal static class QuietProcedures
 {
     private static readonly Lazy<TemporaryFolder> Copy = new(() =>
     {
-        var (shipped, folder) = (Repository.Workflows, new TemporaryFolder());
+        var shipped = Repository.Workflows;
+        var folder = new TemporaryFolder();
         AppDomain.CurrentDomain.ProcessExit += (_, _) => folder.Dispose();
         foreach (
             var file in Directory

@@ -16,7 +16,8 @@ public static class StructureMark
 
     internal static int Of(ImmutableArray<Named> structure, Func<Condition, bool> holds, Func<Term, int> count)
     {
-        var (mark, place) = (0, Campaign.MostOfStructure);
+        var mark = 0;
+        var place = Campaign.MostOfStructure;
         foreach (var (at, named) in structure.Index())
         {
             var applies = holds(named.When);

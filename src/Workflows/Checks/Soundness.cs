@@ -81,11 +81,9 @@ internal sealed class Soundness : DefinitionCheck
     {
         var definition = drawing.Definition;
         var space = new TokenSpace(definition);
-        var (starved, stuck, twice) = (
-            new SortedSet<string>(StringComparer.Ordinal),
-            new SortedSet<string>(StringComparer.Ordinal),
-            new SortedSet<string>(StringComparer.Ordinal)
-        );
+        var starved = new SortedSet<string>(StringComparer.Ordinal);
+        var stuck = new SortedSet<string>(StringComparer.Ordinal);
+        var twice = new SortedSet<string>(StringComparer.Ordinal);
         var left = MostStates;
         foreach (var (node, host) in drawing.Begins.Select(node => (node, (string?)null)).Concat(SidePaths(definition)))
         {

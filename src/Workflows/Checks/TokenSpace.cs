@@ -238,7 +238,8 @@ internal sealed class TokenSpace(Definition definition, Func<string, string, boo
                     found.TryAdd(settled.State!.Key + settled.State.Starved, settled.State);
                 continue;
             }
-            var (token, rest) = (at.Arriving[0], at.Arriving.RemoveAt(0));
+            var token = at.Arriving[0];
+            var rest = at.Arriving.RemoveAt(0);
             Visited.Add(token.Node);
             if (token.Node == host)
             {

@@ -112,7 +112,8 @@ internal sealed class UnknownPath : DefinitionCheck
         var dot = path.IndexOf('.', StringComparison.Ordinal);
         if (dot < 0)
             return false;
-        var (head, rest) = (path[..dot], path[(dot + 1)..]);
+        var head = path[..dot];
+        var rest = path[(dot + 1)..];
         return head switch
         {
             "terms" => definition.Terms.ContainsKey(rest),

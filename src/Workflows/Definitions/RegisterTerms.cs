@@ -15,7 +15,8 @@ public sealed record MembersTerm(Condition That, Term? Place, ImmutableSortedDic
 
     public override Value Of(IValues values)
     {
-        var (rows, missing) = (ImmutableArray.CreateBuilder<Value>(), new List<FactKey>());
+        var rows = ImmutableArray.CreateBuilder<Value>();
+        var missing = new List<FactKey>();
         foreach (var member in values.MembersOf(Place?.Of(values)))
             try
             {

@@ -57,7 +57,9 @@ public readonly record struct CountedMember(
             return [Of(rows[0].Record, rows[0].ValidFrom, rows[0].ValidTo, false)];
         var found = new List<CountedMember>();
         // the date of the latest admission, and whether that membership has ended
-        var (joined, hasEnded, again) = ((DateOnly?)null, false, false);
+        var joined = (DateOnly?)null;
+        var hasEnded = false;
+        var again = false;
         foreach (var (record, from, to) in MemberHistory.Known(rows, at))
         {
             if (record.IsMember)

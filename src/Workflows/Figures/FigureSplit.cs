@@ -22,7 +22,9 @@ public static class FigureSplit
         FigurePeriod period
     )
     {
-        var (tree, parts, cells) = (register.Tree, new Dictionary<string, int>(), new List<int>());
+        var tree = register.Tree;
+        var parts = new Dictionary<string, int>();
+        var cells = new List<int>();
         // a cell belongs to the part that it was in on the day being counted
         int PartFor(OrganisationId cell, DateOnly day)
         {
@@ -45,10 +47,8 @@ public static class FigureSplit
             PartFor(move.Cell, move.Day);
         int Known(OrganisationId cell, DateOnly day) =>
             PartOf(way, cell, unit, tree, day) is { } id ? parts.GetValueOrDefault(id, -1) : -1;
-        var (now, before) = (
-            MemberCounts.Of(register.Members, period, cells.Count, Known),
-            MemberCounts.Of(register.Members, period.YearBefore, cells.Count, Known)
-        );
+        var now = MemberCounts.Of(register.Members, period, cells.Count, Known);
+        var before = MemberCounts.Of(register.Members, period.YearBefore, cells.Count, Known);
         var isKnownBefore = register.IsKnown(unit, period.YearBefore);
         return
         [

@@ -153,7 +153,8 @@ public sealed class MemberBook
         CountedMember? last = null;
         for (var at = 0; at < history.Length; at++)
         {
-            var (now, before) = (history[at], at > 0 ? history[at - 1] : (CountedMember?)null);
+            var now = history[at];
+            var before = at > 0 ? history[at - 1] : (CountedMember?)null;
             if (now.Counts)
             {
                 if (last is not { } was || was.JoinDate != now.JoinDate && before?.Counts == false)

@@ -108,10 +108,8 @@ public sealed class SmallGroups
             return null;
         // finds a path from the figure's column back to its row; columns are numbered after the rows
         var start = rows + 1 + column;
-        var (costs, before) = (
-            Enumerable.Repeat(int.MaxValue, rows + columns + 2).ToArray(),
-            new int[rows + columns + 2]
-        );
+        var costs = Enumerable.Repeat(int.MaxValue, rows + columns + 2).ToArray();
+        var before = new int[rows + columns + 2];
         var next = new PriorityQueue<int, int>([(start, 0)]);
         costs[start] = 0;
         while (next.TryDequeue(out var from, out var cost) && from != row)

@@ -50,7 +50,9 @@ public static class TreeCounts
     )
     {
         var counts = new Dictionary<string, long>();
-        var (heads, secretaries, villages) = (0L, 0L, 0L);
+        var heads = 0L;
+        var secretaries = 0L;
+        var villages = 0L;
         foreach (var organisation in Within(unit, tree, day))
         {
             foreach (var figure in CountedIn(organisation, unit, tree, day, profiles))

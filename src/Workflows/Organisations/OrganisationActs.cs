@@ -163,7 +163,8 @@ public static partial class OrganisationActs
                     $"{organisation.NameEn} was founded on {Written(organisation.Founded)}."
                 )
             );
-        var (types, flags) = (organisation.Types, organisation.Flags);
+        var types = organisation.Types;
+        var flags = organisation.Flags;
         if (fields.Any(field => field.Id == "type"))
         {
             if (organisation.Id == facts.Directory.Root)
@@ -204,7 +205,8 @@ public static partial class OrganisationActs
 
     private static OrganisationDecision Move(MoveOrganisation move, Organisation organisation, OrganisationFacts facts)
     {
-        var (directory, errors) = (facts.Directory, new Dictionary<string, Text>());
+        var directory = facts.Directory;
+        var errors = new Dictionary<string, Text>();
         if (organisation.Id == directory.Root)
             return No("root", "Đảng bộ tỉnh không trực thuộc tổ chức nào.", "Nothing stands above the province.");
         if (directory.Find(move.Parent) is not { } parent || !parent.Exists(facts.Today))
@@ -253,7 +255,9 @@ public static partial class OrganisationActs
 
     private static OrganisationDecision End(EndOrganisation end, Organisation organisation, OrganisationFacts facts)
     {
-        var (directory, errors, from) = (facts.Directory, new Dictionary<string, Text>(), end.LastDay.AddDays(1));
+        var directory = facts.Directory;
+        var errors = new Dictionary<string, Text>();
+        var from = end.LastDay.AddDays(1);
         if (organisation.Id == directory.Root)
             return No("root", "Đảng bộ tỉnh không giải thể ở đây được.", "The province cannot be dissolved here.");
         if (from > facts.Today.AddDays(1))

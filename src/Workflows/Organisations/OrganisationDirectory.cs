@@ -257,10 +257,8 @@ public sealed partial class OrganisationDirectory
         IReadOnlyCollection<Position> posts
     )
     {
-        var (ids, held) = (
-            changed.Select(organisation => organisation.Id).ToHashSet(),
-            posts.Select(post => post.Id).ToHashSet()
-        );
+        var ids = changed.Select(organisation => organisation.Id).ToHashSet();
+        var held = posts.Select(post => post.Id).ToHashSet();
         return new(
             Version,
             organisations.Values.Where(organisation => !ids.Contains(organisation.Id)).Concat(changed),
@@ -275,10 +273,8 @@ public sealed partial class OrganisationDirectory
     public OrganisationDirectory With(TreeChange change)
     {
         var seats = change.Seats.Select(SeatKey).ToHashSet();
-        var (ids, held) = (
-            change.Organisations.Select(organisation => organisation.Id).ToHashSet(),
-            change.Posts.Select(post => post.Id).ToHashSet()
-        );
+        var ids = change.Organisations.Select(organisation => organisation.Id).ToHashSet();
+        var held = change.Posts.Select(post => post.Id).ToHashSet();
         return new(
             Version,
             organisations.Values.Where(organisation => !ids.Contains(organisation.Id)).Concat(change.Organisations),

@@ -79,7 +79,8 @@ internal sealed class RoutingComparison(
     private Text PlaceWords(OrganisationId id)
     {
         var organisation = after.Get(id);
-        var (type, parent) = (after.TypeAt(id, then), after.ParentAt(id, then));
+        var type = after.TypeAt(id, then);
+        var parent = after.ParentAt(id, then);
         if (after.SuccessorAt(id, then) is { } successor && before.SuccessorAt(id, on) != successor)
             return new(
                 $"{organisation.Name} đã sáp nhập vào {after.NameOf(successor)}, ngày cuối {Day(organisation.Dissolved!.Value)}.",
@@ -195,11 +196,10 @@ internal sealed class RoutingComparison(
     /// <summary>Describes how a person's presence changed: away, back, or with another substitute. Null if nothing changed.</summary>
     private Text? PresenceWords(PersonId person)
     {
-        var (was, now) = (before.IsAbsent(person, on), after.AbsenceOf(person, then));
-        var (had, has) = (
-            was ? before.SubstituteOf(person, on) : null,
-            now is null ? null : after.SubstituteOf(person, then)
-        );
+        var was = before.IsAbsent(person, on);
+        var now = after.AbsenceOf(person, then);
+        var had = was ? before.SubstituteOf(person, on) : null;
+        var has = now is null ? null : after.SubstituteOf(person, then);
         return (was, now, had == has) switch
         {
             (false, null, _) or (true, not null, true) => null,

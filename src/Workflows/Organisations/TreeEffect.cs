@@ -90,7 +90,8 @@ public sealed record PostGiven(
 
     public override TreeChange Change(TreeLook look)
     {
-        var (person, directory) = (Of!.Value, look.Directory);
+        var person = Of!.Value;
+        var directory = look.Directory;
         if (Role is null)
             return new(
                 [],

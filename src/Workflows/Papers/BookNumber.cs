@@ -27,10 +27,8 @@ public readonly partial record struct BookNumber(int Serial, string Letter = "")
         {
             if (Range().Match(part) is { Success: true } range)
             {
-                var (first, last) = (
-                    PaperNumbers.SerialOf(range.Groups["first"].Value),
-                    PaperNumbers.SerialOf(range.Groups["last"].Value)
-                );
+                var first = PaperNumbers.SerialOf(range.Groups["first"].Value);
+                var last = PaperNumbers.SerialOf(range.Groups["last"].Value);
                 if (first < 1 || last < first || last - first >= MostTyped)
                     return [];
                 for (var serial = first; serial <= last; serial++)

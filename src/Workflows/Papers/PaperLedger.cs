@@ -168,11 +168,10 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
     {
         if (Last == before)
             return new("Sổ này chưa có số nào.", "There is no number in this book.");
-        var (count, first) = (Last - before, before + 1);
-        var (vi, en) = (
-            $"Sổ này có {count} số, từ {first:00} đến {Last:00}",
-            $"There are {count} numbers in this book, from {first:00} to {Last:00}"
-        );
+        var count = Last - before;
+        var first = before + 1;
+        var vi = $"Sổ này có {count} số, từ {first:00} đến {Last:00}";
+        var en = $"There are {count} numbers in this book, from {first:00} to {Last:00}";
         foreach (
             var (state, does, did) in new[]
             {

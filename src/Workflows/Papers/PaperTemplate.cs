@@ -46,11 +46,9 @@ public sealed partial record PaperTemplate(
             Between(behind, mark.Index);
             behind = mark.Index + mark.Length;
             var line = lines.At(mark.Index);
-            var (sign, word, path) = (
-                mark.Groups["sign"].Value,
-                mark.Groups["word"].Value,
-                Plain(mark.Groups["path"].Value)
-            );
+            var sign = mark.Groups["sign"].Value;
+            var word = mark.Groups["word"].Value;
+            var path = Plain(mark.Groups["path"].Value);
             switch (sign, word, path)
             {
                 case ("!", _, _):

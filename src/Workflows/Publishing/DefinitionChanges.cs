@@ -263,7 +263,8 @@ public static class DefinitionChanges
         /// <summary>Describes added and removed items: "thêm “Dự toán năm”, bỏ “Tham luận”". Null if only the order changed.</summary>
         private static Text? Items(JsonNode? was, JsonNode? now)
         {
-            var (old, next) = (List(was, "id"), List(now, "id"));
+            var old = List(was, "id");
+            var next = List(now, "id");
             Text[] diff =
             [
                 .. next.Where(pair => !old.ContainsKey(pair.Key))
@@ -286,7 +287,8 @@ public static class DefinitionChanges
             OfDeadline(was, step);
             if (!Same(Raw(beforeFile, step.Id)["who"], Raw(afterFile, step.Id)["who"]))
             {
-                var (vi, en) = (People(step.Who, english: false), People(step.Who, english: true));
+                var vi = People(step.Who, english: false);
+                var en = People(step.Who, english: true);
                 if (vi != People(was.Who, english: false))
                     About(
                         step,
@@ -350,7 +352,8 @@ public static class DefinitionChanges
 
         private void OfDeadline(HumanStep was, HumanStep step)
         {
-            var (old, now) = (was.Deadline, step.Deadline);
+            var old = was.Deadline;
+            var now = step.Deadline;
             if (old is null && now is null)
                 return;
             if (old is null)
@@ -436,7 +439,8 @@ public static class DefinitionChanges
                     .Distinct()
             )
             {
-                var (was, now) = (Targets(before, from.Id, port), Targets(after, from.Id, port));
+                var was = Targets(before, from.Id, port);
+                var now = Targets(after, from.Id, port);
                 if (was.SetEquals(now))
                     continue;
                 var label = PortLabel(from, port);
@@ -463,7 +467,8 @@ public static class DefinitionChanges
 
         private void Ports(Node node, IEnumerable<string> was, IEnumerable<string> now, string property)
         {
-            var (old, next) = (was.ToArray(), now.ToArray());
+            var old = was.ToArray();
+            var next = now.ToArray();
             foreach (var port in next.Except(old))
                 About(node, $"thêm nhánh “{port}”", $"the branch “{port}” is new");
             foreach (var port in old.Except(next))
@@ -478,7 +483,8 @@ public static class DefinitionChanges
         /// <summary>Compares one of the procedure's own lists, whose items have an id and a label.</summary>
         private void Members(string list, string key, string vi, string en)
         {
-            var (was, now) = (List(Procedure(beforeFile)[list], key), List(Procedure(afterFile)[list], key));
+            var was = List(Procedure(beforeFile)[list], key);
+            var now = List(Procedure(afterFile)[list], key);
             foreach (var (id, otherNode) in now)
                 if (!was.TryGetValue(id, out var old))
                     Say(
@@ -514,7 +520,8 @@ public static class DefinitionChanges
         /// <summary>Returns "10 thay vì 15 ngày làm việc". If the units differ, both durations are written in full.</summary>
         private Text? Instead(string? was, string? now)
         {
-            var (old, next) = (Duration(was), Duration(now));
+            var old = Duration(was);
+            var next = Duration(now);
             if (old is null || next is null)
                 return new Text(
                     $"{RuleWords(now).Vi} thay vì {RuleWords(was).Vi}",

@@ -36,7 +36,8 @@ public static class RatingTable
         Func<OrganisationId, string?> keyOf
     )
     {
-        var (now, then) = (year.ToLookup(count => keyOf(count.Place)), before.ToLookup(count => keyOf(count.Place)));
+        var now = year.ToLookup(count => keyOf(count.Place));
+        var then = before.ToLookup(count => keyOf(count.Place));
         return
         [
             .. now.Select(group => group.Key)

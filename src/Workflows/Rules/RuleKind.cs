@@ -93,7 +93,8 @@ internal sealed class RuleKind : OwnKind
 
     public override OwnContent Read(string key, JsonElement typed, JsonElement? now, OwnLook look)
     {
-        var (read, before) = (new Typed(typed), now is { } content ? OwnRule.Read(content) : null);
+        var read = new Typed(typed);
+        var before = now is { } content ? OwnRule.Read(content) : null;
         var errors = ImmutableArray.CreateBuilder<FieldError>();
         RuleContent holds;
         try
@@ -104,7 +105,8 @@ internal sealed class RuleKind : OwnKind
         {
             return new(null, [wrong.Error]);
         }
-        var (vi, brief) = (Followed(Vi, before?.Vi), Followed(Brief, before?.ShortVi));
+        var vi = Followed(Vi, before?.Vi);
+        var brief = Followed(Brief, before?.ShortVi);
         if (errors.Count > 0)
             return new(null, errors.ToImmutable());
         // if the user did not edit the English sentence, it gets the new value, or else the Vietnamese sentence replaces it

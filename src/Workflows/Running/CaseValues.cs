@@ -125,7 +125,8 @@ internal sealed class CaseValues(
                 "outcome" when outcome is not null => Value.Of(outcome),
                 _ => data is { } form ? Filled(form, path) : Value.Empty,
             };
-        var (head, rest) = (path[..dot], path[(dot + 1)..]);
+        var head = path[..dot];
+        var rest = path[(dot + 1)..];
         return head switch
         {
             "subject" => Subject(rest),

@@ -20,10 +20,8 @@ public sealed record Coverage(
     /// <summary>Where one case went.</summary>
     public static Coverage Of(Definition definition, IEnumerable<CaseEvent> events)
     {
-        var (nodes, ports) = (
-            new SortedDictionary<string, int>(StringComparer.Ordinal),
-            new SortedDictionary<string, int>(StringComparer.Ordinal)
-        );
+        var nodes = new SortedDictionary<string, int>(StringComparer.Ordinal);
+        var ports = new SortedDictionary<string, int>(StringComparer.Ordinal);
         // Each token that arrives at a node counts once. A join places its tokens again at the same node, which does not count.
         var places = new Dictionary<int, string>();
         foreach (var @event in events)

@@ -58,7 +58,8 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
     /// </summary>
     private void CheckCompetence(StepContext context, Errors errors)
     {
-        var (decided, signs) = (context.CompetenceBefore, context.Competence);
+        var decided = context.CompetenceBefore;
+        var signs = context.Competence;
         if ((decided.Decider, decided.DeciderBody) != (signs.Decider, signs.DeciderBody))
             errors.Add(Document.DateField ?? "", signs.InWords(context.On, context.Facts.Organisations));
     }

@@ -289,11 +289,9 @@ public abstract partial record HumanStep
     /// </summary>
     private ImmutableArray<string> StepsBefore(ImmutableArray<Line> lines, IReadOnlyDictionary<string, Node> nodes)
     {
-        var (before, seen, from) = (
-            ImmutableArray.CreateBuilder<string>(),
-            new HashSet<string> { Id },
-            new Queue<string>([Id])
-        );
+        var before = ImmutableArray.CreateBuilder<string>();
+        var seen = new HashSet<string> { Id };
+        var from = new Queue<string>([Id]);
         while (from.TryDequeue(out var at))
             foreach (
                 var id in lines

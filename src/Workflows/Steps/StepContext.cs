@@ -119,7 +119,8 @@ internal sealed record StepContext
     {
         if (!IsInTable)
             return _ => Power.Decide;
-        var (table, seat) = (Competence, Seat(body));
+        var table = Competence;
+        var seat = Seat(body);
         // a body that may decide any grade may also decide on "none"
         return grade =>
             grade == Grade.None

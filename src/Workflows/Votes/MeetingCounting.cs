@@ -29,7 +29,8 @@ public static class MeetingCounting
     /// <param name="minimum">the smallest base that may meet</param>
     public static MeetingCount Count(VoteBase summoned, Attendance attendance, Threshold? quorum, int minimum = 0)
     {
-        var (size, present) = (summoned.Size, summoned.WhoCame(attendance).Size);
+        var size = summoned.Size;
+        var present = summoned.WhoCame(attendance).Size;
         if (size < Math.Max(1, minimum))
             return new(
                 summoned,

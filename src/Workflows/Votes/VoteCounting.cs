@@ -78,7 +78,8 @@ public static class VoteCounting
         var (whoVi, whoEn) = @base.Committee
             ? ("tổng số ủy viên", "all members of the body")
             : ("đảng viên chính thức", "official members");
-        var (presentNeeded, needed) = (quorum.VotesNeeded(size), threshold.VotesNeeded(size));
+        var presentNeeded = quorum.VotesNeeded(size);
+        var needed = threshold.VotesNeeded(size);
         if (sheet.Present < presentNeeded)
             return new(
                 VoteVerdict.NoMeeting,

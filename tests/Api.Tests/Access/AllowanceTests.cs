@@ -15,7 +15,8 @@ public sealed class AllowanceTests(AHost host)
     [Fact]
     public async Task Whoever_asks_for_much_at_once_waits_for_himself_and_nobody_waits_for_him()
     {
-        var (busy, other) = (await host.AsAsync(host.Secretary), await host.AsAsync(host.UserWith("administrator")));
+        var busy = await host.AsAsync(host.Secretary);
+        var other = await host.AsAsync(host.UserWith("administrator"));
         Scan[] scans = [.. Enumerable.Range(0, Allowances.MostAtOnce).Select(_ => new Scan(300_000))];
         var sendings = scans.Select(scan => busy.PostAsync(Address, scan)).ToArray();
         await Task.WhenAll(scans.Select(scan => scan.Begun));

@@ -20,7 +20,8 @@ public abstract class FirstAdministratorTests
     public async Task An_empty_installation_gets_one_administrator_and_no_second()
     {
         await using var host = await StartAsync();
-        var (said, wrong) = (new StringWriter(), new StringWriter());
+        var said = new StringWriter();
+        var wrong = new StringWriter();
         (
             await host.CreateAdministratorAsync(
                 CommandLine.Read(["create-administrator", "--user-name", "Quantri", "--name", "Trần Thị Bình"]),

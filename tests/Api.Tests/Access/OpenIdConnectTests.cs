@@ -29,7 +29,8 @@ public sealed class OpenIdConnectTests(ProviderHost host) : IClassFixture<Provid
     [Fact]
     public async Task Whoever_comes_for_the_first_time_says_once_who_he_is_here()
     {
-        var (user, other) = (host.UserWith("organisation-officer"), host.UserWith("clerk"));
+        var user = host.UserWith("organisation-officer");
+        var other = host.UserWith("clerk");
         using ProviderVisitor first = new(host),
             again = new(host);
         // he has the first person's e-mail address, and is somebody else

@@ -115,7 +115,8 @@ public sealed class RestrictedLockTests(ReachableHost host) : IAsyncLifetime
     [Fact]
     public async Task An_unconfirmed_account_opens_no_restricted_case_and_neither_asks_nor_approves_nor_confirms()
     {
-        var (head, administrator) = (await host.AccountAsync(Head), await host.AccountAsync("quantri"));
+        var head = await host.AccountAsync(Head);
+        var administrator = await host.AccountAsync("quantri");
         var request = await AskForSlipAsync().WaitsAsync(host);
         var accounts = host.Get<AccountStore>();
         await accounts.SaveAsync(before with { Unconfirmed = new(null) });

@@ -19,7 +19,8 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         var http = await AdministratorAsync();
         var person = await SomebodyWithoutAccountAsync(http);
         var made = (await http.PostAsJsonAsync("/api/users", new { person }).ApprovedAsync(host)).Single();
-        var (userName, password) = (made.Text("userName"), made.Text("oneTimePassword"));
+        var userName = made.Text("userName");
+        var password = made.Text("oneTimePassword");
         (await http.GetAsync($"/api/users/{person}").JsonAsync()).Text("state").ShouldBe("one-time");
         password.Length.ShouldBe(19);
 
@@ -102,10 +103,11 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         await alone.InitializeAsync();
         var first = await alone.AsAsync(alone.UserWith("administrator"));
         var me = await first.GetAsync("/api/account").JsonAsync();
-        var (myself, myPost) = (
-            me.GetProperty("person").GetInt32(),
-            me.Items("posts").Single(post => post.Text("role") == "administrator").GetProperty("id").GetInt32()
-        );
+        var myself = me.GetProperty("person").GetInt32();
+        var myPost = me.Items("posts")
+            .Single(post => post.Text("role") == "administrator")
+            .GetProperty("id")
+            .GetInt32();
         await first
             .PostAsJsonAsync($"/api/users/{myself}/posts/{myPost}/end", new { to = "2026-02-01" })
             .ProblemAsync(409, "last-administrator");
@@ -116,7 +118,8 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         var other = (await first.PostAsJsonAsync("/api/users/search", new { q = "tochuc.xa01" }).JsonAsync()).Items()[
             0
         ];
-        var (person, userName) = (other.GetProperty("person").GetInt32(), other.Text("userName"));
+        var person = other.GetProperty("person").GetInt32();
+        var userName = other.Text("userName");
         var given = await first
             .PostAsJsonAsync(
                 $"/api/users/{person}/posts",

@@ -41,7 +41,9 @@ public sealed class AccountsInBulkTests(AnOffice office)
 
         var second = (await own.Administrator.PostAsJsonAsync("/api/posts/accounts", all).JsonAsync()).Items();
         second.Length.ShouldBe(12);
-        var (userName, dead, good) = (first[0].Text("userName"), first[0].Text("password"), second[0].Text("password"));
+        var userName = first[0].Text("userName");
+        var dead = first[0].Text("password");
+        var good = second[0].Text("password");
         await own
             .Anonymous.PostAsJsonAsync("/api/sign-in", new { userName, password = dead })
             .ProblemAsync(401, "wrong-password");
@@ -89,7 +91,8 @@ public sealed class AccountsInBulkTests(AnOffice office)
         answer
             .Text("lastDay")
             .ShouldBe(Instant.From(TimeProvider.System.GetUtcNow()).Day.AddDays(14).ToString("yyyy-MM-dd"));
-        var (made, accounts) = (answer.Items()[0], office.Services.GetRequiredService<AccountStore>());
+        var made = answer.Items()[0];
+        var accounts = office.Services.GetRequiredService<AccountStore>();
         var account = (await accounts.FindAsync(made.Text("userName"))).ShouldNotBeNull();
         account.OneTimeUntil.ShouldBe(Instant.StartOf(Instant.From(TimeProvider.System.GetUtcNow()).Day.AddDays(15)));
         await accounts.SaveAsync(
@@ -206,10 +209,8 @@ public sealed class AccountsInBulkTests(AnOffice office)
             )
             .JsonAsync();
 
-        var (directory, today) = (
-            office.Services.GetRequiredService<ReferenceDataCache>().Current.Directory,
-            SampleRegister.Today
-        );
+        var directory = office.Services.GetRequiredService<ReferenceDataCache>().Current.Directory;
+        var today = SampleRegister.Today;
         directory
             .Holders(Roles.CellSecretary, SampleRegister.At("52.201.001.000.001"), today)
             .ShouldHaveSingleItem()

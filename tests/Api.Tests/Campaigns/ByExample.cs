@@ -108,7 +108,8 @@ internal sealed class ByExample(TimersHost host)
     /// <summary>Nobody fills in what he may leave empty.</summary>
     private static JsonElement Examples(Offer offer, JsonObject over)
     {
-        var (step, data) = (offer.Step!, JsonNode.Parse(offer.Examples.GetRawText())!.AsObject());
+        var step = offer.Step!;
+        var data = JsonNode.Parse(offer.Examples.GetRawText())!.AsObject();
         foreach (var field in step.Fields)
             if (
                 field.ReadOnly

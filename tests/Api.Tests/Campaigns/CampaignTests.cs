@@ -464,10 +464,8 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
             new { plannedOn = "2026-05-20", termName = "x" }
         );
         await MoveAsync(host, "2026-02-09T08:00");
-        var (officer, reminders) = (
-            campaign.As(Roles.OrganisationOfficer, DemoProvince.MainCommittee),
-            host.Get<CampaignReminders>()
-        );
+        var officer = campaign.As(Roles.OrganisationOfficer, DemoProvince.MainCommittee);
+        var reminders = host.Get<CampaignReminders>();
         var board = await campaign.BoardAsync(officer, DemoProvince.MainCommittee);
         (board.Units.Count, board.MayRemind).ShouldBe((0, true));
         int[] behind =
@@ -557,7 +555,8 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         await using var host = await StartAsync(watch);
         var campaign = await ACampaign.PlannedAsync(host);
         await campaign.LaunchAsync();
-        var (launching, last) = (host.Get<Launching>(), default(OrganisationId));
+        var launching = host.Get<Launching>();
+        var last = default(OrganisationId);
         launching.Block = 5;
         // the second block is decided already, as if nobody else took a number
         watch.Arm(2, async () =>
@@ -704,7 +703,8 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
         await using var host = await StartAsync(watch);
         var campaign = await ACampaign.PlannedAsync(host);
         await campaign.LaunchAsync();
-        var (launching, acts) = (host.Get<Launching>(), host.Get<CampaignCommands>());
+        var launching = host.Get<Launching>();
+        var acts = host.Get<CampaignCommands>();
         launching.Block = 5;
         watch.Arm(2, () => acts.StopAsync(campaign.Province, campaign.Id, null, stop: true));
         (await launching.RunAsync()).ShouldBe(5);
@@ -729,7 +729,8 @@ public abstract class CampaignTests(SharedScenes scenes) : IClassFixture<SharedS
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
-        var (acts, launching) = (host.Get<CampaignCommands>(), host.Get<Launching>());
+        var acts = host.Get<CampaignCommands>();
+        var launching = host.Get<Launching>();
         (await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), " "))
             .ShouldNotBeNull()
             .Errors.Keys.ShouldBe(["reason"]);

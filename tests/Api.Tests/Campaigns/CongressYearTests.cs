@@ -141,10 +141,8 @@ public sealed class CongressYearTests(SharedScenes scenes) : IClassFixture<Share
             .Structure.Where(column => column.IsOfPeople)
             .Select(column => column.Id)
             .ShouldBe(["women", "ethnic-minority"]);
-        var (inMain, inOther) = (
-            await WomenAsync(year, DemoProvince.MainCell),
-            await WomenAsync(year, DemoProvince.DelegatedCell)
-        );
+        var inMain = await WomenAsync(year, DemoProvince.MainCell);
+        var inOther = await WomenAsync(year, DemoProvince.DelegatedCell);
         (inMain + inOther).ShouldBeGreaterThan(2, "else cells could be counted as well");
         board.Total.Structure[2].ShouldBe(inMain + inOther);
         (await year.Campaign.ListAsync("structure.women")).Count.ShouldBe(

@@ -35,11 +35,9 @@ public sealed class ProvinceBoardTests(AWholeProvince host) : IClassFixture<AWho
         board.ShouldContain("20/3.494 = 0,57 %");
         board.ShouldContain("chi bộ hoàn thành đại hội đến 8 giờ");
         // the number opens its list, and the list each cell
-        var (name, address, done) = (
-            cells[0].Text("name"),
-            $"/cases/{cells[0].Text("case")}",
-            $"/campaigns/{id}/cases?show=done"
-        );
+        var name = cells[0].Text("name");
+        var address = $"/cases/{cells[0].Text("case")}";
+        var done = $"/campaigns/{id}/cases?show=done";
         board.ShouldContain($"href=\"{done}\"");
         (await browser.GetAsync(done)).ShouldContain($"<a href=\"{address}\">{name}</a>");
         (await browser.GetAsync(address)).ShouldContain(name);

@@ -28,11 +28,9 @@ public sealed class RatingGroupsTests
     public async Task A_review_may_raise_somebody_over_the_places_of_his_group_and_the_figures_say_so()
     {
         await using var host = await TimersHost.StartAsync("2027-01-05T08:00");
-        var (store, directory, today) = (
-            host.Get<IStore>(),
-            host.Get<ReferenceDataCache>().Current.Directory,
-            host.Clock.Today
-        );
+        var store = host.Get<IStore>();
+        var directory = host.Get<ReferenceDataCache>().Current.Directory;
+        var today = host.Clock.Today;
         var path = directory.PathAt(DemoProvince.MainCell, today);
         PersonId[] people =
         [

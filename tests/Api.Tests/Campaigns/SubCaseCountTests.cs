@@ -16,7 +16,8 @@ public abstract class SubCaseCountTests(StoreUnderTest store)
     [Fact]
     public async Task Rows_that_change_together_are_counted_as_the_database_counts_them()
     {
-        var (random, campaign) = (new Random(Seed), CaseIds.New());
+        var random = new Random(Seed);
+        var campaign = CaseIds.New();
         var planned = Enumerable
             .Range(1, Rows)
             .Select(id => new SubCaseRow

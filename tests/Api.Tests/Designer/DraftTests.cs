@@ -32,7 +32,8 @@ public sealed class DraftTests(AHost host)
     {
         var administrator = await host.AdministratorAsync();
         var seen = await administrator.SaveAsync(Editing.SmallDrawing("two-browsers")).SavedAsync();
-        var (mine, theirs) = (seen.DeepClone(), seen.DeepClone());
+        var mine = seen.DeepClone();
+        var theirs = seen.DeepClone();
         mine["description"] = "Của tôi";
         theirs["description"] = "Của người khác";
         await administrator.SaveAsync(theirs, ifMatch: "\"1\"").SavedAsync();

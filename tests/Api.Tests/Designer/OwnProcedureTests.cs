@@ -112,7 +112,8 @@ public sealed class OwnProcedureTests(AHost host)
     public async Task A_procedure_that_is_not_used_any_more_begins_no_case_lets_the_running_ones_go_on_and_may_be_used_again()
     {
         await PublishAsync("short-lived", drawing => drawing["name"] = "Đơn dùng ít ngày");
-        var (administrator, secretary) = (await host.AdministratorAsync(), await host.AsAsync(host.Secretary));
+        var administrator = await host.AdministratorAsync();
+        var secretary = await host.AsAsync(host.Secretary);
         var running = await AskedAsync("short-lived", "Việc nhà");
 
         const string Stop = "/api/designer/procedures/short-lived/stop";

@@ -196,7 +196,8 @@ public abstract class PublishingTests(AHost host)
     public async Task Only_a_case_that_still_runs_is_counted_as_running()
     {
         await PublishedAsync("counted");
-        var (finished, _) = (await CaseAsync(), await CaseAsync());
+        var finished = await CaseAsync();
+        var _ = await CaseAsync();
         var open = finished.Items("openWorkItems")[0];
         var official = await host.AsAsync(open.Items("assignees")[0].Text("userName"));
         await official

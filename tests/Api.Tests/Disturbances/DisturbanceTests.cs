@@ -146,7 +146,8 @@ public sealed class DisturbanceTests(WaitingOffice waiting, PostgresServer postg
         var cells = waiting.Cells[name] = [];
         foreach (var row in waiting.Rows)
         {
-            var (expected, found) = (waiting.Ends[row.Case], await Observations.EndAsync(carrier.At(row.Case)));
+            var expected = waiting.Ends[row.Case];
+            var found = await Observations.EndAsync(carrier.At(row.Case));
             changes[row.Case]
                 .AddRange(
                     disturbance.TakesDays

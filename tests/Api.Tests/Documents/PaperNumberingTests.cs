@@ -105,7 +105,8 @@ public abstract class PaperNumberingTests(AHost host) : IAsyncLifetime
     [Fact]
     public async Task Two_officers_who_were_shown_the_same_number_do_not_both_get_it()
     {
-        var (one, other) = (await NoticeAsync(), await NoticeAsync());
+        var one = await NoticeAsync();
+        var other = await NoticeAsync();
         Number(one).ShouldBe(Number(other));
         await IssueAsync(one, Number(one)).JsonAsync();
         var refused = await IssueAsync(other, Number(other)).ProblemAsync(422, "invalid");

@@ -25,7 +25,8 @@ public sealed class PrintedLetterTests
 
         var letters = pdf.GetPage(1).Letters;
         letters.Select(printed => printed.Value).ShouldBe(["m", letter, Breve, "m"]);
-        var (below, breve) = (letters[1].BoundingBox, letters[2].BoundingBox);
+        var below = letters[1].BoundingBox;
+        var breve = letters[2].BoundingBox;
         (breve.Bottom - below.Top).ShouldBeInRange(0.3, 1);
         // an italic breve leans to the right with its letter
         (breve.Centroid.X - below.Centroid.X).ShouldBeInRange(-1.5, markup.Contains("<i>") ? 3.5 : 0.5);

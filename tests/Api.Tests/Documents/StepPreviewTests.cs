@@ -61,7 +61,8 @@ public sealed class StepPreviewTests(AHost host) : IClassFixture<AHost>, IAsyncL
     public async Task An_unfinished_form_names_no_member_whom_its_typist_cannot_look_up()
     {
         var (_, item) = await MeetingAsync(22);
-        var (own, stranger) = ((await host.PlainMembersAsync(22))[0], (await host.PlainMembersAsync(23))[0]);
+        var own = (await host.PlainMembersAsync(22))[0];
+        var stranger = (await host.PlainMembersAsync(23))[0];
         await SaveAsync(22, item, new { data = new { chair = stranger, minutesTaker = own } });
 
         var text = PrintedText((await host.GetAsync(SecretaryOf(22), $"{item}/preview")).Items("papers")[0]);

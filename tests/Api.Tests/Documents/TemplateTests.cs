@@ -86,10 +86,8 @@ public sealed class TemplateTests(AnOffice office)
                 }
             )
             .JsonAsync();
-        var (press, register) = (
-            office.Services.GetRequiredService<PaperPress>(),
-            office.Services.GetRequiredService<ReferenceDataCache>().Current
-        );
+        var press = office.Services.GetRequiredService<PaperPress>();
+        var register = office.Services.GetRequiredService<ReferenceDataCache>().Current;
         string On(DateOnly day) => press.On(register.Own, day).TextOf("redo-letter");
         On(NextMonth.AddDays(-1)).ShouldBe(register.Shipped.Templates["redo-letter"]);
         On(NextMonth).ShouldBe("<h1>Thư của xã</h1>\n");

@@ -60,7 +60,8 @@ public sealed class ContentTests(AHost host)
     {
         const string Number = "052096001234";
         var (_, secretary, opening) = await host.UntilAsync("open-dossier");
-        var (id, data) = (opening.GetProperty("case").Text("id"), ACase.Examples(opening));
+        var id = opening.GetProperty("case").Text("id");
+        var data = ACase.Examples(opening);
         data["idNumber"] = Number;
         await secretary.CompleteAsync(opening, data, "accept").JsonAsync();
         (await PageAsync(host.Secretary, $"/cases/{id}?tab=content")).ShouldContain(Number);

@@ -64,10 +64,8 @@ public sealed class EndpointAccessTests(AHost host)
     [Fact]
     public async Task Everybody_reads_the_calendar_and_administrators_change_it()
     {
-        var (secretary, administrator) = (
-            await host.AsAsync(host.Secretary),
-            await host.AsAsync(host.UserWith("administrator"))
-        );
+        var secretary = await host.AsAsync(host.Secretary);
+        var administrator = await host.AsAsync(host.UserWith("administrator"));
         var year = await secretary.GetAsync("/api/calendars?year=2026").JsonAsync();
         year.Items("rows").Single(row => row.Text("day") == "2026-01-10").Text("kind").ShouldBe("working");
         year.GetProperty("mayChange").GetBoolean().ShouldBeFalse();

@@ -31,7 +31,9 @@ public sealed class FigureEndpointTests(AHost host)
     public async Task A_number_opens_a_list_that_goes_on_page_by_page()
     {
         var officer = await host.AsAsync(Officer);
-        var (seen, next, count) = (new HashSet<int>(), (string?)"", 0);
+        var seen = new HashSet<int>();
+        var next = (string?)"";
+        var count = 0;
         while (next is not null)
         {
             var page = await officer
@@ -63,7 +65,8 @@ public sealed class FigureEndpointTests(AHost host)
     [Fact]
     public async Task Figures_of_others_and_what_is_no_figure_are_not_found_and_a_number_is_one_or_nothing_is_written()
     {
-        var (secretary, province) = (await host.AsAsync(host.Secretary), 1);
+        var secretary = await host.AsAsync(host.Secretary);
+        var province = 1;
         await secretary.GetAsync($"/api/figures?unit={province}").ProblemAsync(404, "not-found");
         await secretary.GetAsync("/api/figures/list/nothing").ProblemAsync(404, "not-found");
         await secretary.GetAsync("/api/figures/list/disciplined").ProblemAsync(404, "not-found");

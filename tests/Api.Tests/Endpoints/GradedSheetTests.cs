@@ -229,7 +229,8 @@ public sealed class GradedSheetTests : IAsyncLifetime
     private async Task<(string, string)[]> RowAsync(int at, params (string Field, string Value)[] typed)
     {
         var open = (await CaseAsync(at)).Items("openWorkItems")[0];
-        var (item, version) = (open.Text("id"), await VersionAsync(open.Text("id")));
+        var item = open.Text("id");
+        var version = await VersionAsync(open.Text("id"));
         lock (items)
             while (items.Count <= at)
                 items.Add("");

@@ -127,11 +127,9 @@ public abstract partial class InboxTests
             .GetProperty("id")
             .GetInt32();
         var other = host.UserWith("cell-deputy", cell);
-        var (client, second, admin) = (
-            await host.AsAsync(mine),
-            await host.AsAsync(other),
-            await host.AsAsync(host.UserWith("administrator"))
-        );
+        var client = await host.AsAsync(mine);
+        var second = await host.AsAsync(other);
+        var admin = await host.AsAsync(host.UserWith("administrator"));
         await OpenAsync(client, cell, "Hàng Đợi", 3);
         var person = (await second.GetAsync("/api/me").JsonAsync()).GetProperty("person").GetInt32();
         await admin

@@ -43,7 +43,8 @@ public sealed class ACountedHost : IAsyncLifetime
 
     internal Viewer Holding(string role, OrganisationId organisation)
     {
-        var (directory, today) = (Host.Get<ReferenceDataCache>().Current.Directory, Host.Get<CaseClock>().Today);
+        var directory = Host.Get<ReferenceDataCache>().Current.Directory;
+        var today = Host.Get<CaseClock>().Today;
         var holder = directory.Holders(role, organisation, today)[0];
         return Viewer.Of("", holder.Person, "", holder.Name, directory, today);
     }
@@ -100,7 +101,8 @@ public sealed class ListCommandsTests(ACountedHost host) : IClassFixture<ACounte
                     .Host.Get<InboxQueries>()
                     .InboxAsync(host.Secretary, new InboxQuery(Size: size), Language.Vietnamese)
             );
-        var (one, many) = (await ReadAsync(1), await ReadAsync(50));
+        var one = await ReadAsync(1);
+        var many = await ReadAsync(50);
         one.Page.Items.Count.ShouldBe(1);
         many.Page.Items.Count.ShouldBeGreaterThan(20);
         many.Page.Items.ShouldAllBe(row => row.Assignees.Count > 0);
@@ -165,7 +167,8 @@ public sealed class ListCommandsTests(ACountedHost host) : IClassFixture<ACounte
         // the year is counted once for everybody
         var all = (await ReadAsync(null)).Page.ShouldNotBeNull().Items;
         all.Select(due => due.Cell.Id).Distinct().Count().ShouldBeGreaterThan(1);
-        var (one, many) = (await ReadAsync(all[0].Cell.Id), await ReadAsync(null));
+        var one = await ReadAsync(all[0].Cell.Id);
+        var many = await ReadAsync(null);
         one.Page.ShouldNotBeNull().Items.Count.ShouldBeLessThan(all.Count);
         many.Commands.ShouldBe(one.Commands);
     }

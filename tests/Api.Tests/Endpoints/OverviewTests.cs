@@ -36,7 +36,8 @@ public sealed class OverviewTests(AHost host) : IClassFixture<AHost>
     /// <summary>How many deadlines the page has to which an address of the overview leads.</summary>
     private static async Task<int> CountAsync(HttpClient officer, string address)
     {
-        var (count, next) = (0, (string?)"");
+        var count = 0;
+        var next = (string?)"";
         while (next is not null)
         {
             var page = await officer.GetAsync($"/api{address}&cursor={Uri.EscapeDataString(next)}").JsonAsync();

@@ -91,10 +91,8 @@ public sealed class DatabaseAwayTests
         using var http = new HttpClient { BaseAddress = new Uri(app.Url), Timeout = TimeSpan.FromSeconds(60) };
         var officials = new Officials(http);
         var accounts = await officials.AccountsAsync();
-        var (secretary, cell) = (
-            accounts[0].Text("userName"),
-            accounts[0].GetProperty("organisation").GetProperty("id").GetInt32()
-        );
+        var secretary = accounts[0].Text("userName");
+        var cell = accounts[0].GetProperty("organisation").GetProperty("id").GetInt32();
         await (
             await officials.SendAsync(Officials.Opening(secretary, "admission", cell, "Người xin vào Đảng 100"))
         ).JsonAsync();

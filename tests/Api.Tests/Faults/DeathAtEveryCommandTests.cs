@@ -60,7 +60,8 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
     public async Task On_PostgreSQL_a_host_that_is_gone_at_any_command_leaves_the_case_before_or_after_the_step()
     {
         var database = FaultHost.Postgres(await server.NewDatabaseAsync());
-        var (watch, restarts) = (new DeadFromCommand(), 0);
+        var watch = new DeadFromCommand();
+        var restarts = 0;
         var host = await FaultHost.StartAsync(database, watch);
         var officials = new Officials(host.Http);
         try

@@ -31,10 +31,8 @@ internal static class EveryKindOfStep
     {
         var kinds = new List<string>();
         var accounts = await officials().AccountsAsync();
-        var (secretary, cell) = (
-            accounts[0].Text("userName"),
-            accounts[0].GetProperty("organisation").GetProperty("id").GetInt32()
-        );
+        var secretary = accounts[0].Text("userName");
+        var cell = accounts[0].GetProperty("organisation").GetProperty("id").GetInt32();
         var @case = (await die(Officials.Opening(secretary, "admission", cell, "Người xin vào Đảng 014"))).Text("id");
         for (var done = false; !done; )
         {

@@ -49,7 +49,9 @@ public sealed class HostileTextTests(AHost host, ITestOutputHelper output) : ICl
 
     private async Task<JsonElement> DriveAsync(string id)
     {
-        var (typed, refused, secretary) = (0, new List<string>(), host.Secretary);
+        var typed = 0;
+        var refused = new List<string>();
+        var secretary = host.Secretary;
         while (true)
         {
             var @case = await officials.GetAsync(secretary, $"/api/cases/{id}");

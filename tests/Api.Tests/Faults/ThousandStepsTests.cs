@@ -115,7 +115,8 @@ public sealed class ThousandStepsTests(PostgresServer server, ITestOutputHelper 
                     && one.GetProperty("organisation").GetProperty("id").GetInt32() == organisation
                 )
                 .Text("userName");
-        var (cell, committee) = (DemoProvince.MainCell.Value, DemoProvince.MainCommittee.Value);
+        var cell = DemoProvince.MainCell.Value;
+        var committee = DemoProvince.MainCommittee.Value;
         return new(
             cell,
             Of("cell-secretary", cell),

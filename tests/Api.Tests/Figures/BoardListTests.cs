@@ -79,7 +79,8 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
     {
         await using var office = await installations.WithOrganisationsAsync();
         await office.MoveToAsync(new(2027, 6, 30));
-        var (year, due) = (new ABusyYear(office), new DateOnly(2027, 6, 30));
+        var year = new ABusyYear(office);
+        var due = new DateOnly(2027, 6, 30);
         var programme = await year.LaunchAsync("work-programme", "tasks");
         for (var task = 0; task < 12; task++)
         {
@@ -118,7 +119,8 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
     /// <summary>How much a list comes to, page by page, and how many lines could be in it and are not.</summary>
     private static async Task<(long Counted, long? Missing)> CountAsync(Installation office, string address)
     {
-        var (path, query) = (address.Split('?')[0], QueryHelpers.ParseQuery(new Uri($"http://office{address}").Query));
+        var path = address.Split('?')[0];
+        var query = QueryHelpers.ParseQuery(new Uri($"http://office{address}").Query);
         int Number(string name) => int.Parse(query[name].ToString(), CultureInfo.InvariantCulture);
         if (path == "/members")
             return (
@@ -136,7 +138,9 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
 
         async Task<(long Lines, FigureListView View)> ReadAsync(bool missing)
         {
-            var (lines, cursor, first) = (0L, (string?)null, (FigureListView?)null);
+            var lines = 0L;
+            var cursor = (string?)null;
+            var first = (FigureListView?)null;
             do
             {
                 var page = (

@@ -124,7 +124,8 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
     public async Task What_another_office_counts_is_written_down_once_with_its_source()
     {
         await using var office = await installations.WithMembersAsync();
-        var (entries, year) = (office.Get<FigureEntries>(), FigurePeriod.Year(2026));
+        var entries = office.Get<FigureEntries>();
+        var year = FigurePeriod.Year(2026);
         (
             await entries.AddAsync(
                 office.Administrator,

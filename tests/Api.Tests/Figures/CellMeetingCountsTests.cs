@@ -90,7 +90,8 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
         string outcome
     )
     {
-        var (at, id) = (office.Get<CaseClock>().Now, CaseIds.New());
+        var at = office.Get<CaseClock>().Now;
+        var id = CaseIds.New();
         return office.Store.WriteAsync([
             StepStatements.InsertCase.With(
                 id,

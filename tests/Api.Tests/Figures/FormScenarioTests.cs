@@ -116,7 +116,8 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
     public async Task Nobody_locks_twice_and_what_was_locked_by_mistake_is_opened_until_the_one_above_has_locked()
     {
         await using var office = await LockedAsync();
-        var (acts, root) = (office.Get<LockCommands>(), office.Directory.Root);
+        var acts = office.Get<LockCommands>();
+        var root = office.Directory.Root;
         (await acts.LockAsync(office.Administrator, root, Year, false)).Refusal!.Code.ShouldBe("locked");
         var commune = office.Directory.ChildrenAt(root, Year.Last).First();
         (await acts.ReopenAsync(office.Administrator, commune, Year, "Thiếu một người"))

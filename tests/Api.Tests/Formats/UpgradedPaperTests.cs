@@ -43,7 +43,8 @@ public sealed class UpgradedPaperTests
         StoredDatabases.Unpack(Fixture, StoredDatabases.Sqlite, folder.File("procedures.db"));
         await using var host = HostOn.Sqlite(folder.File("procedures.db"));
         await host.InitializeAsync();
-        var (asIssued, asFrozen) = (PrintedWords.Of("format-4"), PrintedWords.Of(Fixture));
+        var asIssued = PrintedWords.Of("format-4");
+        var asFrozen = PrintedWords.Of(Fixture);
 
         await host.ShouldPrintAsAsync(Fixture);
 

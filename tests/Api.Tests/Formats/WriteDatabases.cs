@@ -13,7 +13,8 @@ public sealed class WriteDatabases(PostgresServer postgres)
         var target = Path.Combine(StoredDatabases.Folder, format);
         Dictionary<string, string> papers = [];
         using var folder = new TemporaryFolder();
-        var (file, database) = (folder.File("procedures.db"), await postgres.NewDatabaseAsync());
+        var file = folder.File("procedures.db");
+        var database = await postgres.NewDatabaseAsync();
         foreach (var host in (HostOn[])[HostOn.Sqlite(file), HostOn.Postgres(database)])
         {
             await using (host)

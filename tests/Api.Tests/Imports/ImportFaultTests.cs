@@ -22,7 +22,8 @@ public sealed class ImportFaultTests(Installations installations) : IClassFixtur
     )
     {
         using var folder = new TemporaryFolder();
-        var (file, image) = (folder.File("office.db"), folder.File("image.db"));
+        var file = folder.File("office.db");
+        var image = folder.File("image.db");
         File.Copy(await installations.OrganisedFileAsync(), file);
         var death = new ImageBefore(file, image);
         await using (var office = await Installation.StartAsync(new() { ["Database:Sqlite"] = file }, watch: death))

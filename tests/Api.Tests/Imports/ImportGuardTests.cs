@@ -100,10 +100,8 @@ public sealed class ImportGuardTests(Installations installations) : IClassFixtur
     public async Task Two_who_import_the_same_file_at_once_bring_everybody_in_once()
     {
         await using var office = await installations.WithOrganisationsAsync();
-        var (first, second) = (
-            await office.ReadAsync(ListKind.Members, "members.xlsx"),
-            await office.ReadAsync(ListKind.Members, "members.xlsx")
-        );
+        var first = await office.ReadAsync(ListKind.Members, "members.xlsx");
+        var second = await office.ReadAsync(ListKind.Members, "members.xlsx");
         await Task.WhenAll(
             new[] { first, second, first }.Select(import => Task.Run(() => office.ConfirmAsync(import)))
         );

@@ -58,7 +58,8 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
     public async Task Scenario_21_a_secretary_takes_his_cell_without_the_numbers_of_cards_and_the_protocol_says_so()
     {
         await using var office = await installations.WithMembersAsync();
-        var (mine, other) = (Cell(office, "Chi bộ thôn 2"), Cell(office, "Chi bộ thôn 3"));
+        var mine = Cell(office, "Chi bộ thôn 2");
+        var other = Cell(office, "Chi bộ thôn 3");
         var secretary = new Viewer(
             "binh",
             new PersonId(9),

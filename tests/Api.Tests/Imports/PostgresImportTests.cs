@@ -41,10 +41,8 @@ public sealed class PostgresImportTests(PostgresServer server)
             new() { ["Database:Postgres"] = await server.NewDatabaseAsync() }
         );
         (await office.ImportAsync(ListKind.Organisations, "organisations.xlsx")).Outcome!.Written.ShouldBe(12);
-        var (first, second) = (
-            await office.ReadAsync(ListKind.Members, "members.xlsx"),
-            await office.ReadAsync(ListKind.Members, "members.xlsx")
-        );
+        var first = await office.ReadAsync(ListKind.Members, "members.xlsx");
+        var second = await office.ReadAsync(ListKind.Members, "members.xlsx");
         await Task.WhenAll(new[] { first, second }.Select(import => Task.Run(() => office.ConfirmAsync(import))));
         (await office.MembersAsync()).Count.ShouldBe(40);
 

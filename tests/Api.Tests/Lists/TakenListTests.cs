@@ -95,10 +95,8 @@ public sealed class TakenListTests(AHost host)
     [Fact]
     public async Task Who_takes_more_than_20000_people_in_a_day_is_a_line_for_administrators()
     {
-        var (store, clock) = (
-            host.Factory.Services.GetRequiredService<IStore>(),
-            host.Factory.Services.GetRequiredService<CaseClock>()
-        );
+        var store = host.Factory.Services.GetRequiredService<IStore>();
+        var clock = host.Factory.Services.GetRequiredService<CaseClock>();
         async Task TakenAsync(int person, string name, int people) =>
             await store.RunAsync(
                 async session =>

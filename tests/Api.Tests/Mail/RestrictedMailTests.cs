@@ -39,7 +39,8 @@ public sealed class RestrictedMailTests
     [Fact]
     public void Its_headers_name_neither_case_nor_person_and_stay_the_same_on_every_try()
     {
-        var (secret, open) = (Mail(1, Confidentiality.C), Mail(1, Confidentiality.B));
+        var secret = Mail(1, Confidentiality.C);
+        var open = Mail(1, Confidentiality.B);
         Addresses.MessageIdOf(open).ShouldContain(Case.ToString());
         Addresses.MessageIdOf(secret).ShouldNotContain(Case.ToString()[..8]);
         MailMessage.IsMessageId(Addresses.MessageIdOf(secret)).ShouldBeTrue();

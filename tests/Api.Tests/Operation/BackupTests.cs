@@ -83,11 +83,9 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
     [Fact]
     public async Task Where_there_is_nothing_to_verify_or_to_back_up_that_is_said_and_nothing_is_made()
     {
-        var (absent, empty, letter) = (
-            folder.File("absent/procedures.db"),
-            folder.File("empty.db"),
-            folder.File("letter.txt")
-        );
+        var absent = folder.File("absent/procedures.db");
+        var empty = folder.File("empty.db");
+        var letter = folder.File("letter.txt");
         await File.WriteAllBytesAsync(empty, []);
         await File.WriteAllTextAsync(letter, new string('x', 5000));
         foreach (var database in (string[])[absent, empty])
@@ -172,7 +170,9 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
     {
         const string key = "--Backup:Key=khoa-cua-nam-2026-0123456789",
             next = "--Backup:Key=khoa-cua-nam-2027-0123456789";
-        var (office, backup, later) = (folder.File("office"), folder.File("kept/one.db"), folder.File("kept/two.db"));
+        var office = folder.File("office");
+        var backup = folder.File("kept/one.db");
+        var later = folder.File("kept/two.db");
         (
             await RunAsync(
                 "create-administrator",

@@ -122,12 +122,10 @@ public sealed class RegisterActTests(AHost host)
     public async Task Nobody_moves_or_leaves_without_a_paper_and_a_death_needs_none()
     {
         var http = await OfficerAsync();
-        var (cell, person) = (
-            await NewCellAsync(http, "Chi bộ thôn 30"),
-            (await http.PostAsJsonAsync("/api/members", Somebody("Bùi Văn Mẫu 3001", host.Cell)).JsonAsync())
-                .GetProperty("person")
-                .GetInt32()
-        );
+        var cell = await NewCellAsync(http, "Chi bộ thôn 30");
+        var person = (await http.PostAsJsonAsync("/api/members", Somebody("Bùi Văn Mẫu 3001", host.Cell)).JsonAsync())
+            .GetProperty("person")
+            .GetInt32();
 
         await http.PostAsJsonAsync($"/api/members/{person}/move", new { to = cell, from = "05/01/2026" })
             .ProblemAsync(422, "invalid");
@@ -280,17 +278,15 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
         var holder = StoreUnderTest.Holder(Roles.ProvincialOrganisationOfficer, store.Directory.Root);
         var officer = Viewer.Of("", holder.Person, "", holder.Name, store.Directory, DemoProvince.Start);
         var @case = await store.OpenAsync();
-        var (from, into) = (
-            StoreUnderTest.Cell,
-            store
-                .Directory.ChildrenAt(DemoProvince.MainCommittee, DemoProvince.Start)
-                .First(id =>
-                    id != StoreUnderTest.Cell
-                    && OrganisationTypes.IsCell(store.Directory.TypeAt(id, DemoProvince.Start))
-                )
-        );
+        var from = StoreUnderTest.Cell;
+        var into = store
+            .Directory.ChildrenAt(DemoProvince.MainCommittee, DemoProvince.Start)
+            .First(id =>
+                id != StoreUnderTest.Cell && OrganisationTypes.IsCell(store.Directory.TypeAt(id, DemoProvince.Start))
+            );
         var members = store.Get<MemberStore>();
-        var (before, there) = (await members.CountAsync(from), await members.CountAsync(into));
+        var before = await members.CountAsync(from);
+        var there = await members.CountAsync(into);
 
         var act = new EndOrganisation(from, DemoProvince.Start.AddDays(-1), into);
         (await acts.PreviewAsync(officer, act))

@@ -9,7 +9,8 @@ public sealed class TreePlaceTests
     [Fact]
     public void The_next_page_of_the_tree_begins_after_an_organisation_that_has_gone()
     {
-        var (demo, today) = (DemoProvince.Small(), DemoProvince.Start);
+        var demo = DemoProvince.Small();
+        var today = DemoProvince.Start;
         var directory = new OrganisationDirectory(
             0,
             demo.Organisations,

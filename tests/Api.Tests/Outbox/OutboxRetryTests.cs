@@ -18,7 +18,8 @@ public class OutboxRetryTests
     [Fact]
     public void After_three_days_of_trying_it_is_given_up()
     {
-        var (tries, waited) = (0, TimeSpan.Zero);
+        var tries = 0;
+        var waited = TimeSpan.Zero;
         while (OutboxRetry.After(++tries) is { } pause)
             waited += pause;
         waited.ShouldBeInRange(TimeSpan.FromDays(3), TimeSpan.FromDays(3) + TimeSpan.FromHours(1));

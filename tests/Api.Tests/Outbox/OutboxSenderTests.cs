@@ -17,7 +17,8 @@ public class OutboxSenderTests(ITestOutputHelper log)
     public async Task A_mail_server_down_for_an_hour_gets_each_mail_once_when_it_is_back()
     {
         var server = await SmtpPeer.StartAsync();
-        var (settings, port) = (server.Settings(), server.Port);
+        var settings = server.Settings();
+        var port = server.Port;
         using var folder = new TemporaryFolder();
         settings["Smtp:TrustedCertificate"] = folder.File("authority.pem");
         File.Copy(server.Authority, folder.File("authority.pem"));

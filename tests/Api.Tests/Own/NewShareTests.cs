@@ -16,7 +16,9 @@ public abstract class NewShareTests(AHost host)
     [Fact]
     public async Task A_vote_counts_by_the_share_of_its_own_day_and_its_paper_cites_the_document_of_that_share()
     {
-        var (early, late, more) = (await WaitingAsync(), await WaitingAsync(), await WaitingAsync());
+        var early = await WaitingAsync();
+        var late = await WaitingAsync();
+        var more = await WaitingAsync();
         var keeper = await host.AdministratorAsync();
         var asked = await keeper.AskedAsync(Rule, From, ("part", 3), ("whole", 4));
 

@@ -69,7 +69,8 @@ public sealed partial class ErrorPageTests(ADeliveredHost host) : IClassFixture<
         var item = "/work-items/" + ACase.FirstItem(await office.OpenAdmissionAsync());
         var browser = await PortalSession.SignInAsync(office, office.Secretary);
         var form = await browser.GetAsync(item);
-        var (seen, kept) = ("", "");
+        var seen = "";
+        var kept = "";
         await server.BeAwayAsync(async () =>
         {
             seen = await AwayAsync(browser.Client.GetAsync(item));

@@ -45,7 +45,8 @@ public sealed class FirstPageTests(AHost host)
     public async Task A_proposed_correction_is_on_the_first_page_of_the_officer_until_it_is_answered()
     {
         const int Cell = 23;
-        var (meeting, members) = (await host.MeetingAsync(Cell), await host.PlainMembersAsync(Cell));
+        var meeting = await host.MeetingAsync(Cell);
+        var members = await host.PlainMembersAsync(Cell);
         await host.SendAsync(meeting, Held(members[^1])).JsonAsync();
         var address = $"/cases/{meeting}/correct/meeting";
         var link = $"main a[href='{address}/answer']";

@@ -17,7 +17,8 @@ public sealed class OldPageTests(AHost host)
     public async Task A_form_acts_once_from_two_clicks_and_a_second_tab_and_all_land_at_the_same_page()
     {
         var browser = await PortalSession.SignInAsync(host, Clerk);
-        var (tab, secondTab) = (await browser.GetAsync(Hold), await browser.GetAsync(Hold));
+        var tab = await browser.GetAsync(Hold);
+        var secondTab = await browser.GetAsync(Hold);
         var before = await HeldAsync();
 
         var clicks = await Task.WhenAll(HoldAsync(browser, tab, "Để dành"), HoldAsync(browser, tab, "Để dành"));

@@ -161,10 +161,8 @@ public sealed partial class TypedWorkTests(AHost host)
                 ($"d.{Letter}.paperDate", "32/1/2026")
             )
         );
-        var (first, again) = (
-            WebUtility.HtmlDecode(await browser.GetAsync(back)),
-            WebUtility.HtmlDecode(await browser.GetAsync(back))
-        );
+        var first = WebUtility.HtmlDecode(await browser.GetAsync(back));
+        var again = WebUtility.HtmlDecode(await browser.GetAsync(back));
         foreach (var page in new[] { first, again, WebUtility.HtmlDecode(await browser.GetAsync(item)) })
         {
             page.ShouldContain("value=\"Thôn 1\"");

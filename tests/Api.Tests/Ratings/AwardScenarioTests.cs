@@ -122,7 +122,8 @@ public sealed class AwardScenarioTests
     public async Task Scenario_11_good_becomes_excellent_though_the_places_are_taken_and_a_commendation_is_proposed_afterwards()
     {
         await using var host = await TimersHost.StartAsync("2027-01-05T08:00");
-        var (forms, member) = (new ByExample(host), Noted.Members(DemoProvince.MainCell, 1)[0]);
+        var forms = new ByExample(host);
+        var member = Noted.Members(DemoProvince.MainCell, 1)[0];
         await Noted.AddAsync(
             host,
             RecordKinds.Rating,
@@ -189,9 +190,12 @@ public sealed class AwardScenarioTests
     /// <summary>Somebody opens a commendation by hand, and his cell proposes it.</summary>
     private static async Task<RunResult> NominateAsync(TimersHost host, MemberRecord member, string kind)
     {
-        var (forms, id) = (
-            new ByExample(host),
-            await OpenAsync(host, Commendation, member, TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune))
+        var forms = new ByExample(host);
+        var id = await OpenAsync(
+            host,
+            Commendation,
+            member,
+            TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune)
         );
         await forms.DoAsync(
             id,

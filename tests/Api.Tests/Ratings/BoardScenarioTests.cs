@@ -36,10 +36,8 @@ public sealed class BoardScenarioTests
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
-        var (waiting, voted) = (
-            rating.WithoutPosts(DemoProvince.MainCell)[0],
-            rating.WithoutPosts(DemoProvince.DelegatedCell)[0]
-        );
+        var waiting = rating.WithoutPosts(DemoProvince.MainCell)[0];
+        var voted = rating.WithoutPosts(DemoProvince.DelegatedCell)[0];
         await rating.PrepareAsync(waiting.Id);
         await rating.MoveToAsync("2026-11-22T19:00");
         await rating.ReportAsync(voted.Id);

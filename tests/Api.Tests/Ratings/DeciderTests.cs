@@ -32,10 +32,8 @@ public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScen
         var cell = DemoProvince.MainCell;
         var leader = managedAbove ? LeaderOfProvince : LeaderOfCommune;
         var host = await HostAsync(WithLeaders, nameof(WithLeaders));
-        var (commune, province) = (
-            TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune),
-            TimersHost.As(Roles.ProvincialOrganisationOfficer, DemoProvince.Province)
-        );
+        var commune = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune);
+        var province = TimersHost.As(Roles.ProvincialOrganisationOfficer, DemoProvince.Province);
         var (officer, other) = managedAbove ? (province, commune) : (commune, province);
         Starters
             .PlacesOf(
@@ -44,13 +42,11 @@ public sealed class DeciderTests(SharedScenes scenes) : IClassFixture<SharedScen
             )
             .ShouldContain(cell);
 
-        var (forms, open) = (
-            new ByExample(host),
-            new OpenCase(CaseIds.New(), cell, new Subject(Subject.Member, leader.Id, null, ""), CaseJson.Empty)
-            {
-                By = officer,
-            }
-        );
+        var forms = new ByExample(host);
+        var open = new OpenCase(CaseIds.New(), cell, new Subject(Subject.Member, leader.Id, null, ""), CaseJson.Empty)
+        {
+            By = officer,
+        };
         (await host.Runner.OpenAsync("leader-rating", open)).ShouldBeOfType<RunResult.Done>();
         await forms.DoAsync(
             open.Id,

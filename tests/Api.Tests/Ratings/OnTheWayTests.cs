@@ -146,10 +146,8 @@ public sealed class OnTheWayTests
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
-        var (leader, member) = (
-            rating.Campaign.As(Roles.CommitteeSecretary, DemoProvince.Commune).Person,
-            rating.WithoutPosts(DemoProvince.MainCell)[0].Id
-        );
+        var leader = rating.Campaign.As(Roles.CommitteeSecretary, DemoProvince.Commune).Person;
+        var member = rating.WithoutPosts(DemoProvince.MainCell)[0].Id;
         await rating.MoveToAsync("2026-11-22T19:00");
         foreach (var one in (PersonId[])[leader, member])
         {
@@ -170,10 +168,8 @@ public sealed class OnTheWayTests
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
-        var (cell, members) = (
-            rating.Of(DemoProvince.OneAccountCell),
-            TheRatingOf2026.MembersOf(DemoProvince.OneAccountCell)
-        );
+        var cell = rating.Of(DemoProvince.OneAccountCell);
+        var members = TheRatingOf2026.MembersOf(DemoProvince.OneAccountCell);
         await rating.MoveToAsync("2026-11-22T19:00");
         await rating.Forms.BringAsync(cell, "organisation-vote");
         var open = (await rating.Campaign.ListAsync("all", DemoProvince.OneAccountCell, "member-rating")).Count;

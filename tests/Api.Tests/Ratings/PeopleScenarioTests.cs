@@ -46,7 +46,8 @@ public sealed class PeopleScenarioTests
     {
         await using var host = await TheRatingOf2026.StartAsync();
         var rating = await TheRatingOf2026.LaunchedAsync(host);
-        var (member, cell) = (rating.WithoutPosts(DemoProvince.MainCell)[0], rating.Of(DemoProvince.MainCell));
+        var member = rating.WithoutPosts(DemoProvince.MainCell)[0];
+        var cell = rating.Of(DemoProvince.MainCell);
         await Noted.AddAsync(
             host,
             RecordKinds.Sanction,

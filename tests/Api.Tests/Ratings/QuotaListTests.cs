@@ -40,7 +40,8 @@ public abstract class QuotaListTests : IAsyncDisposable
     public async Task Rows_that_are_decided_one_by_one_get_no_more_places_than_their_list_has()
     {
         await ProposeAsync();
-        var (acts, sheet) = (host.Get<WorkItemCommands>(), await MeetAsync(OfMembers));
+        var acts = host.Get<WorkItemCommands>();
+        var sheet = await MeetAsync(OfMembers);
         var rows = sheet.Requests();
 
         // one is decided, one waits for the second person
@@ -258,7 +259,8 @@ public abstract class QuotaListTests : IAsyncDisposable
                 ],
             }
         );
-        var (forms, cases) = (new ByExample(host), new List<CaseId>());
+        var forms = new ByExample(host);
+        var cases = new List<CaseId>();
         foreach (var member in leaders)
         {
             var open = new OpenCase(

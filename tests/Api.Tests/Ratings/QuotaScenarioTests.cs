@@ -17,7 +17,10 @@ public sealed class QuotaScenarioTests
             .. members.Where(member => member.Cell == DemoProvince.MainCell).Take(4).Select(member => member.Id),
         ];
         PersonId[] others = [.. members.Select(member => member.Id).Except(equals)];
-        var (higher, lower, good, completed) = (others[..10], others[10], others[11..59], others[59..61]);
+        var higher = others[..10];
+        var lower = others[10];
+        var good = others[11..59];
+        var completed = others[59..61];
         await rating.MoveToAsync("2026-11-22T19:00");
         foreach (var member in equals)
             await rating.ReportAsync(member, 91.5m, votes: new { excellent = 15, good = 5 });

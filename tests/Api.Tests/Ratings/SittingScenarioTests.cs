@@ -19,7 +19,8 @@ public sealed class SittingScenarioTests
             TheRatingOf2026.WithCommittees(seed, DemoProvince.MainCell)
         );
         var rating = await TheRatingOf2026.LaunchedAsync(host);
-        var (member, cell) = (rating.WithoutPosts(DemoProvince.MainCell)[0].Id, rating.Of(DemoProvince.MainCell));
+        var member = rating.WithoutPosts(DemoProvince.MainCell)[0].Id;
+        var cell = rating.Of(DemoProvince.MainCell);
         await rating.PrepareAsync(member);
         await rating.Forms.BringAsync(cell, "collective-vote");
         await rating.MoveToAsync("2026-11-22T19:00");
@@ -49,7 +50,8 @@ public sealed class SittingScenarioTests
     [Fact]
     public async Task Scenario_10_the_committee_above_decides_on_members_no_earlier_than_on_their_collective()
     {
-        var (first, other) = (DemoProvince.OneAccountCell, TheRatingOf2026.CellOf13);
+        var first = DemoProvince.OneAccountCell;
+        var other = TheRatingOf2026.CellOf13;
         await using var host = await TheRatingOf2026.StartAsync(seed =>
             TheRatingOf2026.WithCommittees(seed, first, other)
         );
@@ -68,10 +70,8 @@ public sealed class SittingScenarioTests
                 new { collectivePoints = new { general = 30, results = 70 }, collectiveProposed = "excellent" }
             );
         }
-        var (one, two) = (
-            rating.Of(TheRatingOf2026.MembersOf(first)[4].Id),
-            rating.Of(TheRatingOf2026.MembersOf(other)[4].Id)
-        );
+        var one = rating.Of(TheRatingOf2026.MembersOf(first)[4].Id);
+        var two = rating.Of(TheRatingOf2026.MembersOf(other)[4].Id);
         await rating.MoveToAsync("2026-12-10T08:00");
         foreach (var member in (CaseId[])[one, two])
             await rating.Forms.DoAsync(member, "appraisal");

@@ -89,7 +89,8 @@ internal sealed class TheRatingOf2026
     /// <summary>Official members of the cells below who lead, decide and enter nothing.</summary>
     public MemberRecord[] WithoutPosts(OrganisationId within)
     {
-        var (demo, tree) = (TimersHost.Demo, host.Get<ReferenceDataCache>().Current.Directory);
+        var demo = TimersHost.Demo;
+        var tree = host.Get<ReferenceDataCache>().Current.Directory;
         HashSet<PersonId> busy =
         [
             .. demo.Positions.Select(post => post.Person),

@@ -75,9 +75,13 @@ public sealed class BackdatedActsTests : IAsyncLifetime
             <= 30 => 4,
             _ => random.Next(100),
         };
-        var (member, cell, committee) = (Any(members), Any(cells), Any(committees));
+        var member = Any(members);
+        var cell = Any(cells);
+        var committee = Any(committees);
         var organisation = random.Next(3) == 0 && committees.Count > 1 ? Any(committees[1..]) : cell;
-        var (reason, paperNumber, paperDate) = ("Ghi nhầm", "1-QĐ/ĐU", from);
+        var reason = "Ghi nhầm";
+        var paperNumber = "1-QĐ/ĐU";
+        var paperDate = from;
         return roll switch
         {
             < 1 => Founding("committee", "sectional-committee"),

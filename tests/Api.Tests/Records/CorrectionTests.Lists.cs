@@ -22,7 +22,9 @@ public abstract partial class CorrectionTests
     public async Task One_meeting_has_one_set_of_minutes_and_one_correction_puts_its_place_right()
     {
         var members = await host.PlainMembersAsync(RatingCell);
-        var (chair, taker, teller) = (members[0], members[1], members[2]);
+        var chair = members[0];
+        var taker = members[1];
+        var teller = members[2];
         var meeting = new
         {
             meetingDate = "2026-01-04",
@@ -68,7 +70,8 @@ public abstract partial class CorrectionTests
     public async Task A_decision_stays_in_force_except_for_the_row_that_was_reopened()
     {
         var members = (await host.PlainMembersAsync(RatingCell))[^2..];
-        var (kept, redone) = (await RatingAsync(members[0]), await RatingAsync(members[1]));
+        var kept = await RatingAsync(members[0]);
+        var redone = await RatingAsync(members[1]);
         var meeting = new { meetingDate = "2026-01-05" };
         await RateUntilAsync(kept, "notify", meeting, number: "71");
         await RateUntilAsync(redone, "notify", meeting, number: "71");

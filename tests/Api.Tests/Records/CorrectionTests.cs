@@ -13,7 +13,8 @@ public abstract partial class CorrectionTests(AHost host)
 
     private async Task<(string Case, string Address, int[] Members)> HeldAsync(int cell, int absent = 1)
     {
-        var (meeting, members) = (await host.MeetingAsync(cell), await host.PlainMembersAsync(cell));
+        var meeting = await host.MeetingAsync(cell);
+        var members = await host.PlainMembersAsync(cell);
         await host.SendAsync(meeting, Held(members[^absent..])).JsonAsync();
         return (meeting, $"/api/cases/{meeting}/correct/meeting", members);
     }
@@ -46,7 +47,8 @@ public abstract partial class CorrectionTests(AHost host)
     public async Task A_wrong_absentee_waits_for_the_officer_above_and_then_records_and_figures_follow()
     {
         var (meeting, address, members) = await HeldAsync(22, absent: 2);
-        var (wrong, right) = (members[^1], members[^3]);
+        var wrong = members[^1];
+        var right = members[^3];
         var correction = Correction(new { roll = Roll(right), rest = "present" });
 
         var preview = await host.DoAsync(SecretaryOf(22), $"{address}/preview", correction);

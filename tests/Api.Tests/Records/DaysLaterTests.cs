@@ -13,7 +13,8 @@ public sealed class DaysLaterTests(DaysLaterTests.Host host) : IClassFixture<Day
     [Fact]
     public async Task A_correction_withdraws_the_suggestion_to_strike_off_and_after_thirty_days_the_author_has_to_ask()
     {
-        var (meeting, member) = (await host.MeetingAsync(21), (await host.PlainMembersAsync(21))[^1]);
+        var meeting = await host.MeetingAsync(21);
+        var member = (await host.PlainMembersAsync(21))[^1];
         var address = $"/api/cases/{meeting}/correct/meeting";
         var keeper = await host.AsAsync(Administrator);
         await keeper.EnteredAsync(

@@ -46,7 +46,8 @@ public sealed class FrozenPaperTests(AHost shared) : OnSharedOrOwnHost(shared)
         );
         await administrator.PostAsJsonAsync($"/api/rules/{Template}", entry).DoneAsync(Host);
         var (meeting, _) = await IssuedAsync(21);
-        var (views, printer) = (Host.Get<Views>(), Host.Get<PaperPrinter>());
+        var views = Host.Get<Views>();
+        var printer = Host.Get<PaperPrinter>();
         var reader = views.ProvinceReader();
         var found = (await Host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, new(Guid.Parse(meeting))))!;
         var paper = CasePapers.Of(found.Entries, found.Drawing, views.Context(reader, Language.Vietnamese))[^1];
@@ -114,7 +115,8 @@ public sealed class FrozenPaperTests(AHost shared) : OnSharedOrOwnHost(shared)
         again.GetProperty("errors").Texts("wrong").ShouldHaveSingleItem().ShouldContain("đã đính chính");
 
         var papers = (await Host.CaseAsync(meeting)).Items("papers");
-        var (original, correcting) = (papers[^2].Text("number"), papers[^1].Text("number"));
+        var original = papers[^2].Text("number");
+        var correcting = papers[^1].Text("number");
         PaperNumbers.SerialOf(correcting).ShouldBe(PaperNumbers.SerialOf(original) + 1);
         (await Host.FrozenTextAsync(meeting, paper)).ShouldBe(issued);
         var sheet = await Host.WordAsync(meeting, papers[^1].Text("id"));

@@ -64,11 +64,9 @@ public sealed class LivedInRecordsTests(LivedInHost host)
         await foreach (var row in AllCasesAsync())
         {
             var @case = await host.CaseAsync(row.Text("id"));
-            var (home, procedure, may) = (
-                $"/cases/{row.Text("id")}",
-                @case.GetProperty("procedure").Text("id"),
-                @case.GetProperty("may")
-            );
+            var home = $"/cases/{row.Text("id")}";
+            var procedure = @case.GetProperty("procedure").Text("id");
+            var may = @case.GetProperty("may");
             foreach (
                 var step in may.Items("correct")
                     .Select(step => step.Text("id"))

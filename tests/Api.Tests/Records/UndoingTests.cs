@@ -133,7 +133,8 @@ public abstract class UndoingTests(AHost host)
     public async Task The_right_day_of_a_death_and_of_a_move_decides_who_was_counted()
     {
         var members = await host.PlainMembersAsync(21);
-        var (dead, moved) = (members[0], members[1]);
+        var dead = members[0];
+        var moved = members[1];
         await host.DoAsync(Province, $"/api/members/{dead}/end", Died);
         await host.DoAsync(
             Province,
@@ -160,7 +161,8 @@ public abstract class UndoingTests(AHost host)
     public async Task Two_entries_of_one_person_are_joined_with_their_cases_and_records()
     {
         var members = await host.PlainMembersAsync(31);
-        var (twice, kept) = (members[^1], members[^2]);
+        var twice = members[^1];
+        var kept = members[^2];
         var commendation = await host.OpenAboutAsync("commendation", 31, twice);
         await host.SendAsync(await host.MeetingAsync(31), Held(twice)).JsonAsync();
 
@@ -194,7 +196,8 @@ public abstract class UndoingTests(AHost host)
     public async Task A_merger_that_was_noted_by_mistake_is_undone_with_its_members()
     {
         var members = await host.PlainMembersAsync(28);
-        var (secretary, deputy) = (await PersonAsync("bithu.o28"), await PersonAsync("phobithu.o28"));
+        var secretary = await PersonAsync("bithu.o28");
+        var deputy = await PersonAsync("phobithu.o28");
         await host.DoAsync(Province, $"/api/members/{deputy}/end", new { state = "deceased", from = "2026-01-04" });
         var keep = $"{PostsOf(secretary).Single().Id}";
         await host.DoAsync(
@@ -240,7 +243,8 @@ public abstract class UndoingTests(AHost host)
     [Fact]
     public async Task The_people_of_a_meeting_are_those_of_its_day_and_were_present()
     {
-        var (here, came) = (await host.PlainMembersAsync(23), (await host.PlainMembersAsync(24))[0]);
+        var here = await host.PlainMembersAsync(23);
+        var came = (await host.PlainMembersAsync(24))[0];
         var left = here[0];
         foreach (var (member, to) in new[] { (left, 24), (came, 23) })
             await host.DoAsync(

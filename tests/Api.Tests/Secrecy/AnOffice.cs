@@ -143,10 +143,8 @@ internal sealed class AnOffice : IAsyncDisposable
         await Host
             .Factory.Services.GetRequiredService<DefinitionStore>()
             .ImportAsync(CircleProcedure.Json, publish: true);
-        var (secretary, administrator) = (
-            await Host.AsAsync(Host.Secretary),
-            await Host.AsAsync(Host.UserWith(Roles.Administrator))
-        );
+        var secretary = await Host.AsAsync(Host.Secretary);
+        var administrator = await Host.AsAsync(Host.UserWith(Roles.Administrator));
         var officials = Host.Accounts.Select(account => account.Text("name")).ToHashSet();
         var members = (await secretary.GetAsync($"/api/members?organisation={Host.Cell}").JsonAsync())
             .Items()
@@ -154,7 +152,9 @@ internal sealed class AnOffice : IAsyncDisposable
             .Select(member => member.GetProperty("id").GetInt32())
             .Take(4)
             .ToArray();
-        var (concerned, plain, left) = (members[0], members[1], members[2]);
+        var concerned = members[0];
+        var plain = members[1];
+        var left = members[2];
         Somebody = members[3];
         var accounts = Host.Factory.Services.GetRequiredService<AccountStore>();
         var password = (await accounts.FindAsync(Host.Secretary))!.PasswordHash;

@@ -58,14 +58,10 @@ internal sealed class Comparison(AnOffice with, AnOffice without, Walk walk)
         var done = new HashSet<string>();
         foreach (var names in new[] { Names.Secret, Names.Past, Names.Known })
         {
-            var (address, other) = (
-                Walk.Address(step, with, outsider.With, names)!,
-                Walk.Address(step, without, outsider.Without, names)!
-            );
-            var (body, otherBody) = (
-                walk.Body(step, with, outsider.With, names),
-                walk.Body(step, without, outsider.Without, names)
-            );
+            var address = Walk.Address(step, with, outsider.With, names)!;
+            var other = Walk.Address(step, without, outsider.Without, names)!;
+            var body = walk.Body(step, with, outsider.With, names);
+            var otherBody = walk.Body(step, without, outsider.Without, names);
             if (!done.Add(address + body))
                 continue;
             var answers = step.EndsWith("/outbox")

@@ -32,10 +32,8 @@ public sealed class DisclosedTests(AHost host)
     public async Task Nominees_are_read_by_others_once_the_congress_has_met_and_not_before()
     {
         await host.Factory.Services.GetRequiredService<DefinitionStore>().ImportAsync(Procedure, publish: true);
-        var (secretary, officer) = (
-            await host.AsAsync(host.Secretary),
-            await host.AsAsync(host.UserWith("provincial-organisation-officer"))
-        );
+        var secretary = await host.AsAsync(host.Secretary);
+        var officer = await host.AsAsync(host.UserWith("provincial-organisation-officer"));
         var @case = (
             await secretary
                 .PostAsJsonAsync(

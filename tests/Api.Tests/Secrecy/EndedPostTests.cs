@@ -20,11 +20,9 @@ public sealed class EndedPostTests(PostgresServer postgres)
         await one.InitializeAsync();
         await using var other = new HostOn(database);
         await other.InitializeAsync();
-        var (here, there, administrator) = (
-            await one.AsAsync(one.Secretary),
-            await other.AsAsync(one.Secretary),
-            await one.AsAsync(one.UserWith("administrator"))
-        );
+        var here = await one.AsAsync(one.Secretary);
+        var there = await other.AsAsync(one.Secretary);
+        var administrator = await one.AsAsync(one.UserWith("administrator"));
         var @case = (await one.OpenAdmissionAsync()).Text("id");
         foreach (var client in new[] { here, there })
         {

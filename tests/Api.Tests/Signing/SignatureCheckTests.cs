@@ -89,7 +89,8 @@ public sealed class SignatureCheckTests
     [Fact]
     public void A_time_stamp_says_whether_the_signing_came_before_the_revocation()
     {
-        var (signedAt, later) = (Now.AddDays(-3), Now.AddDays(-2));
+        var signedAt = Now.AddDays(-3);
+        var later = Now.AddDays(-2);
         var file = Signed(Cms.By(Signer, Cms.StampOf(Clock, signedAt)));
 
         var holder = Accepted(file, Authority.List(Signer, later));

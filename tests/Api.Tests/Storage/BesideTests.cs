@@ -99,10 +99,8 @@ public sealed class BesideTests(AHost host)
                 """ "fields": [ { "id": "into", "type": "choice", "vi": "Gộp vào", "optionsFrom": "case.others" } ], "outcomes": [ { "id": "done", "vi": "Gộp", "joins": "into" } ] """
             )
         );
-        var (first, second) = (
-            await OpenAsync(secretary, "joins", person),
-            await OpenAsync(secretary, "joins", person)
-        );
+        var first = await OpenAsync(secretary, "joins", person);
+        var second = await OpenAsync(secretary, "joins", person);
         await secretary
             .CompleteAsync(
                 await ItemAsync(secretary, second.Text("id")),
@@ -145,7 +143,8 @@ public sealed class BesideTests(AHost host)
                     }
                 )
                 .JsonAsync();
-        var (first, second) = (await OpenAsync(), await OpenAsync());
+        var first = await OpenAsync();
+        var second = await OpenAsync();
         var choice = (await ItemAsync(secretary, second.Text("id")))
             .GetProperty("form")
             .Items("fields")[0]

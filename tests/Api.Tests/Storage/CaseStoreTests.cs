@@ -195,7 +195,8 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     [Fact]
     public async Task A_text_with_a_letter_that_the_database_does_not_have_is_looked_for_without_it()
     {
-        var (name, found) = (Holder(Roles.CellSecretary, Cell).Name, 0);
+        var name = Holder(Roles.CellSecretary, Cell).Name;
+        var found = 0;
         await store.Store.ReadAsync(
             default,
             new Query(new Statement("select id from persons where name = $1", Column.Str).With(name + '\0'), _ =>
@@ -728,7 +729,8 @@ public abstract class CaseStoreTests(StoreUnderTest store)
             Column.Bytes,
             Column.Str
         );
-        var (calls, head) = (new List<Call>(), EventChain.Start);
+        var calls = new List<Call>();
+        var head = EventChain.Start;
         foreach (var entry in entries)
         {
             var digest = EventChain.DigestOf(CaseJson.WriteUtf8(entry.Events));
@@ -1056,7 +1058,8 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var @case = await store.OpenAsync();
         var drafts = store.Get<DraftStore>();
-        var (item, person) = (@case.WorkItems.Keys.Single(), Secretary.Person!.Value);
+        var item = @case.WorkItems.Keys.Single();
+        var person = Secretary.Person!.Value;
 
         var tooLarge = JsonSerializer.SerializeToElement(new { text = new string('x', Draft.MostBytes) });
         await Should.ThrowAsync<DraftTooLargeException>(() => drafts.SaveAsync(@case.Id, item, person, tooLarge, 0));

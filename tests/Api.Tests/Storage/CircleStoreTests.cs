@@ -55,10 +55,8 @@ public abstract class CircleStoreTests(StoreUnderTest store)
     private async Task<bool> ExistsAsync(CaseState @case, ReadScope scope)
     {
         var reads = store.Get<CaseStore>();
-        var (found, listed) = (
-            await reads.FindAsync(scope, @case.Id),
-            (await reads.ListAsync(scope, new CaseFilter(Query: @case.Number))).Items
-        );
+        var found = await reads.FindAsync(scope, @case.Id);
+        var listed = (await reads.ListAsync(scope, new CaseFilter(Query: @case.Number))).Items;
         (found is not null).ShouldBe(listed.Any(row => row.Id == @case.Id), "the list and the case itself agree");
         (await reads.SeenAsync(scope, [@case.Id])).Visible.Count.ShouldBe(listed.Length);
         (await reads.StatesAsync(scope, [@case.Id])).Count.ShouldBe(listed.Length);

@@ -14,7 +14,9 @@ public abstract class CompanionTests(StoreUnderTest store)
     [Fact]
     public async Task All_are_written_and_one_that_is_refused_leaves_the_others_alone()
     {
-        var (first, refused, last) = (await store.OpenAsync(), await store.OpenAsync(), await store.OpenAsync());
+        var first = await store.OpenAsync();
+        var refused = await store.OpenAsync();
+        var last = await store.OpenAsync();
 
         var (result, companions) = await store.Runner.HandleWithAsync(
             first.Id,
@@ -33,7 +35,8 @@ public abstract class CompanionTests(StoreUnderTest store)
     [Fact]
     public async Task Nothing_is_written_when_the_first_is_refused()
     {
-        var (first, companion) = (await store.OpenAsync(), await store.OpenAsync());
+        var first = await store.OpenAsync();
+        var companion = await store.OpenAsync();
 
         var (result, companions) = await store.Runner.HandleWithAsync(
             first.Id,
@@ -49,7 +52,9 @@ public abstract class CompanionTests(StoreUnderTest store)
     [Fact]
     public async Task Nothing_is_written_when_the_last_fails()
     {
-        var (first, second, last) = (await store.OpenAsync(), await store.OpenAsync(), await store.OpenAsync());
+        var first = await store.OpenAsync();
+        var second = await store.OpenAsync();
+        var last = await store.OpenAsync();
         var fails = new MigrateCase(null!, "no-such-version", null!, "It throws.") { By = Actor.Clock };
 
         await Should.ThrowAsync<KeyNotFoundException>(() =>
@@ -62,7 +67,8 @@ public abstract class CompanionTests(StoreUnderTest store)
     [Fact]
     public async Task A_companion_finds_what_was_written_before_it()
     {
-        var (first, twice) = (await store.OpenAsync(), await store.OpenAsync());
+        var first = await store.OpenAsync();
+        var twice = await store.OpenAsync();
 
         var (_, companions) = await store.Runner.HandleWithAsync(
             first.Id,
@@ -77,7 +83,8 @@ public abstract class CompanionTests(StoreUnderTest store)
     [Fact]
     public async Task The_same_request_twice_writes_once()
     {
-        var (first, companion) = (await store.OpenAsync(), await store.OpenAsync());
+        var first = await store.OpenAsync();
+        var companion = await store.OpenAsync();
         var key = Idempotency.Of(Secretary.Person!.Value, "complete", $"{first.Id}", "{}"u8);
 
         await store.Runner.HandleWithAsync(first.Id, Accept(first), [(companion.Id, Accept(companion))], key);

@@ -52,7 +52,8 @@ public sealed class JointRepairTests(SqliteUnderTest store) : IClassFixture<Sqli
                 store.Get<DefinitionStore>()
             )
         );
-        var (secretary, administrator) = (Viewing(Secretary), Viewing(As(Roles.Administrator, DemoProvince.Province)));
+        var secretary = Viewing(Secretary);
+        var administrator = Viewing(As(Roles.Administrator, DemoProvince.Province));
 
         var fault = (await repairs.ListAsync(administrator)).ShouldHaveSingleItem();
         (fault.IsAsked, fault.Mark.Length).ShouldBe((false, 9));

@@ -10,7 +10,8 @@ public abstract class ListedRowsTests(StoreUnderTest store, string idType, strin
     [Theory, InlineData(23), InlineData(24), InlineData(25), InlineData(51), InlineData(200), InlineData(2_003)]
     public async Task Every_kind_of_value_is_stored_whether_it_is_missing_new_or_as_in_the_rows_before(int count)
     {
-        var (random, table) = (new Random(count), $"listed_{count}");
+        var random = new Random(count);
+        var table = $"listed_{count}";
         await store.Store.WriteAsync([
             new Statement(
                 $"create table {table} (n integer primary key, c {idType}, i integer, l bigint, s text, d {dayType}, b {bytesType}, f boolean)"

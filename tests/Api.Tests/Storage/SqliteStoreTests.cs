@@ -158,10 +158,8 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
         var count = new Statement("select count(*) from settings");
         for (var i = 0; i < 200; i++)
         {
-            var (reading, text) = (
-                Task.Run(() => own.ReadAsync(default, new Query(count.With(), _ => { }))),
-                new string((char)('a' + i % 26), 2_000_000)
-            );
+            var reading = Task.Run(() => own.ReadAsync(default, new Query(count.With(), _ => { })));
+            var text = new string((char)('a' + i % 26), 2_000_000);
             await own.WriteAsync([put.With("long", text)], default);
             await reading;
         }

@@ -47,7 +47,9 @@ public sealed class TestCopyTests : IAsyncLifetime
     [Fact]
     public async Task Restored_after_its_last_day_a_sanction_has_lapsed_though_nobody_has_written_so()
     {
-        var (member, until, now) = (new PersonId(4), new DateOnly(2026, 3, 1), store.Get<CaseClock>().Now);
+        var member = new PersonId(4);
+        var until = new DateOnly(2026, 3, 1);
+        var now = store.Get<CaseClock>().Now;
         await store.Store.WriteAsync([
             StepStatements.AddRecord.With(
                 RecordKinds.Sanction,
@@ -106,7 +108,8 @@ public sealed class TestCopyTests : IAsyncLifetime
             ).With(),
         ]);
 
-        var (copy, whole) = (folder.File("copy.db"), folder.File("whole.db"));
+        var copy = folder.File("copy.db");
+        var whole = folder.File("whole.db");
         await store.Get<Backups>().WriteAsync(copy, forTests: true);
         await ((SqliteStore)store.Store).SaveAsync(whole, default);
         Holds(whole, secret.Number).ShouldBeTrue();

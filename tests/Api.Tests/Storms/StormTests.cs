@@ -87,7 +87,8 @@ public sealed class StormTests(PostgresServer postgres)
     [Trait("part", "storm")]
     public async Task A_year_of_storm_finds_nothing()
     {
-        var (first, count) = (Setting("FIRST", 101), Setting("SEEDS", 2));
+        var first = Setting("FIRST", 101);
+        var count = Setting("SEEDS", 2);
         var onPostgres = Setting("POSTGRES", Math.Max(1, count / 10));
         var failures = new ConcurrentBag<string>();
 

@@ -32,7 +32,8 @@ public sealed class TalkTests(AHost host) : IClassFixture<AHost>
     public async Task A_secretary_asks_the_officer_above_and_the_answer_leads_back_to_his_step()
     {
         var opened = await host.OpenAdmissionAsync();
-        var (id, item) = (opened.Text("id"), ACase.FirstItem(opened));
+        var id = opened.Text("id");
+        var item = ACase.FirstItem(opened);
         var address = $"/cases/{id}/talk";
         var asker = await Visitor.AtAsync(host, Secretary, $"/cases/{id}");
         asker.Link("Hỏi đồng nghiệp").ShouldBe(address);

@@ -70,7 +70,8 @@ public abstract class CalendarChangeTests(SharedScenes scenes) : IClassFixture<S
     public async Task A_change_is_seen_before_it_is_made_carried_out_once_and_taken_back()
     {
         await using var host = await StartAsync();
-        var (acts, recounts) = (host.Get<CalendarCommands>(), host.Get<Recounts>());
+        var acts = host.Get<CalendarCommands>();
+        var recounts = host.Get<Recounts>();
         var @case = await host.ReceivedAsync(ReceivedOn);
         var later = await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 015", SmallProcedures.SecretCeremony);
 

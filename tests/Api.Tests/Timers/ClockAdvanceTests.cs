@@ -32,7 +32,8 @@ public class ClockAdvanceTests
                 mail.To.Single().Name == TimersHost.Secretary.Name || mail.To.Single().Name == TimersHost.Officer.Name
             )
             .ToArray();
-        var (secretary, above) = (TimersHost.Secretary.Name, TimersHost.Officer.Name);
+        var secretary = TimersHost.Secretary.Name;
+        var above = TimersHost.Officer.Name;
         mails
             .Select(mail => (Day(mail), mail.To.Single().Name, mail.Subject))
             .ShouldBe(

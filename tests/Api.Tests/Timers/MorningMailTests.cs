@@ -132,7 +132,8 @@ public abstract class MorningMailTests
         await using var host = await StartAsync();
         await host.ReceivedAsync(ReceivedOn);
         await host.MoveToAsync("2026-02-23T07:31");
-        var (mails, schedules) = (host.Get<MorningMails>(), host.Get<ScheduleStore>());
+        var mails = host.Get<MorningMails>();
+        var schedules = host.Get<ScheduleStore>();
         var morning = CaseClock.Parse("2026-02-23T07:45")!.Value;
         (await mails.NextAsync()).ShouldBe(morning);
 
@@ -214,10 +215,8 @@ public abstract class MorningMailTests
         var run = await host.MoveToAsync("2026-02-23T08:00");
 
         var mails = await server.MailsAsync(run.Mails);
-        var (own, above) = (
-            mails.Last(mail => mail.To[0].Name == TimersHost.Secretary.Name),
-            mails.Last(mail => mail.To[0].Name == CommitteeSecretary.Name)
-        );
+        var own = mails.Last(mail => mail.To[0].Name == TimersHost.Secretary.Name);
+        var above = mails.Last(mail => mail.To[0].Name == CommitteeSecretary.Name);
         own.Subject.ShouldBe("Lễ kết nạp, <b>Người</b> xin 016: Quá hạn 1 ngày làm việc");
         own.MessageId.ShouldBe($"<morning.{TimersHost.Secretary.Person}.20260223@tinhuy.example>");
         own.Text.ShouldMatch("Mở việc: https://quytrinh\\.example/work-items/");
@@ -384,7 +383,8 @@ public abstract class MorningMailTests
     public async Task A_mail_server_away_for_a_week_delivers_one_mail_each_when_it_is_back_and_what_it_says_is_true()
     {
         var server = await SmtpPeer.StartAsync();
-        var (settings, port) = (server.Settings(), server.Port);
+        var settings = server.Settings();
+        var port = server.Port;
         using var folder = new TemporaryFolder();
         settings["Smtp:TrustedCertificate"] = folder.File("authority.pem");
         File.Copy(server.Authority, folder.File("authority.pem"));
@@ -443,7 +443,8 @@ public sealed class PostgresMorningMailTests(PostgresServer server) : MorningMai
         await using var host = await StartAsync(watch: watch);
         await host.ReceivedAsync(ReceivedOn);
         await host.MoveToAsync("2026-02-23T07:31");
-        var (mails, morning) = (host.Get<MorningMails>(), CaseClock.Parse("2026-02-23T07:45")!.Value);
+        var mails = host.Get<MorningMails>();
+        var morning = CaseClock.Parse("2026-02-23T07:45")!.Value;
         var before = (await MorningsAsync(host)).Length;
         var deaths = 0;
         for (var n = 1; (await mails.NextAsync())!.Value <= morning; n++)

@@ -201,7 +201,8 @@ public abstract class PeriodOpeningTests
 
     private static async Task<int> CellsAsync(TimersHost host)
     {
-        var (directory, today) = ((await host.Get<ReferenceDataCache>().RefreshAsync()).Directory, host.Clock.Today);
+        var directory = (await host.Get<ReferenceDataCache>().RefreshAsync()).Directory;
+        var today = host.Clock.Today;
         return directory.All.Count(one =>
             one.Exists(today) && OrganisationTypes.IsCell(directory.TypeAt(one.Id, today))
         );

@@ -70,7 +70,8 @@ public abstract class ReroutingTests
     public async Task Only_cases_whose_work_goes_to_somebody_else_get_an_entry()
     {
         await using var host = await StartAsync();
-        var (own, other) = ((await OpenAsync(host, 1))[0], (await OpenAsync(host, 1, DemoProvince.TinyCell))[0]);
+        var own = (await OpenAsync(host, 1))[0];
+        var other = (await OpenAsync(host, 1, DemoProvince.TinyCell))[0];
         await host.MoveToAsync("2026-01-05T09:00");
         await AwayAsync(host, new(2026, 1, 6), new(2026, 1, 6), substitute: null);
         (await host.MoveToAsync("2026-01-06T08:00")).Rerouted.ShouldBe(1);

@@ -25,7 +25,8 @@ public abstract class SuggestionTests
         await using var host = await StartAsync();
         var (due, _) = await PublishAsync(host);
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
-        var (officer, suggested) = (As(host, Roles.OrganisationOfficer, DemoProvince.MainCommittee), SuggestedBy(host));
+        var officer = As(host, Roles.OrganisationOfficer, DemoProvince.MainCommittee);
+        var suggested = SuggestedBy(host);
 
         (await WaitingAsync(suggested, As(host, Roles.CellSecretary, DemoProvince.MainCell))).ShouldBeEmpty(
             "it is not his to decide"
@@ -65,7 +66,8 @@ public abstract class SuggestionTests
         await using var host = await StartAsync();
         var (due, _) = await PublishAsync(host);
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
-        var (officer, suggested) = (As(host, Roles.OrganisationOfficer, DemoProvince.MainCommittee), SuggestedBy(host));
+        var officer = As(host, Roles.OrganisationOfficer, DemoProvince.MainCommittee);
+        var suggested = SuggestedBy(host);
         var waiting = await WaitingAsync(suggested, officer);
         var own = waiting.Single(item => item.Words.StartsWith(due.Name, StringComparison.Ordinal));
 
@@ -82,7 +84,8 @@ public abstract class SuggestionTests
         await using var host = await StartAsync();
         var (left, other) = await PublishAsync(host);
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
-        var (officer, suggested) = (As(host, Roles.OrganisationOfficer, DemoProvince.MainCommittee), SuggestedBy(host));
+        var officer = As(host, Roles.OrganisationOfficer, DemoProvince.MainCommittee);
+        var suggested = SuggestedBy(host);
         var waiting = await WaitingAsync(suggested, officer);
         var one = waiting.Single(item => item.Words.StartsWith(left.Name, StringComparison.Ordinal));
 
@@ -139,7 +142,8 @@ public abstract class SuggestionTests
         }
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
 
-        var (officer, suggested) = (As(host, Roles.OrganisationOfficer, DemoProvince.Commune), SuggestedBy(host));
+        var officer = As(host, Roles.OrganisationOfficer, DemoProvince.Commune);
+        var suggested = SuggestedBy(host);
         var one = (await WaitingAsync(suggested, officer, "Khiếu nại, đánh giá lại xếp loại")).ShouldHaveSingleItem();
         one.Words.ShouldBe($"{members[0].Name}: đề nghị trao đổi với bí thư cấp ủy về việc này.");
         var opened = await suggested.OpenAsync(officer, one.Id);

@@ -111,7 +111,9 @@ internal static class ListBenchmark
     {
         GC.Collect();
         using var process = Process.GetCurrentProcess();
-        var (before, most, ended) = (process.WorkingSet64, 0L, false);
+        var before = process.WorkingSet64;
+        var most = 0L;
+        var ended = false;
         var watch = new Thread(() =>
         {
             while (!Volatile.Read(ref ended))
@@ -137,11 +139,9 @@ internal static class ListBenchmark
         using var writer = new SheetWriter(to, "Đảng viên", SampleFiles.Members);
         for (var i = 0; i < members; i++)
         {
-            var (commune, cell, number) = (
-                i % Communes + 1,
-                i / Communes % CellsOfEach + 1,
-                i.ToString("000000", CultureInfo.InvariantCulture)
-            );
+            var commune = i % Communes + 1;
+            var cell = i / Communes % CellsOfEach + 1;
+            var number = i.ToString("000000", CultureInfo.InvariantCulture);
             var born = new DateOnly(1950, 1, 1).AddDays(i % 18_000);
             var joined = born.AddYears(25);
             writer.Row(

@@ -93,7 +93,9 @@ internal static class BoardBenchmark
 
         async Task PageAsync(string path, string what)
         {
-            var (sample, first, address) = (new Sample(), new Sample(), new Uri(path, UriKind.Relative));
+            var sample = new Sample();
+            var first = new Sample();
+            var address = new Uri(path, UriKind.Relative);
             for (var i = 0; i < Warm + Measured; i++)
             {
                 var started = Stopwatch.GetTimestamp();
@@ -120,7 +122,9 @@ internal static class BoardBenchmark
     /// <summary>Twelve months and four quarters of every cell, nine in ten of them held.</summary>
     private static IEnumerable<object?[]> Meetings(Host host)
     {
-        var (tree, today, number) = (host.Register.Directory, host.Clock.Today, 0);
+        var tree = host.Register.Directory;
+        var today = host.Clock.Today;
+        var number = 0;
         var months = Enumerable
             .Range(1, 12)
             .Select(back => today.AddMonths(-back))

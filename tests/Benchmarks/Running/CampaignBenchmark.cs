@@ -37,8 +37,11 @@ internal static class CampaignBenchmark
         await using var host = await Host.StartAsync(database);
         var campaign = await LaunchAsync(host, allMembers: true);
 
-        var (before, most) = (GC.GetTotalMemory(forceFullCollection: true), 0L);
-        var (started, own, server) = (Stopwatch.GetTimestamp(), Environment.CpuUsage.TotalTime, databases.Cpu());
+        var before = GC.GetTotalMemory(forceFullCollection: true);
+        var most = 0L;
+        var started = Stopwatch.GetTimestamp();
+        var own = Environment.CpuUsage.TotalTime;
+        var server = databases.Cpu();
         using (var watch = new Timer(_ => most = Math.Max(most, GC.GetTotalMemory(false)), null, 0, 50))
         {
             var opened = await host.Get<Launching>().RunAsync();
@@ -71,7 +74,8 @@ internal static class CampaignBenchmark
             );
         }
 
-        var (sample, reads) = (new Sample(), host.Get<CampaignQueries>());
+        var sample = new Sample();
+        var reads = host.Get<CampaignQueries>();
         var post = Host.Province.Positions.First(one => one.Role == Roles.ProvincialOrganisationOfficer);
         var viewer = Viewer.Of("", post.Person, "", post.Name, host.Register.Directory, host.Clock.Today);
         for (var i = 0; i < Warm + Measured; i++)

@@ -28,7 +28,8 @@ internal static class DeadlinesBenchmark
         await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(2)));
         var alone = await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(3)));
         await host.Clock.MoveToAsync(Due, host.Get<SettingStore>());
-        var (run, seconds) = (DueRun.Nothing, 0.0);
+        var run = DueRun.Nothing;
+        var seconds = 0.0;
         var meanwhile = await Officials.WorkAsync(host, work, async () =>
         {
             var started = Stopwatch.GetTimestamp();

@@ -20,7 +20,9 @@ internal static class FormsBenchmark
         using var officer = await program.ClientAsync(
             Host.Province.Accounts.First(account => account.Role == Roles.ProvincialOrganisationOfficer).UserName
         );
-        var (first, others, size) = (new Sample(), new Sample(), 0L);
+        var first = new Sample();
+        var others = new Sample();
+        var size = 0L;
         for (var i = 0; i <= Measured; i++)
         {
             var started = Stopwatch.GetTimestamp();

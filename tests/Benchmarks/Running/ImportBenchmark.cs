@@ -31,7 +31,8 @@ internal static class ImportBenchmark
             await using (var to = File.Create(path))
                 Write(to, directory);
             var before = Memory();
-            var (acts, reader) = (host.Get<ImportCommands>(), host.Get<ImportReader>());
+            var acts = host.Get<ImportCommands>();
+            var reader = host.Get<ImportReader>();
             var first = await ReadAsync("preview");
             await TimedAsync("confirmed", () => acts.ConfirmAsync(viewer, first));
             await ReadAsync("preview of the same file again");
@@ -81,7 +82,8 @@ internal static class ImportBenchmark
         var number = 0;
         foreach (var row in Host.Province.Members())
         {
-            var (one, id) = (row.Record, ++number);
+            var one = row.Record;
+            var id = ++number;
             writer.Row(
                 directory.Get(one.Cell).Code,
                 directory.NameOf(one.Cell),

@@ -35,7 +35,9 @@ internal static class MailBenchmark
             "per second",
             "CPU ms a mail, without the server's"
         );
-        var (started, own, database) = (Stopwatch.GetTimestamp(), Environment.CpuUsage.TotalTime, databases.Cpu());
+        var started = Stopwatch.GetTimestamp();
+        var own = Environment.CpuUsage.TotalTime;
+        var database = databases.Cpu();
         var run = await host.Get<OutboxSender>().SendDueAsync();
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
         if (run.Sent != mails)
@@ -49,7 +51,8 @@ internal static class MailBenchmark
 
         await host.Get<DefinitionStore>()
             .ImportAsync(SilentOf(await File.ReadAllTextAsync(ApprovalWork.File)), publish: true);
-        var (with, without) = (new List<double>(), new List<double>());
+        var with = new List<double>();
+        var without = new List<double>();
         for (var i = 0; i < Laps; i++)
         {
             with.Add(await LastStepAsync(ApprovalWork.Procedure));
@@ -61,7 +64,8 @@ internal static class MailBenchmark
             "the same step without",
             "cost"
         );
-        var (mailed, silent) = (Sample.Median(with), Sample.Median(without));
+        var mailed = Sample.Median(with);
+        var silent = Sample.Median(without);
         cost.Row(Table.Ms(mailed), Table.Ms(silent), $"{(mailed / silent - 1) * 100:+0;-0} %");
 
         // a case's last commit is the approval, which tells the cell by mail

@@ -27,7 +27,10 @@ internal static class MemberListBenchmark
                 one.Types[0].Value == OrganisationTypes.GrassrootsCommittee
             ).Id.Value
         );
-        var (sample, before, most, size) = (new Sample(), program.Resident, 0L, 0L);
+        var sample = new Sample();
+        var before = program.Resident;
+        var most = 0L;
+        var size = 0L;
         for (var i = 0; i < Measured; i++)
         {
             var started = Stopwatch.GetTimestamp();

@@ -26,7 +26,8 @@ internal static class MorningBenchmark
         );
         await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(2)));
         var alone = await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(3)));
-        var (opened, seconds) = (0, 0.0);
+        var opened = 0;
+        var seconds = 0.0;
         var meanwhile = await Officials.WorkAsync(host, work, async () =>
         {
             var started = Stopwatch.GetTimestamp();

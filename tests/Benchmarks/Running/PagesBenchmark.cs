@@ -76,7 +76,9 @@ internal static class PagesBenchmark
 
         async Task PageAsync(HttpClient browser, string path, string whose)
         {
-            var (sample, size, address) = (new Sample(), 0L, new Uri(path, UriKind.Relative));
+            var sample = new Sample();
+            var size = 0L;
+            var address = new Uri(path, UriKind.Relative);
             for (var i = 0; i < Warm + Measured; i++)
             {
                 var started = Stopwatch.GetTimestamp();

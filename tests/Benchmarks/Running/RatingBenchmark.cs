@@ -43,7 +43,8 @@ internal static class RatingBenchmark
                     );
             campaign = await LaunchAsync(host);
         }
-        var (first, equal) = (await databases.CopyAsync(database), await databases.CopyAsync(database));
+        var first = await databases.CopyAsync(database);
+        var equal = await databases.CopyAsync(database);
         await AloneAsync(databases, database, campaign, await FirstAsync(databases, first));
         await BesideAsync(databases, equal);
     }
@@ -65,8 +66,11 @@ internal static class RatingBenchmark
     private static async Task AloneAsync(Databases databases, Database database, CaseId campaign, TimeSpan first)
     {
         await using var host = await Host.StartAsync(database);
-        var (before, most) = (GC.GetTotalMemory(forceFullCollection: true), 0L);
-        var (started, own, server) = (Stopwatch.GetTimestamp(), Environment.CpuUsage.TotalTime, databases.Cpu());
+        var before = GC.GetTotalMemory(forceFullCollection: true);
+        var most = 0L;
+        var started = Stopwatch.GetTimestamp();
+        var own = Environment.CpuUsage.TotalTime;
+        var server = databases.Cpu();
         int opened;
         using (new Timer(_ => most = Math.Max(most, GC.GetTotalMemory(false)), null, 0, 50))
             opened = await host.Get<Launching>().RunAsync();
@@ -83,7 +87,8 @@ internal static class RatingBenchmark
         var viewer = ViewerOf(Roles.ProvincialOrganisationOfficer, host);
         foreach (var procedure in new[] { "member-rating", "organisation-rating" })
         {
-            var (sample, scope) = (new Sample(), 0);
+            var sample = new Sample();
+            var scope = 0;
             for (var i = 0; i < Warm + Measured; i++)
             {
                 var asked = Stopwatch.GetTimestamp();
@@ -122,7 +127,8 @@ internal static class RatingBenchmark
         var alone = await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(3)));
         var started = Stopwatch.GetTimestamp();
         var meanwhile = await Officials.WorkAsync(host, work, () => host.Get<Launching>().RunAsync());
-        var (quiet, busy) = (alone.Percentile(0.99), meanwhile.Percentile(0.99));
+        var quiet = alone.Percentile(0.99);
+        var busy = meanwhile.Percentile(0.99);
         Limits.Row(
             "steps of officials meanwhile, p99, in times of the quiet one",
             databases,

@@ -35,11 +35,10 @@ internal static partial class SheetsBenchmark
                 one.Types[0].Value == OrganisationTypes.Cell && !cells.Contains(one.Id) && one.Id.Value > 100
             )
             .Id;
-        var (secretary, second) = (AccountOf(Roles.CellSecretary, cell), AccountOf(Roles.Teller, cell));
-        var (deputy, head) = (
-            AccountOf(Roles.StandingDeputySecretary, committee),
-            AccountOf(Roles.CommitteeSecretary, committee)
-        );
+        var secretary = AccountOf(Roles.CellSecretary, cell);
+        var second = AccountOf(Roles.Teller, cell);
+        var deputy = AccountOf(Roles.StandingDeputySecretary, committee);
+        var head = AccountOf(Roles.CommitteeSecretary, committee);
         Dictionary<string, JsonElement> ballot,
             list;
         await using (var host = await Host.StartAsync(database))
@@ -162,7 +161,9 @@ internal static partial class SheetsBenchmark
         )
         {
             using var browser = await program.BrowserAsync(account.UserName);
-            var (sample, page, address) = (new Sample(), "", new Uri($"/work/sheets/{sheet}", UriKind.Relative));
+            var sample = new Sample();
+            var page = "";
+            var address = new Uri($"/work/sheets/{sheet}", UriKind.Relative);
             for (var i = 0; i < Warm + Measured; i++)
             {
                 var asked = Stopwatch.GetTimestamp();

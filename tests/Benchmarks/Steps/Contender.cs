@@ -12,7 +12,9 @@ internal abstract class Contender : IAsyncDisposable
     {
         GC.Collect();
         var until = Stopwatch.GetTimestamp() + (long)(time.TotalSeconds * Stopwatch.Frequency);
-        var (own, server, started) = (Environment.CpuUsage.TotalTime, databases.Cpu(), Stopwatch.GetTimestamp());
+        var own = Environment.CpuUsage.TotalTime;
+        var server = databases.Cpu();
+        var started = Stopwatch.GetTimestamp();
         var samples = await Task.WhenAll(
             Enumerable
                 .Range(0, writers)

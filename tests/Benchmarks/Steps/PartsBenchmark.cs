@@ -89,7 +89,8 @@ internal static class PartsBenchmark
         {
             for (var i = 0; i < 2_000; i++)
                 part();
-            var (started, count) = (Stopwatch.GetTimestamp(), 0);
+            var started = Stopwatch.GetTimestamp();
+            var count = 0;
             for (; Stopwatch.GetElapsedTime(started) < time / 8; count++)
                 part();
             return $"{Stopwatch.GetElapsedTime(started).TotalMicroseconds / count:0.0}";

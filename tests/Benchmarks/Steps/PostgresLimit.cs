@@ -76,7 +76,8 @@ internal sealed class PostgresLimit(Database database, Trace trace) : Contender
 
         public async Task CaseAsync(Sample sample)
         {
-            var (id, number) = (CaseIds.New(), "");
+            var id = CaseIds.New();
+            var number = "";
             for (var i = 0; i < writes.Length; i++)
             {
                 var started = Stopwatch.GetTimestamp();

@@ -51,7 +51,8 @@ internal sealed class SqliteLimit : Contender
     {
         while (goOn())
         {
-            var (id, number) = (CaseIds.New(), "");
+            var id = CaseIds.New();
+            var number = "";
             for (var i = 0; i < writes.Length; i++)
             {
                 var started = Stopwatch.GetTimestamp();

@@ -56,7 +56,8 @@ internal static class StepsBenchmark
 
         foreach (var writers in new[] { 1, 4, 16 })
         {
-            var (limits, laps) = (new List<Lap>(), new List<Lap>());
+            var limits = new List<Lap>();
+            var laps = new List<Lap>();
             for (var pair = 0; pair < Pairs; pair++)
             {
                 // a SQLite file has one writer: its limit is the same however many would like to write

@@ -25,7 +25,8 @@ internal sealed record Trace(ImmutableArray<ImmutableArray<Call>> Commits, CaseI
         recorder.Clear();
         var work = new ApprovalWork(host.Register, host.Clock.Today);
         var open = work.Open();
-        var (last, bytes) = ((CaseState?)null, 0);
+        var last = (CaseState?)null;
+        var bytes = 0;
         await CaseOf.RunAsync(host.Runner, open, state =>
             (last, bytes) = (state, Math.Max(bytes, CaseJson.WriteUtf8(state).Length))
         );

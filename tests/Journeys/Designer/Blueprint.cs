@@ -89,10 +89,8 @@ internal sealed record Blueprint
 
     private static BlueprintLine Line(JsonObject line, IReadOnlyList<BlueprintStep> steps)
     {
-        var (from, port) = (
-            line["source"]!["activity"]!.GetValue<string>(),
-            line["source"]!["port"]!.GetValue<string>()
-        );
+        var from = line["source"]!["activity"]!.GetValue<string>();
+        var port = line["source"]!["port"]!.GetValue<string>();
         return new(
             from,
             port,

@@ -51,7 +51,8 @@ public sealed class DiagramJourney(Browser browser, DemoApp shared)
     public async Task One_editor_unfolds_and_renames_while_another_adds_a_step()
     {
         await using var app = await DemoApp.StartAsync();
-        var (one, other) = (await Drawer.AtAsync(browser, app.Url), await Drawer.AtAsync(browser, app.Url));
+        var one = await Drawer.AtAsync(browser, app.Url);
+        var other = await Drawer.AtAsync(browser, app.Url);
         await one.OpenAsync(Discipline);
         await one.KeysAsync("Control+i");
         await one.Inspector.GetByLabel("Tên quy trình", new() { Exact = true }).FillAsync("Kỷ luật");

@@ -10,10 +10,8 @@ public sealed class DraftJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Two_browsers_that_save_the_same_draft_are_told_and_lose_nothing()
     {
-        var (one, other) = (
-            await Drawer.AtAsync(browser, await app.UrlAsync()),
-            await Drawer.AtAsync(browser, await app.UrlAsync())
-        );
+        var one = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var other = await Drawer.AtAsync(browser, await app.UrlAsync());
         var id = await one.BeginAsync("Hai người cùng sửa");
         await other.OpenAsync(id);
         await TakeOverAsync(other);
@@ -35,10 +33,8 @@ public sealed class DraftJourney(Browser browser, DemoApp app)
     [Fact]
     public async Task Two_who_changed_different_things_keep_both_and_are_asked_nothing()
     {
-        var (one, other) = (
-            await Drawer.AtAsync(browser, await app.UrlAsync()),
-            await Drawer.AtAsync(browser, await app.UrlAsync())
-        );
+        var one = await Drawer.AtAsync(browser, await app.UrlAsync());
+        var other = await Drawer.AtAsync(browser, await app.UrlAsync());
         var id = await one.BeginAsync("Hai người sửa hai chỗ");
         await other.OpenAsync(id);
         await TakeOverAsync(other);

@@ -148,10 +148,8 @@ public sealed class DrawingJourney(Browser browser, DemoApp app)
         await drawer.DragKindAsync("Thực hiện");
         await drawer.NameAsync("Soạn");
         await drawer.Page.Locator(".problems-bar").ClickAsync();
-        var (line, listed) = (
-            drawer.Page.Locator(".untranslated"),
-            drawer.Page.Locator(".problems-list").GetByText("chưa có tiếng Anh")
-        );
+        var line = drawer.Page.Locator(".untranslated");
+        var listed = drawer.Page.Locator(".problems-list").GetByText("chưa có tiếng Anh");
         await Assertions.Expect(line).ToContainTextAsync("Chưa có tiếng Anh: ");
         await Assertions.Expect(listed).ToHaveCountAsync(0);
         await line.GetByRole(AriaRole.Button, new() { Name = "Liệt kê từng chỗ" }).ClickAsync();

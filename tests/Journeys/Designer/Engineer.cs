@@ -146,7 +146,8 @@ internal sealed class Engineer
                     Position = new() { X = 30, Y = 30 },
                 }
             );
-            var (source, target) = (await MiddleAsync(from, port), await MiddleAsync(to, "In"));
+            var source = await MiddleAsync(from, port);
+            var target = await MiddleAsync(to, "In");
             await Page.Mouse.MoveAsync(source.X, source.Y);
             await Page.Mouse.DownAsync();
             await Page.Mouse.MoveAsync(target.X, target.Y, new() { Steps = 12 });

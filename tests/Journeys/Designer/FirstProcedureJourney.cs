@@ -48,12 +48,10 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) 
 
     private static async Task DrawAsync(Newcomer hand)
     {
-        var (page, dialog, palette, inspector) = (
-            hand.Page,
-            hand.Page.Locator("dialog"),
-            hand.Page.Locator(".palette"),
-            hand.Page.Locator(".inspector")
-        );
+        var page = hand.Page;
+        var dialog = hand.Page.Locator("dialog");
+        var palette = hand.Page.Locator(".palette");
+        var inspector = hand.Page.Locator(".inspector");
         await hand.PressAsync("Quy trình mới");
         await hand.FillAsync("Tên quy trình", Name, dialog);
         await hand.ChooseAsync("Hồ sơ về", "Tổ chức đảng (đề nghị, báo cáo, góp ý …)", dialog);

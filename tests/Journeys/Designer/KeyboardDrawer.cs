@@ -200,7 +200,8 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task PropertiesAsync(BlueprintStep step, IEnumerable<BlueprintInput> inputs)
     {
-        var (plain, others) = (inputs.Where(each => each.IsPlain).ToList(), inputs.Where(each => !each.IsPlain));
+        var plain = inputs.Where(each => each.IsPlain).ToList();
+        var others = inputs.Where(each => !each.IsPlain);
         // in the order of the properties: nobody jumps back and forth; but the outcomes come first and then the form: the others name them
         foreach (
             var input in others
@@ -272,7 +273,8 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
 
     private async Task InputAsync(BlueprintInput input, BlueprintStep step)
     {
-        var (label, value) = (input.Input.Label.Vi, input.Value);
+        var label = input.Input.Label.Vi;
+        var value = input.Value;
         if (input.Input.Editor is InputEditor.Rule or InputEditor.Step or InputEditor.Path && !input.IsPlain)
             await InsideAsync(label);
         switch (input.Input.Editor)

@@ -61,7 +61,9 @@ internal sealed class KeyboardHand(IPage page)
     /// <summary>A day into its three parts, in the order of the browser's language.</summary>
     private async Task TypeDateAsync(string day)
     {
-        var (year, month, date) = (day[..4], day[5..7], day[8..]);
+        var year = day[..4];
+        var month = day[5..7];
+        var date = day[8..];
         await page.Keyboard.TypeAsync(month + date + year);
         if ((await HereAsync()).Value == day)
             return;
@@ -84,10 +86,8 @@ internal sealed class KeyboardHand(IPage page)
 
     private async Task<Stop> NextAsync(string name, Stop here)
     {
-        var (ahead, behind) = (
-            here.Ahead.FindIndex(each => Named(each, name)),
-            here.Behind.FindIndex(each => Named(each, name))
-        );
+        var ahead = here.Ahead.FindIndex(each => Named(each, name));
+        var behind = here.Behind.FindIndex(each => Named(each, name));
         if (ahead >= 0 && ahead < TabsAhead)
             return await TabAsync("Tab", ahead + 1, name);
         if (ahead < 0 && behind >= 0 && behind < TabsBack)

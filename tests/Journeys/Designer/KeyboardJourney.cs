@@ -144,7 +144,8 @@ public sealed class KeyboardJourney(Browser browser, DemoApp shared) : IClassFix
         Blueprint blueprint
     )
     {
-        var (drawn, there) = (new HashSet<BlueprintLine>(), new HashSet<string> { blueprint.Steps[0].Id });
+        var drawn = new HashSet<BlueprintLine>();
+        var there = new HashSet<string> { blueprint.Steps[0].Id };
         foreach (var step in blueprint.Steps.Skip(1))
         {
             var later = Later(blueprint, step);

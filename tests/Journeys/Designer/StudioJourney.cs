@@ -28,7 +28,8 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
         await using var app = await DemoApp.StartAsync();
         var engineer = await Engineer.AtAsync(browser, app.Url);
         await engineer.ImportAsync(Unfinished);
-        var (bytes, clock) = (await MeasureAsync(engineer.Page), Stopwatch.StartNew());
+        var bytes = await MeasureAsync(engineer.Page);
+        var clock = Stopwatch.StartNew();
         await engineer.Page.GetByRole(AriaRole.Link, new() { Name = "Elsa Studio" }).ClickAsync();
         var search = engineer.Page.GetByPlaceholder("Search on Id");
         await search.FillAsync("Xác minh trước");

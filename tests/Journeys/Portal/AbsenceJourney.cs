@@ -76,10 +76,8 @@ public sealed class AbsenceJourney(Browser browser)
         await official.PressAsync("Tạo tài khoản");
         await official.ApproveAsAsync();
         await CheckAsync(page);
-        var (name, password) = (
-            await page.Locator("main dl dd strong").InnerTextAsync(),
-            await page.Locator("code.secret").InnerTextAsync()
-        );
+        var name = await page.Locator("main dl dd strong").InnerTextAsync();
+        var password = await page.Locator("code.secret").InnerTextAsync();
 
         await official.SignInAsync(Accounts.Administrator);
         await page.GotoAsync($"/administration/users/{user}/post");

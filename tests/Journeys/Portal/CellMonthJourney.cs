@@ -37,7 +37,8 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
         await others.MoveToAsync("2026-02-04");
         await EnterMeetingAsync(hand);
         await TellTheAbsentAsync(hand);
-        var (seconds, taps) = (effort.Seconds(forms: 4), effort.Clicks + effort.Entries);
+        var seconds = effort.Seconds(forms: 4);
+        var taps = effort.Clicks + effort.Entries;
         log.WriteLine(
             $"{width} px: {taps} taps, {effort.Entries} of them to say or type something: {seconds / 60}:{seconds % 60:00} minutes"
         );
@@ -110,7 +111,8 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
 
     private static async Task EnterMeetingAsync(Newcomer hand)
     {
-        var (page, main) = (hand.Page, hand.Content());
+        var page = hand.Page;
+        var main = hand.Content();
         await hand.GoToAsync("Việc của tôi");
         await hand.PressAsync("Sinh hoạt chi bộ: Kết quả buổi họp");
         await hand.AnswerAsync("^90 phút$");

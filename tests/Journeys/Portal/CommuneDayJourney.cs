@@ -39,7 +39,8 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
         await PrepareAsync(app.Url);
         var effort = new Effort();
         var official = await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(Officer);
-        var (page, hand) = (official.Page, new Newcomer(official.Page, effort));
+        var page = official.Page;
+        var hand = new Newcomer(official.Page, effort);
 
         foreach (var (_, _, words) in Proposals)
         {
@@ -67,7 +68,8 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
         await hand.PressAsync(hand.Content().Locator("tbody").GetByRole(AriaRole.Link).First);
         await Assertions.Expect(hand.Content()).ToContainTextAsync("Đang chờ bí thư chi bộ");
 
-        var (seconds, taps) = (effort.Seconds(forms: 5), effort.Clicks + effort.Entries);
+        var seconds = effort.Seconds(forms: 5);
+        var taps = effort.Clicks + effort.Entries;
         log.WriteLine(
             $"{width} px: {taps} taps, {effort.Entries} of them to say or type something: {seconds / 60}:{seconds % 60:00} minutes"
         );

@@ -51,11 +51,9 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
             slips.First(slip => slip[0].Contains("\n" + post, StringComparison.Ordinal)) is [_, _, var user, var secret]
                 ? (user, secret)
                 : throw new InvalidOperationException(post);
-        var (secretary, officer, leader) = (
-            Slip("Bí thư chi bộ, Chi bộ thôn 1"),
-            Slip("Cán bộ tổ chức"),
-            Slip("Bí thư đảng ủy, Đảng bộ xã Mẫu 201")
-        );
+        var secretary = Slip("Bí thư chi bộ, Chi bộ thôn 1");
+        var officer = Slip("Cán bộ tổ chức");
+        var leader = Slip("Bí thư đảng ủy, Đảng bộ xã Mẫu 201");
 
         await page.GotoAsync("/administration/begin");
         var clicksBefore = clicks;

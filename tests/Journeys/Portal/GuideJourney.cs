@@ -147,11 +147,9 @@ public sealed partial class GuideJourney(Browser browser)
         await Assertions.Expect(page.Locator(to).First).ToBeVisibleAsync();
         if (Environment.GetEnvironmentVariable("SCREENSHOTS") != "1")
             return;
-        var (main, first, last) = (
-            (await page.Locator("main").BoundingBoxAsync())!,
-            (await page.Locator(from).First.BoundingBoxAsync())!,
-            (await page.Locator(to).First.BoundingBoxAsync())!
-        );
+        var main = (await page.Locator("main").BoundingBoxAsync())!;
+        var first = (await page.Locator(from).First.BoundingBoxAsync())!;
+        var last = (await page.Locator(to).First.BoundingBoxAsync())!;
         var scrolled = await page.EvaluateAsync<float>("() => scrollY");
         const int Over = 4,
             Under = 12;

@@ -15,10 +15,8 @@ public sealed class NewShareJourney(Browser browser)
     {
         await using var app = await DemoApp.StartAsync();
         var official = await (await Official.AtAsync(browser, app.Url)).SignInAsync(Accounts.CellSecretary);
-        var (early, late) = (
-            await AtTheVoteAsync(official, "Người xin vào Đảng 131"),
-            await AtTheVoteAsync(official, "Người xin vào Đảng 132")
-        );
+        var early = await AtTheVoteAsync(official, "Người xin vào Đảng 131");
+        var late = await AtTheVoteAsync(official, "Người xin vào Đảng 132");
 
         // found by its words, changed from a day on, on a document
         await official.SignInAsync(Accounts.Administrator);

@@ -31,11 +31,9 @@ public sealed partial class SentenceTests
     public void Whatever_is_missing_is_called_as_the_screen_calls_it(string file)
     {
         var document = WorkflowDocument.Parse(File.ReadAllText(Path.Combine(Shipped.Folder, "..", file)));
-        var (names, tried, said) = (
-            new HashSet<string>(),
-            new HashSet<string>(),
-            new SortedSet<string>(StringComparer.Ordinal)
-        );
+        var names = new HashSet<string>();
+        var tried = new HashSet<string>();
+        var said = new SortedSet<string>(StringComparer.Ordinal);
         Take(document.Json, "");
         said.ShouldNotBeEmpty();
         // a step or a way out that is missing has no other name than its own in the file

@@ -97,13 +97,8 @@ public sealed class DigestTests
     public void What_comes_round_every_month_is_told_to_who_leads_beside_other_news_and_never_alone()
     {
         var leader = new Leader(ATree.Person(104), "Đảng viên 104", [ATree.Id(3)], ["/1/2/3/"], Administrator: false);
-        var (monthly, other) = (
-            Item(1, "12-02-2026", statutory: false) with
-            {
-                ComesRound = true,
-            },
-            Item(2, "12-02-2026", statutory: false)
-        );
+        var monthly = Item(1, "12-02-2026", statutory: false) with { ComesRound = true };
+        var other = Item(2, "12-02-2026", statutory: false);
         Plan(monthly).IsNews.ShouldBeFalse();
         var both = Plan(monthly, other);
         (both.IsNews, both.Units.ShouldHaveSingleItem().Late).ShouldBe((true, 2));
@@ -153,7 +148,8 @@ public sealed class DigestTests
     [Fact]
     public void What_is_due_soon_is_told_once_and_a_parked_case_every_five_days()
     {
-        var (soon, parked) = (Item(1, "06-03-2026"), Item(2, "02-02-2026", parked: true));
+        var soon = Item(1, "06-03-2026");
+        var parked = Item(2, "02-02-2026", parked: true);
         Line(soon, "06-03-2026", Told(soon, Consequence.DueSoon, "02-03-2026"))!.IsNews.ShouldBeFalse();
         Line(parked, "06-03-2026", Told(parked, Consequence.Parked, "02-03-2026"))!.IsNews.ShouldBeFalse();
         Line(parked, "09-03-2026", Told(parked, Consequence.Parked, "02-03-2026"))!.IsNews.ShouldBeTrue();
@@ -197,7 +193,8 @@ public sealed class DigestTests
     [Fact]
     public void Where_the_work_lies_everything_is_told_and_the_level_above_is_told_of_what_is_late()
     {
-        var (late, soon) = (Item(1, "12-02-2026"), Item(2, "23-02-2026"));
+        var late = Item(1, "12-02-2026");
+        var soon = Item(2, "23-02-2026");
         Told(101, "13-02-2026", late, soon).ShouldBe(["1", "2"]);
         Told(104, "13-02-2026", late, soon).ShouldBe(["1"]);
         Told(106, "13-02-2026", late, soon).ShouldBe(["1"]);

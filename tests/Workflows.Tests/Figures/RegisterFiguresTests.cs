@@ -60,7 +60,8 @@ public sealed class RegisterFiguresTests
     [Fact]
     public void An_admission_counts_by_the_ceremony_and_beside_it_by_the_decision()
     {
-        var (register, next) = (Register(), FigurePeriod.Year(2027));
+        var register = Register();
+        var next = FigurePeriod.Year(2027);
         (
             register.Of(Province, Year)[Figure.AdmittedDecided].N,
             register.Of(Province, Year)[Figure.Admitted].N
@@ -78,7 +79,8 @@ public sealed class RegisterFiguresTests
     [Fact]
     public void Organisations_behind_a_number_are_as_many_as_it_says()
     {
-        var (register, figures) = (Register(), Register().Of(Province, Year));
+        var register = Register();
+        var figures = Register().Of(Province, Year);
         foreach (var figure in new[] { Figure.Committees, Figure.Grassroots, Figure.Cells })
             register.Organisations(figure, Province, Year).Count().ShouldBe((int)figures[figure].N!, figure);
     }

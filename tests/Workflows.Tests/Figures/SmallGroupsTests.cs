@@ -128,7 +128,8 @@ public sealed class SmallGroupsTests
             Prop.ForAll(tables.ToArbitrary(), counted =>
             {
                 var table = SmallGroups.Tell(counted, Least);
-                var (told, whole) = (table.Rows, WithSums(counted));
+                var told = table.Rows;
+                var whole = WithSums(counted);
                 var said = told.Zip(whole)
                     .All(row =>
                         row.First.Zip(row.Second)
@@ -174,7 +175,8 @@ public sealed class SmallGroupsTests
                 seen.Add(figure);
             return;
         }
-        var (row, column) = (at / columns, at % columns);
+        var row = at / columns;
+        var column = at % columns;
         foreach (
             var value in told.Rows[row][column] is { Number: { } number }
                 ? [number]

@@ -31,10 +31,8 @@ public sealed class SourceFiguresTests
     public void Scenario_26_what_the_reports_print_is_counted_from_as_many_organisations_and_members()
     {
         var register = ReportedProvince.Register();
-        var (november, january) = (
-            register.Of(ReportedProvince.Root, FigurePeriod.YearTo(ReportedProvince.FirstList)),
-            register.Of(ReportedProvince.Root, FigurePeriod.YearTo(new(2026, 1, 21)))
-        );
+        var november = register.Of(ReportedProvince.Root, FigurePeriod.YearTo(ReportedProvince.FirstList));
+        var january = register.Of(ReportedProvince.Root, FigurePeriod.YearTo(new(2026, 1, 21)));
         string[] Said(params string[] figures) =>
             [.. figures.Select(figure => $"{january[figure].Words.Vi} {january[figure].Percent}".TrimEnd())];
         Said(Figure.Committees, Figure.Grassroots, Figure.Members).ShouldBe(["139", "1.950", "147.994"]);

@@ -196,7 +196,8 @@ public sealed class MailWordingTests
     )]
     public void It_is_letter_for_letter_as_before(string text, int count, string vietnamese, string english)
     {
-        var (mail, id) = (Office.AsDelivered.Shipped.Mails[text.Split('.')[0]], text.Split('.')[1]);
+        var mail = Office.AsDelivered.Shipped.Mails[text.Split('.')[0]];
+        var id = text.Split('.')[1];
         new MailWords(mail, null, Language.Vietnamese).Say(id, [.. Values, ("count", count)]).ShouldBe(vietnamese);
         new MailWords(mail, null, Language.English).Say(id, [.. Values, ("count", count)]).ShouldBe(english);
     }

@@ -15,7 +15,8 @@ public sealed class MeetingRhythmTests
             Enumerable.Range(1, 4558).SelectMany(cell => Met(cell, cell <= keeping ? FirstQuarter : FirstQuarter[1..])),
             FirstQuarter
         );
-        var (kept, due) = (rhythm.Keeping.Count(), rhythm.Owing.Count());
+        var kept = rhythm.Keeping.Count();
+        var due = rhythm.Owing.Count();
         (kept, due, kept * 10 > due * 9).ShouldBe((keeping, 4558, isOver));
         Percent.Of(kept, due).ShouldBe(printed);
     }

@@ -33,10 +33,8 @@ public sealed class OwnRuleTests
     public void A_value_that_was_replaced_is_still_found_by_the_cases_that_used_it()
     {
         var look = Look("01-08-2026");
-        var (first, second) = (
-            Change(look, Admit, "01-09-2026", ("part", 3), ("whole", 4)),
-            Change(look, Admit, "01-09-2026", ("part", 4), ("whole", 5))
-        );
+        var first = Change(look, Admit, "01-09-2026", ("part", 3), ("whole", 4));
+        var second = Change(look, Admit, "01-09-2026", ("part", 4), ("whole", 5));
         var book = Look(
             "01-10-2026",
             Entry(1, Admit, "01-09-2026", first),

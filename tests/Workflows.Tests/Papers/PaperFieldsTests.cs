@@ -77,7 +77,8 @@ public sealed class PaperFieldsTests
     [Fact]
     public void What_one_of_its_papers_does_not_know_is_not_offered_for_a_shared_template()
     {
-        var (own, other) = (Paper("admission", "vote-minutes"), Paper("recognition", "vote-minutes"));
+        var own = Paper("admission", "vote-minutes");
+        var other = Paper("recognition", "vote-minutes");
         var shared = PaperFields.Of([own, other], Scenarios.Shipped.Tables.Rules).Select(field => field.Path).ToArray();
         shared.ShouldContain("step.vote.needed");
         shared.ShouldNotContain("open-dossier.birthDate");

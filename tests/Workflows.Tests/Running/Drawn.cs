@@ -86,7 +86,8 @@ internal sealed class Drawn
     {
         foreach (var line in text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
         {
-            var (from, to) = (line.Split('>')[0].Trim(), line.Split('>')[1].Trim());
+            var from = line.Split('>')[0].Trim();
+            var to = line.Split('>')[1].Trim();
             var dot = from.IndexOf('.', StringComparison.Ordinal);
             Line(dot < 0 ? from : from[..dot], dot < 0 ? StraightPort(from) : from[(dot + 1)..], to);
         }

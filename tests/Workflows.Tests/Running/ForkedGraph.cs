@@ -55,7 +55,8 @@ internal sealed class ForkedGraph
     {
         var before = passed.ToList();
         var first = Any(depth, before, mayDie);
-        var (steps, exits) = (first.Steps.ToList(), first.Exits);
+        var steps = first.Steps.ToList();
+        var exits = first.Exits;
         for (var more = tape.Next(3); more > 0; more--)
         {
             before.AddRange(steps);
@@ -95,7 +96,8 @@ internal sealed class ForkedGraph
     {
         var step = Step(passed, "a", "b");
         List<string> after = [.. passed, step.Entry];
-        var (a, b) = (Sequence(depth + 1, after, mayDie), Sequence(depth + 1, after, mayDie));
+        var a = Sequence(depth + 1, after, mayDie);
+        var b = Sequence(depth + 1, after, mayDie);
         Lines.Add((step.Entry, "a", a.Entry));
         Lines.Add((step.Entry, "b", b.Entry));
         var exits = a.Exits.Concat(mayDie && tape.Next(3) == 0 ? Die(b) : b.Exits).ToList();
@@ -115,7 +117,8 @@ internal sealed class ForkedGraph
     {
         var id = Node("decision");
         Conditions[(id, "True")] = Condition(passed);
-        var (yes, no) = (Sequence(depth + 1, passed, mayDie), Sequence(depth + 1, passed, mayDie));
+        var yes = Sequence(depth + 1, passed, mayDie);
+        var no = Sequence(depth + 1, passed, mayDie);
         Lines.Add((id, "True", yes.Entry));
         Lines.Add((id, "False", no.Entry));
         return new Piece(id, [.. yes.Exits, .. no.Exits], [.. yes.Steps, .. no.Steps]);
@@ -166,7 +169,9 @@ internal sealed class ForkedGraph
     /// <summary>A fork in a branch of a fork; both end in one join.</summary>
     private Piece Nested(int depth, List<string> passed)
     {
-        var (outer, inner, join) = (Node("fork"), Node("fork"), Node("join"));
+        var outer = Node("fork");
+        var inner = Node("fork");
+        var join = Node("join");
         var mode = Joins[join] = (JoinMode)tape.Next(3);
         Lines.Add((outer, "inner", inner));
         var steps = new List<string>();

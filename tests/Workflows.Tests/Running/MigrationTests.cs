@@ -36,7 +36,8 @@ public sealed class MigrationTests
     public void A_step_that_is_drawn_as_before_keeps_its_work_and_its_deadline()
     {
         var @case = Of(Two());
-        var (item, deadline) = (@case.Item("check"), @case.DeadlineOf("check"));
+        var item = @case.Item("check");
+        var deadline = @case.DeadlineOf("check");
         CarryOver(@case, Two().Read(version: 2)).Events.OfType<DeadlineChanged>().ShouldBeEmpty();
         @case.State.DefinitionVersion.ShouldBe("admission-2");
         @case.Item("check").Id.ShouldBe(item.Id);
@@ -171,7 +172,8 @@ public sealed class MigrationTests
             .Refuses(command with { Mapping = command.Mapping.Add("check", "nowhere") }, "step-vanished")
             .Sentence.Vi.ShouldContain("nowhere");
 
-        var (item, deadline) = (@case.Item("check"), @case.DeadlineOf("check"));
+        var item = @case.Item("check");
+        var deadline = @case.DeadlineOf("check");
         @case.Does(command with { Mapping = command.Mapping.Add("check", "examine") });
         @case.Waiting.ShouldBe("examine");
         @case.Item("examine").Id.ShouldBe(item.Id);
@@ -318,7 +320,8 @@ public sealed class MigrationTests
     public void Only_who_has_read_of_the_new_day_is_told_that_the_old_one_holds()
     {
         var first = Two().Read();
-        var (unread, read) = (Of(Two()), Of(Two()));
+        var unread = Of(Two());
+        var read = Of(Two());
         foreach (var @case in new[] { unread, read })
             CarryOver(@case, Two(FiveDays).Read(version: 2));
         unread

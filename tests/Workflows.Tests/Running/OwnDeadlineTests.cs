@@ -73,7 +73,8 @@ public sealed class OwnDeadlineTests
 
     private static void CarryOver(ACase @case, string deadline, int version)
     {
-        var (before, next) = (@case.Definition, Step(deadline).Read(version: version));
+        var before = @case.Definition;
+        var next = Step(deadline).Read(version: version);
         @case
             .With(next)
             .Does(

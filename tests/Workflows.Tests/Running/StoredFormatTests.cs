@@ -380,15 +380,17 @@ public sealed class StoredFormatTests
                 .Join("join")
                 .Finish("done")
                 .Lines($"both.x > {step}, both.y > other, {step} > join, other > join, join > done");
-        var (first, second) = (
-            Version("check", "sla.admission.opinions", """{"code":"A","vi":"Giấy A"},{"code":"B","vi":"Giấy B"}"""),
-            Version(
-                    "examine",
-                    "sla.admission.cell-comment",
-                    """{"code":"B","vi":"Giấy B"},{"code":"C","vi":"Giấy C"}"""
-                )
-                .Read(version: 2)
+        var first = Version(
+            "check",
+            "sla.admission.opinions",
+            """{"code":"A","vi":"Giấy A"},{"code":"B","vi":"Giấy B"}"""
         );
+        var second = Version(
+                "examine",
+                "sla.admission.cell-comment",
+                """{"code":"B","vi":"Giấy B"},{"code":"C","vi":"Giấy C"}"""
+            )
+            .Read(version: 2);
         var @case = Of(first);
         @case.Does(
             new TickDossier("B", new DossierTick(DossierState.Checked, new DateOnly(2026, 2, 27), null, null, null))
@@ -728,7 +730,8 @@ public sealed class StoredFormatTests
             [drawn],
             Instant.StartOf(new(2026, 3, 2))
         );
-        var (first, second) = (Open(), Open());
+        var first = Open();
+        var second = Open();
         province
             .Complete(
                 second,
@@ -790,7 +793,8 @@ public sealed class StoredFormatTests
             [drawn],
             Instant.StartOf(new(2026, 3, 2))
         );
-        var (first, second) = (Open(5), Open(6));
+        var first = Open(5);
+        var second = Open(6);
         province
             .Complete(
                 second,

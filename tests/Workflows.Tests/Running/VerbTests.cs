@@ -90,7 +90,8 @@ public sealed class VerbTests
     public void An_act_can_be_taken_back_until_somebody_else_acts()
     {
         var @case = Of(Procedure);
-        var (item, before) = (@case.Item("a").Id, @case.State);
+        var item = @case.Item("a").Id;
+        var before = @case.State;
         @case.Completes("a");
         @case.Waiting.ShouldBe("b");
         @case.Refuses(new TakeBack(item) { By = Deputy }, "nothing-to-take-back");

@@ -103,7 +103,8 @@ public sealed class EverydayTests
     private static (int?, int?, string) Reached(ACase cell)
     {
         var shown = cell.State.Parent!.Progress!.Shown!.Value;
-        var (reached, expected) = (Value.At(shown, "reached").Whole, Value.At(shown, "expected").Whole);
+        var reached = Value.At(shown, "reached").Whole;
+        var expected = Value.At(shown, "expected").Whole;
         return (reached, expected, new Share(reached ?? 0, expected ?? 1).Percent);
     }
 

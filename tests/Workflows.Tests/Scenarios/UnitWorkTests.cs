@@ -374,7 +374,8 @@ public sealed class UnitWorkTests
 
         int[] Needing()
         {
-            var (planned, call) = (Planned(), (Consultation)Shipped.Definition("training-course").Nodes["call"]);
+            var planned = Planned();
+            var call = (Consultation)Shipped.Definition("training-course").Nodes["call"];
             var learners = province.Simulated.See(
                 planned,
                 call,
@@ -462,11 +463,9 @@ public sealed class UnitWorkTests
     public void Cells_that_propose_the_same_get_one_answer_also_when_it_is_given_higher_up()
     {
         var province = new AProvince("2027-01-04", null, Everyday);
-        var (first, second, other) = (
-            province.Of("proposal", SceneTree.Cell),
-            province.Of("proposal", SceneTree.OtherCell),
-            province.Of("proposal", SceneTree.OtherCell)
-        );
+        var first = province.Of("proposal", SceneTree.Cell);
+        var second = province.Of("proposal", SceneTree.OtherCell);
+        var other = province.Of("proposal", SceneTree.OtherCell);
         foreach (
             var (proposal, text) in new[]
             {
@@ -505,7 +504,8 @@ public sealed class UnitWorkTests
     public void A_proposal_that_was_joined_waits_on_when_the_other_one_is_withdrawn_and_can_be_answered_by_itself()
     {
         var province = new AProvince("2027-01-04", null, Everyday);
-        var (first, second) = (province.Of("proposal", SceneTree.Cell), province.Of("proposal", SceneTree.OtherCell));
+        var first = province.Of("proposal", SceneTree.Cell);
+        var second = province.Of("proposal", SceneTree.OtherCell);
         province
             .Does(first, "raise")
             .Does(second, "raise")

@@ -66,7 +66,8 @@ public sealed class JoinedCaseTests
     [Fact]
     public void Its_papers_and_what_was_typed_go_to_the_open_case_and_it_ends()
     {
-        var (first, second) = (Open(5), Open(5));
+        var first = Open(5);
+        var second = Open(5);
         Merge(second, first.State.Number).ShouldBeOfType<Accepted>();
         second.State.Outcome.ShouldBe("closed");
         (first.State.Dossier["DT"].KeptAt, first.State.Dossier["KL"].State).ShouldBe(("Tủ 2", DossierState.None));
@@ -79,7 +80,8 @@ public sealed class JoinedCaseTests
     [Fact]
     public void A_case_about_somebody_else_or_one_that_has_ended_is_not_there()
     {
-        var (other, alone) = (Open(6), Open(5));
+        var other = Open(6);
+        var alone = Open(5);
         Merge(alone, other.State.Number).ShouldBeOfType<Refused>().Refusal.Code.ShouldBe("outcome-not-offered");
         province
             .Look(alone, alone.WorkItemOf("screen")!.Id, ASimulatedCase.Secretary)

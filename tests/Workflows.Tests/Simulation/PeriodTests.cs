@@ -307,7 +307,8 @@ public sealed class PeriodTests
     public void A_case_that_is_opened_about_a_person_in_a_merged_cell_lies_at_the_successor()
     {
         var earlier = WaitingForCompetentBody();
-        var (province, tree) = (earlier.Province, earlier.Province.Organisations);
+        var province = earlier.Province;
+        var tree = earlier.Province.Organisations;
         var merged = tree.Get(SceneTree.Cell) with { Dissolved = Day("2026-02-28"), Successor = new(22) };
         province.Reorganise(tree.With(new TreeChange([merged, NewCell(22, "2026-03-01")], [], [])), "Sáp nhập");
         var another = earlier.State.Subject with { Person = null, Kind = Subject.Applicant };

@@ -39,7 +39,8 @@ public sealed class ProvinceTests
     public void A_meeting_that_decides_several_cases_is_typed_once()
     {
         var province = Province();
-        var (first, second) = (Opened(province, 1), Opened(province, 2));
+        var first = Opened(province, 1);
+        var second = Opened(province, 2);
         Go(province, first, "cell-vote");
         Go(province, second, "cell-vote");
         province

@@ -72,7 +72,8 @@ public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
     {
         if (look.Part!.Id == Announce)
             return Settled.Then(Read);
-        var (came, needed) = (Value.At(data, "listeners").Whole ?? 0, Needed(look));
+        var came = Value.At(data, "listeners").Whole ?? 0;
+        var needed = Needed(look);
         if (came > look.Base(Cell).Size)
             errors.Add("listeners", new("Số người nghe nhiều hơn số đảng viên.", "More listeners than members."));
         return errors.IsEmpty

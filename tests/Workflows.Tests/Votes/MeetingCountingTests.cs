@@ -215,7 +215,9 @@ public sealed class MeetingCountingTests
     [Fact]
     public void Absences_in_a_row_end_with_a_meeting_that_he_attends_and_rest_while_he_is_not_expected()
     {
-        var (one, two, three) = (VoteBaseTests.Official(1), VoteBaseTests.Official(2), VoteBaseTests.Official(3));
+        var one = VoteBaseTests.Official(1);
+        var two = VoteBaseTests.Official(2);
+        var three = VoteBaseTests.Official(3);
         var before = new Dictionary<PersonId, int> { [one.Person] = 3, [two.Person] = 2 };
         var roll = new MeetingRoll([
             new(one, RollStates.Absent),

@@ -22,7 +22,8 @@ internal sealed class AuditLogList(UserQueries users) : ITakenList
         if (!viewer.Administrator)
             return new((TakenList?)null);
         string Say(string vi, string en) => language == Language.English ? en : vi;
-        var (person, act) = (filter.Number("person") is { } id ? new PersonId(id) : (PersonId?)null, filter["act"]);
+        var person = filter.Number("person") is { } id ? new PersonId(id) : (PersonId?)null;
+        var act = filter["act"];
         return new(
             new TakenList(
                 null,

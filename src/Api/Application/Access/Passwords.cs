@@ -113,7 +113,8 @@ public static class UserNames
             .ToArray();
         if (words.Length == 0)
             return "nguoidung";
-        var (given, rest) = (words[^1], string.Concat(words[..^1].Select(word => word[0])));
+        var given = words[^1];
+        var rest = string.Concat(words[..^1].Select(word => word[0]));
         var made = char.IsAsciiLetter(given[0]) ? given + rest : rest + given;
         if (made.Length == 0 || !char.IsAsciiLetter(made[0]))
             made = "nd" + made;

@@ -109,7 +109,8 @@ public sealed class PostQueries(
     /// </summary>
     private static int[] PlaceOf(PostRowView row, ViewContext context)
     {
-        var (directory, at) = (context.Organisations, new OrganisationId(row.Organisation.Id));
+        var directory = context.Organisations;
+        var at = new OrganisationId(row.Organisation.Id);
         var posts = directory.Roles.At(directory.TypeAt(at, context.Today), retired: true);
         return
         [
@@ -146,7 +147,8 @@ public sealed class PostQueries(
 
     internal async Task<List<PostRowView>> RowsAsync(int? within, ViewContext context)
     {
-        var (directory, today) = (context.Organisations, context.Today);
+        var directory = context.Organisations;
+        var today = context.Today;
         var byPerson = (await accounts.AllAsync())
             .DistinctBy(account => account.Person)
             .ToDictionary(account => account.Person);

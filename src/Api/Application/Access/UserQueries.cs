@@ -191,7 +191,8 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
 
     private static UserView View(UserRow row, ViewContext context)
     {
-        var (directory, today) = (context.Organisations, context.Today);
+        var directory = context.Organisations;
+        var today = context.Today;
         var state = row switch
         {
             { UserName: null } => "none",

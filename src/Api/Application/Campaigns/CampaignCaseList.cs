@@ -24,7 +24,8 @@ public sealed class CampaignCaseList(CampaignQueries campaigns) : ITakenList
         if (await BoardList.BoardAsync(campaigns, viewer, filter, null, language, cancel) is not { } board)
             return null;
         string Say(string vi, string en) => language == Language.English ? en : vi;
-        var (show, id) = (filter["show"] ?? SubCaseFilter.All, new CaseId(Guid.Parse(board.Id)));
+        var show = filter["show"] ?? SubCaseFilter.All;
+        var id = new CaseId(Guid.Parse(board.Id));
         return new(
             new(board.Unit.Name),
             [

@@ -92,14 +92,12 @@ public sealed class CampaignKeeper(
     {
         foreach (var campaign in await campaigns.EndingAsync(cancel))
         {
-            var (end, after) = (
-                new EndAsking(campaign.State == CampaignStates.Withdrawn)
-                {
-                    By = Actor.Clock,
-                    Discarded = campaign.State == CampaignStates.Discarded,
-                },
-                -1L
-            );
+            var end = new EndAsking(campaign.State == CampaignStates.Withdrawn)
+            {
+                By = Actor.Clock,
+                Discarded = campaign.State == CampaignStates.Discarded,
+            };
+            var after = -1L;
             while (await campaigns.OpenedAfterAsync(campaign, after, AtOnce, cancel) is { Count: > 0 } cases)
             {
                 await runner.HandleManyAsync([.. cases.Select(@case => (@case.Case, (Command)end))], cancel);

@@ -125,12 +125,12 @@ public sealed class CampaignPreview(
     {
         var current = referenceData.Current;
         var top = ScopeFinder.TopOf(campaign, organisation, current.Directory, context.Today);
-        var (units, reasons, places) = (
-            new Dictionary<OrganisationId, int>(),
-            new Dictionary<string, int>(),
-            new HashSet<OrganisationId>()
-        );
-        var (already, open, unattended) = (new List<string>(), await OpenAsync(campaign, cancel), new List<string>());
+        var units = new Dictionary<OrganisationId, int>();
+        var reasons = new Dictionary<string, int>();
+        var places = new HashSet<OrganisationId>();
+        var already = new List<string>();
+        var open = await OpenAsync(campaign, cancel);
+        var unattended = new List<string>();
         var toOpen = 0;
         await foreach (var subject in scopes.FindAsync(campaign, launched, organisation, current, cancel))
         {

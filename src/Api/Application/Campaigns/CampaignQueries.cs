@@ -414,7 +414,8 @@ public sealed class CampaignQueries(
         ViewContext context
     )
     {
-        var (stored, drawn) = (seen.Stored, seen.Drawn);
+        var stored = seen.Stored;
+        var drawn = seen.Drawn;
         var results = CampaignWords
             .Results(drawn, total, referenceData.Current.Definitions, context)
             .Where(result =>

@@ -82,7 +82,8 @@ public sealed class CampaignReminders(
             return (0, Refusals.NotFound);
         if (Remarks.TooLong(note, "note") is { } tooLong)
             return (0, tooLong);
-        var (today, sent) = (clock.Today, 0);
+        var today = clock.Today;
+        var sent = 0;
         foreach (var letter in await LettersAsync(seen, viewer, units, today, cancel))
             if (
                 !await post.IsWrittenAsync(seen.Stored, letter, today, cancel)
@@ -127,7 +128,8 @@ public sealed class CampaignReminders(
         CancellationToken cancel
     )
     {
-        var (current, queued) = (referenceData.Current, 0);
+        var current = referenceData.Current;
+        var queued = 0;
         var pile = new CampaignLetter.Pile(current, today);
         foreach (var (at, milestone) in drawn.Milestones.Index())
         {
@@ -219,10 +221,8 @@ public sealed class CampaignReminders(
     /// <summary>Whether the viewer may remind any unit on this unit's board. A cell's board has only the cell itself.</summary>
     internal static bool MayRemindBelow(Viewer viewer, SeenCampaign seen, OrganisationId unit, ViewContext context)
     {
-        var (path, isCell) = (
-            context.Organisations.PathAt(unit, context.Today),
-            OrganisationTypes.IsCell(context.Organisations.TypeAt(unit, context.Today))
-        );
+        var path = context.Organisations.PathAt(unit, context.Today);
+        var isCell = OrganisationTypes.IsCell(context.Organisations.TypeAt(unit, context.Today));
         return isCell
             ? MayRemind(viewer, seen, path, unit)
             : seen.Keeps

@@ -32,7 +32,8 @@ public sealed class CampaignWeeks(
     /// <summary>How many mails were queued.</summary>
     public async Task<int> NotifyAsync(StoredCampaign campaign, Campaign drawn, CancellationToken cancel)
     {
-        var (today, current) = (clock.Today, referenceData.Current);
+        var today = clock.Today;
+        var current = referenceData.Current;
         if (
             campaign.Class.IsNeedToKnow() || !IsFirstWorkingDay(today, current.CalendarOf(campaign.Organisation, today))
         )

@@ -29,7 +29,8 @@ internal static class CampaignWords
     /// </summary>
     public static string Headline(Campaign drawn, Tally total, ViewContext context)
     {
-        var (counted, moment) = (Counted(drawn), MomentOf(context));
+        var counted = Counted(drawn);
+        var moment = MomentOf(context);
         return context.Say(
             $"Đến {moment.Vi}: {total.Share.Fraction} {counted.Vi}, đạt {total.Share.Percent}",
             $"By {moment.En}: {total.Share.Fraction} {counted.En}, {total.Share.Percent}"
@@ -39,7 +40,8 @@ internal static class CampaignWords
     /// <summary>The headline without its figure: "chi bộ hoàn thành đại hội đến 17 giờ ngày 15/04/2027".</summary>
     public static string Counted(Campaign drawn, ViewContext context)
     {
-        var (counted, moment) = (Counted(drawn), MomentOf(context));
+        var counted = Counted(drawn);
+        var moment = MomentOf(context);
         return context.Say($"{counted.Vi} đến {moment.Vi}", $"{counted.En}, by {moment.En}");
     }
 
@@ -64,7 +66,8 @@ internal static class CampaignWords
     {
         if (total.Added == 0 && total.Removed == 0)
             return null;
-        var (launched, now) = (Number(total.ScopeAtLaunch), Number(total.Scope));
+        var launched = Number(total.ScopeAtLaunch);
+        var now = Number(total.Scope);
         string[] vi =
         [
             .. new[]

@@ -122,12 +122,10 @@ public sealed class Launching(
     )
     {
         await campaigns.ClearAsync(campaign, cancel);
-        var (block, written, waited, most) = (
-            new List<InScope>(LaidAtOnce),
-            Task.CompletedTask,
-            database.Waited,
-            LaidAtOnce
-        );
+        var block = new List<InScope>(LaidAtOnce);
+        var written = Task.CompletedTask;
+        var waited = database.Waited;
+        var most = LaidAtOnce;
         await foreach (var subject in scopes.FindAsync(drawn, campaign.Launch, campaign.Organisation, current, cancel))
         {
             block.Add(subject);
@@ -164,7 +162,10 @@ public sealed class Launching(
         CancellationToken cancel
     )
     {
-        var (opened, measured, waited, quiet) = (0, Many, database.Waited, Quiet);
+        var opened = 0;
+        var measured = Many;
+        var waited = database.Waited;
+        var quiet = Quiet;
         var given = MilestoneMoves.GivenFor(campaign, drawn);
         await using var line = new OpeningLine<PlannedBlock>(
             runner,

@@ -48,7 +48,8 @@ public sealed class MilestoneMoves(
         CancellationToken cancel
     )
     {
-        var (current, today) = (referenceData.Current, clock.Today);
+        var current = referenceData.Current;
+        var today = clock.Today;
         var pile = new CampaignLetter.Pile(current, today);
         foreach (var (at, milestone) in drawn.Milestones.Index().Where(indexed => indexed.Item.Id == move.Milestone))
         foreach (var (due, organisation, count) in await campaigns.WaitingAsync(campaign, at, cancel))

@@ -27,7 +27,8 @@ public sealed class ScopeProposals(
             is not { } campaign
         )
             return null;
-        var (today, rows) = (clock.Today, new List<Dictionary<string, object>>());
+        var today = clock.Today;
+        var rows = new List<Dictionary<string, object>>();
         foreach (var gone in await subCases.GoneAsync(campaign, today, cancel))
         {
             var ground = gone.HasSuccessor ? "merged" : "dissolved";
@@ -52,7 +53,8 @@ public sealed class ScopeProposals(
         CancellationToken cancel
     )
     {
-        var (current, founded) = (referenceData.Current, new List<OrganisationId>());
+        var current = referenceData.Current;
+        var founded = new List<OrganisationId>();
         if (
             current.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign
                 is not { } drawn

@@ -34,12 +34,11 @@ public sealed class UnitTableQueries(ScopeStore scopes, PersonStore persons, Ref
         [
             .. rows.Select(row =>
             {
-                var (shown, own) = (
-                    row.Shown is { } json ? JsonElement.Parse(json) : CaseJson.Empty,
+                var shown = row.Shown is { } json ? JsonElement.Parse(json) : CaseJson.Empty;
+                var own =
                     facts is null || current.Directory.Find(row.Organisation) is not { } organisation
                         ? null
-                        : new OrganisationValues(organisation, facts, current, context.Today)
-                );
+                        : new OrganisationValues(organisation, facts, current, context.Today);
                 return columns
                     .Select(column =>
                         column.IsOfRegister ? own?.At(column.Of) ?? Value.Empty : Value.At(shown, column.Id)

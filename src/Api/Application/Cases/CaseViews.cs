@@ -17,7 +17,9 @@ internal static class CaseViews
 {
     public static CaseView Of(FoundCase found, ViewContext context)
     {
-        var (@case, entries, definition) = (found.State, found.Entries, found.Drawing);
+        var @case = found.State;
+        var entries = found.Entries;
+        var definition = found.Drawing;
         var dossier = DossierViews.Of(@case, definition, context);
         var scans = ScannedPapers.In(entries);
         var undoing = UndoCommands.RightsOf(found, context);
@@ -279,7 +281,8 @@ internal static class CaseViews
             .. counted.Select(
                 (entry, index) =>
                 {
-                    var (done, (all, present, needed, @for)) = (entry.Done, entry.Found!.Value);
+                    var done = entry.Done;
+                    var (all, present, needed, @for) = entry.Found!.Value;
                     var replaced =
                         counted.Skip(index + 1).Any(later => later.Done.Step == done.Step)
                         || @case.Visits.GetValueOrDefault(done.Step) is { Lapsed: true };

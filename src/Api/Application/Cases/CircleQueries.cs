@@ -44,12 +44,10 @@ public sealed class CircleQueries(
         if (found is null && !heads)
             return new(id.ToString(), state.Number, false, [], [], [], null, true);
         var rows = await circles.PeopleAsync(id);
-        var (now, names) = (
-            viewer.ForReads().Now,
-            rows.Where(row => row.Person is not null)
-                .GroupBy(row => row.Person!.Value)
-                .ToDictionary(same => same.Key, same => same.First().Name)
-        );
+        var now = viewer.ForReads().Now;
+        var names = rows.Where(row => row.Person is not null)
+            .GroupBy(row => row.Person!.Value)
+            .ToDictionary(same => same.Key, same => same.First().Name);
         var seen = heads ? await circles.LooksAsync(id, cursor) : null;
         return new(
             id.ToString(),

@@ -29,7 +29,8 @@ internal static class DeadlineViews
                     ?? calendar.WorkingDaysBetween(@case.Suspension?.On ?? context.Today, deadline.Due)
                 : calendar.WorkingDaysBetween(context.Today, deadline.Due);
         var length = calendar.WorkingDaysBetween(deadline.Start, deadline.Due) - deadline.RestedFor;
-        var (allowed, used) = (Math.Max(0, length), Math.Max(0, length - left));
+        var allowed = Math.Max(0, length);
+        var used = Math.Max(0, length - left);
         var state =
             deadline.IsWait ? Waiting
             : paused ? Paused

@@ -428,10 +428,8 @@ internal sealed class HistorySentences(
     /// <summary>Describes a change of scope: who was added or removed, why, from which day and by which paper.</summary>
     private Text Of(ScopeChange change)
     {
-        var (ground, paper) = (
-            ScopeGrounds.NameOf(change.Ground),
-            change.DocumentNo is { } number ? $", {number}" : ""
-        );
+        var ground = ScopeGrounds.NameOf(change.Ground);
+        var paper = change.DocumentNo is { } number ? $", {number}" : "";
         return new(
             $"{(change.Added ? "thêm" : "bớt")} {change.Name} ({ground.Vi.ToLowerInvariant()}, từ {context.Day(change.On)}{paper})",
             $"{change.Name} {(change.Added ? "added" : "removed")} ({ground.En.ToLowerInvariant()}, since {context.Day(change.On)}{paper})"

@@ -306,7 +306,8 @@ public sealed class PublishingWork(
             );
         if (await inForce.UndoAsync(found, previous, viewer) is { } refusal)
             return (null, refusal);
-        var (moved, stayed) = (0, ImmutableArray<StayedCase>.Empty);
+        var moved = 0;
+        var stayed = ImmutableArray<StayedCase>.Empty;
         foreach (var block in (await publications.OfVersionAsync(found.VersionId)).Chunk(Block))
         {
             var (back, left) = await EachAsync(

@@ -62,10 +62,8 @@ public sealed class TemplateTrials(
         CancellationToken cancel = default
     )
     {
-        var (context, now) = (
-            referenceData.Current.ContextOn(clock.Today),
-            press.On(referenceData.Current.Own, clock.Today)
-        );
+        var context = referenceData.Current.ContextOn(clock.Today);
+        var now = press.On(referenceData.Current.Own, clock.Today);
         var name = key ?? "";
         text ??= now.Texts[name] ?? "";
         var tried = now.Texts.With(name, text);

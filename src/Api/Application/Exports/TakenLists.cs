@@ -95,7 +95,9 @@ public sealed partial class TakenLists
         purpose = string.IsNullOrWhiteSpace(purpose) ? null : purpose.Trim();
         if (purpose?.Length > LongestPurpose)
             return (null, PurposeTooLong);
-        var (now, lines, tongue) = (clock.Now, 0, taken.IsReadAgain ? Language.Vietnamese : language);
+        var now = clock.Now;
+        var lines = 0;
+        var tongue = taken.IsReadAgain ? Language.Vietnamese : language;
         var above = Above(list, taken, viewer, now, tongue).ToArray();
         using (var sheet = new SheetWriter(to, Capital(list.Lines.In(tongue)), taken.Columns, above))
             await foreach (var row in taken.Rows.WithCancellation(cancel))

@@ -79,8 +79,10 @@ public sealed class BoardFigures(
         CancellationToken cancel = default
     )
     {
-        var (book, before) = (await RegisterAsync(period, cancel), period.Until(clock.Today).YearBefore);
-        var (counts, countsBefore) = (book.CountsOf(unit, period.Until(clock.Today)), book.CountsOf(unit, before));
+        var book = await RegisterAsync(period, cancel);
+        var before = period.Until(clock.Today).YearBefore;
+        var counts = book.CountsOf(unit, period.Until(clock.Today));
+        var countsBefore = book.CountsOf(unit, before);
         var locked = await locks.OfAsync(unit, period, cancel);
         // Use last year's lock only when the whole period is compared.
         var lockedBefore = before == period.YearBefore ? await locks.OfAsync(unit, before, cancel) : null;
@@ -105,7 +107,8 @@ public sealed class BoardFigures(
     /// <summary>Returns the register in memory, with what cells have reported about themselves.</summary>
     public async Task<RegisterFigures> RegisterAsync(FigurePeriod period, CancellationToken cancel)
     {
-        var (current, on) = (referenceData.Current, period.Until(clock.Today).Last);
+        var current = referenceData.Current;
+        var on = period.Until(clock.Today).Last;
         return await SaidAsync(
             new(
                 await members.CurrentAsync(cancel),
@@ -136,7 +139,8 @@ public sealed class BoardFigures(
         CancellationToken cancel
     )
     {
-        var (tree, days) = (referenceData.Current.Directory, period.Until(clock.Today));
+        var tree = referenceData.Current.Directory;
+        var days = period.Until(clock.Today);
         if (tree.Find(unit) is null)
             return FrozenDictionary<string, FigureNumber>.Empty;
         var found = book.Of(unit, days, counts ?? book.CountsOf(unit, days));

@@ -35,10 +35,8 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
         )
             return null;
         // Each text has its own count of members, and is listed regardless of how many have heard it.
-        var (ofParts, hasMissing) = (
-            view.Figure == Figure.Informed,
-            view.Figure is not (Figure.Informed or Figure.LateTransfers)
-        );
+        var ofParts = view.Figure == Figure.Informed;
+        var hasMissing = view.Figure is not (Figure.Informed or Figure.LateTransfers);
         var counted = ofParts ? all.Count : all.Count(IsCounted);
         var rows = (hasMissing ? all.Where(row => IsCounted(row) != view.ShowsMissing) : all)
             .OrderBy(KeyOf)

@@ -301,7 +301,9 @@ public sealed class FigureQueries(
     /// <summary>Returns the running totals by month. Future months stay empty.</summary>
     private static FigureMonthView[] Months(UnitFigures found, FigurePeriod period, DateOnly today)
     {
-        var (months, sum, before) = (new List<FigureMonthView>(), 0, 0);
+        var months = new List<FigureMonthView>();
+        var sum = 0;
+        var before = 0;
         var whole = (period.Last.Year - period.First.Year) * 12 + period.Last.Month - period.First.Month + 1;
         if (whole is < 2 or > 12 || !found.Known.Of(Figure.Admitted, found.Entries).Number.IsKnown)
             return [];

@@ -93,7 +93,8 @@ internal sealed class TakenFigureList(FigureLists lists) : ITakenList
             );
         if (await PageAsync(null) is not { } first)
             return null;
-        var (figure, head) = (Figure.Find(first.Figure)!, first.Head);
+        var figure = Figure.Find(first.Figure)!;
+        var head = first.Head;
         return new(
             new(first.Unit.Name),
             [

@@ -31,7 +31,8 @@ internal static class ControlSums
         var list = import.Kind == ListKind.Organisations ? import.Number : await imports.LastOrganisationListAsync();
         if (list is not { } number)
             return null;
-        var (stated, counted) = (new List<(OrganisationId Id, int Members)>(), new Dictionary<OrganisationId, int>());
+        var stated = new List<(OrganisationId Id, int Members)>();
+        var counted = new Dictionary<OrganisationId, int>();
         foreach (var (id, line) in await imports.MatchedOrganisationsAsync(number))
             if (line.Members is { } members)
                 stated.Add((id, members));

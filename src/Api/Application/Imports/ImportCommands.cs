@@ -324,7 +324,8 @@ public sealed class ImportCommands(
     )
     {
         var act = await AuditLog.NextAsync(session);
-        var (version, import) = (0L, (Import?)null);
+        var version = 0L;
+        var import = (Import?)null;
         await session.ReadAsync(
             ReferenceDataCache.ReadingVersion(read => version = read),
             ImportStore.Reading(number, found => import = found)

@@ -146,7 +146,8 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
     {
         if (await acts.FindAsync(viewer, number) is not { State: ImportStates.Read } import)
             return [];
-        var (context, chosen) = (views.Context(viewer, language), new List<ImportRowView>());
+        var context = views.Context(viewer, language);
+        var chosen = new List<ImportRowView>();
         foreach (
             var place in import
                 .Answers.Keys.Where(key => key.Contains('!', StringComparison.Ordinal))

@@ -123,7 +123,8 @@ public sealed class ImportReader(
 
     private async Task PreviewAsync(Import import, IListFile file, CancellationToken cancel)
     {
-        var (current, today) = (referenceData.Current, clock.Today);
+        var current = referenceData.Current;
+        var today = clock.Today;
         if (file.Head.Refusal is not null)
         {
             await RefuseAsync(import, ImportHeads.Of(file.Head), cancel);

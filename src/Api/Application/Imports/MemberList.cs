@@ -42,11 +42,9 @@ public sealed class MemberList(
         CancellationToken cancel
     )
     {
-        var (state, asked, directory) = (
-            filter["state"],
-            filter.Number("organisation"),
-            referenceData.Current.Directory
-        );
+        var state = filter["state"];
+        var asked = filter.Number("organisation");
+        var directory = referenceData.Current.Directory;
         if (!May(viewer, state))
             return new((TakenList?)null);
         var scope = viewer.ForReads() with { UnitPaths = [.. PostsOf(viewer).Select(post => post.Path).Distinct()] };
@@ -99,7 +97,8 @@ public sealed class MemberList(
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        var (directory, today) = (referenceData.Current.Directory, clock.Today);
+        var directory = referenceData.Current.Directory;
+        var today = clock.Today;
         var people = await members.AllAsync(scope, filter, cancel);
         var cells = new Dictionary<OrganisationId, ListedCell>();
         var row = new SheetValue[SampleFiles.Members.Count - (cards ? 1 : 2)];
@@ -133,7 +132,8 @@ public sealed class MemberList(
         DateOnly today
     )
     {
-        var (member, at) = (listed.Record, 0);
+        var member = listed.Record;
+        var at = 0;
         row[at++] = cell.Code;
         row[at++] = cell.Name;
         row[at++] = member.Name;

@@ -79,7 +79,8 @@ internal sealed class MemberPreview(
         {
             if (staged[at] is { State: RowState.New, Person: null })
                 staged[at] = MemberRows.Numbered(staged[at], new PersonId(next++));
-            var (line, state) = (lines[at], staged[at].State);
+            var line = lines[at];
+            var state = staged[at].State;
             counts[state.Id()] = counts.GetValueOrDefault(state.Id()) + 1;
             if (state == RowState.Conflict && line.Listed.Cells.Length > 1 && line.Cell is { } cell)
                 unclearCells.Add(CellText.Key(cell));

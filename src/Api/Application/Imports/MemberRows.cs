@@ -98,7 +98,8 @@ internal sealed class MemberRows(
             line.MemberNumber,
             line.Email
         );
-        var (personal, card) = (numbers.Personal(line.PersonalId), numbers.Card(line.CardNumber));
+        var personal = numbers.Personal(line.PersonalId);
+        var card = numbers.Card(line.CardNumber);
         var keys = PersonNumbers.Keys(line.Name, line.BirthDate, line.MemberNumber, personal, card);
         // A duplicate row is not looked up again.
         var found = line.Skipped is Skips.Twice or Skips.Example
@@ -126,7 +127,8 @@ internal sealed class MemberRows(
     /// <param name="chosen">what somebody has chosen for this line</param>
     public StagedLine Match(TakenLine line, IReadOnlyDictionary<PersonId, FoundInRegister> register, string? chosen)
     {
-        var (listed, found) = (line.Listed, line.Found);
+        var listed = line.Listed;
+        var found = line.Found;
         var staged = new StagedLine(line.Number, line.At, RowState.Error, listed.Name)
         {
             Line = ImportJson.Write(listed),
@@ -272,9 +274,12 @@ internal sealed class MemberRows(
             probation,
             chosen
         );
-        var (record, remarksJson) = (
-            compared.Followed,
-            Describe(line, compared.Changes, compared.Reason, compared.Choices.IsDefault ? [] : compared.Choices)
+        var record = compared.Followed;
+        var remarksJson = Describe(
+            line,
+            compared.Changes,
+            compared.Reason,
+            compared.Choices.IsDefault ? [] : compared.Choices
         );
         staged = staged with
         {

@@ -22,7 +22,8 @@ internal static class OutboxRetry
     /// <summary>The pause after so many tries: a minute, then twice as long each time, an hour at most; null after three days of trying.</summary>
     public static TimeSpan? After(int tries)
     {
-        var (pause, waited) = (First, TimeSpan.Zero);
+        var pause = First;
+        var waited = TimeSpan.Zero;
         for (var i = 1; i < tries; i++)
         {
             waited += pause;

@@ -44,7 +44,8 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache referenc
 
     public async Task<DigestView> ViewAsync(Viewer viewer, Language language, CancellationToken cancel = default)
     {
-        var (current, today) = (referenceData.Current, clock.Today);
+        var current = referenceData.Current;
+        var today = clock.Today;
         var (mailed, off, queued) = await store.MailedLinesAsync(
             viewer.Person,
             MorningMails.KeyOf(viewer.Person, today),

@@ -79,11 +79,9 @@ public sealed class MorningMails(
         var soon = Soon(current, today);
         await store.ForgetAsync(cancel);
         var readers = await store.ReadersAsync(cancel);
-        var (unmailed, waiting, unsent) = (
-            await store.UnmailedAsync(cancel),
-            await store.WaitingAsync(cancel),
-            await store.UnsentAsync(cancel)
-        );
+        var unmailed = await store.UnmailedAsync(cancel);
+        var waiting = await store.WaitingAsync(cancel);
+        var unsent = await store.UnsentAsync(cancel);
         var leaders = Leader.Of(current.Directory, today).ToDictionary(leader => leader.Person);
         var items = (await deadlines.ItemsAsync("/", Until(current, today, soon), current, today, cancel))
             .Select(item => item.Item)

@@ -26,16 +26,14 @@ public sealed class MeetingList(MeetingFigures figures) : ITakenList
     )
     {
         string Say(string vi, string en) => language == Language.English ? en : vi;
-        var (view, show) = (
-            await figures.OfAsync(
-                viewer,
-                Math.Clamp(filter.Number("year") ?? viewer.Today.Year, 1, 9998),
-                language,
-                filter.Number("organisation") is { } unit ? new OrganisationId(unit) : null,
-                cancel
-            ),
-            filter["show"]
+        var view = await figures.OfAsync(
+            viewer,
+            Math.Clamp(filter.Number("year") ?? viewer.Today.Year, 1, 9998),
+            language,
+            filter.Number("organisation") is { } unit ? new OrganisationId(unit) : null,
+            cancel
         );
+        var show = filter["show"];
         return new(
             null,
             [

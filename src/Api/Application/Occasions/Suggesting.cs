@@ -137,7 +137,8 @@ public sealed class Suggesting(
         CancellationToken cancel
     )
     {
-        var (count, suggested) = (0, definition.Start.Openings.Where(opening => opening.Suggest is not null).ToArray());
+        var count = 0;
+        var suggested = definition.Start.Openings.Where(opening => opening.Suggest is not null).ToArray();
         var places = suggested.Any(opening => opening.OfOrganisations)
             ? await reads.NotedAsync(current.Directory, cancel)
             : [];

@@ -68,7 +68,8 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
         var before = new Dictionary<int, ImmutableList<CasePaper>> { [0] = papers };
         foreach (var entry in entries)
         {
-            var (done, issued) = (default(JsonElement), 0);
+            var done = default(JsonElement);
+            var issued = 0;
             foreach (var @event in entry.Events)
                 switch (@event)
                 {

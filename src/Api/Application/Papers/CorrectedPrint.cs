@@ -36,7 +36,8 @@ internal sealed class CorrectedPrint(PaperPrinter printer, FoundCase found, View
         var right = await PrintAsync(paper, correction, SubjectCorrections.Apply(subject, effects));
         if (wrong == right)
             return null;
-        var (wrongLines, rightLines) = (LinesOf(wrong), LinesOf(right));
+        var wrongLines = LinesOf(wrong);
+        var rightLines = LinesOf(right);
         return new(string.Join('\n', wrongLines.Except(rightLines)), string.Join('\n', rightLines.Except(wrongLines)));
     }
 

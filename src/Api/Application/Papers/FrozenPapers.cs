@@ -96,7 +96,8 @@ public sealed partial class FrozenPapers(
     /// <summary>Freezes a paper. Returns null if the paper exists only in this reader's view of the case.</summary>
     private async Task<FrozenPaper?> FreezeAsync(CasePaper seenPaper, FoundCase seen, CancellationToken cancel)
     {
-        var (holder, key) = (HolderOf(seenPaper, seen), KeyOf(seenPaper));
+        var holder = HolderOf(seenPaper, seen);
+        var key = KeyOf(seenPaper);
         var anybody = views.ProvinceReader();
         var listed = await printer.CountListedAsync(seenPaper, seen, anybody);
         var frozen = await store.FindAsync(holder, key, cancel);

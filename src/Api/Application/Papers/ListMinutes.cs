@@ -41,7 +41,8 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
         if (Dissents() is { Length: > 0 } dissents)
             head[VoteSheetFields.Dissent] = dissents;
 
-        var (chair, taker) = (usual[VoteSheetFields.Chair], usual[VoteSheetFields.MinutesTaker]);
+        var chair = usual[VoteSheetFields.Chair];
+        var taker = usual[VoteSheetFields.MinutesTaker];
         var minutes = new MergeFields(head.GetValueOrDefault("minutes") as MergeFields ?? [])
         {
             ["exceptions"] = rows.Select(row => ExceptionOf(row, usual, tellers)).OfType<MergeFields>().ToList(),

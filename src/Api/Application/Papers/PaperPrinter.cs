@@ -200,7 +200,8 @@ public sealed class PaperPrinter(
         ImmutableArray<ListedCase>? draftRows = null
     )
     {
-        var (state, definition) = (AsOf(found.Entries, paper.Entry), found.Drawing);
+        var state = AsOf(found.Entries, paper.Entry);
+        var definition = found.Drawing;
         var made = EntryOf(paper, found);
         var entered = referenceData.Current.AsEnteredUntil(made.At);
         var number = isTrial ? editions.Current : stored?.Edition ?? editions.At(made.At);

@@ -17,14 +17,8 @@ internal sealed class DueAwardList(RatingLists lists, Views views) : ITakenList
         CancellationToken cancel
     )
     {
-        var (query, context) = (
-            RatingTableList.QueryOf(viewer, filter) with
-            {
-                Object = RatingQuery.Member,
-                Only = null,
-            },
-            views.Context(viewer, language)
-        );
+        var query = RatingTableList.QueryOf(viewer, filter) with { Object = RatingQuery.Member, Only = null };
+        var context = views.Context(viewer, language);
         if (await lists.DueAsync(viewer, query, null, language, cancel) is null)
             return null;
         return new(

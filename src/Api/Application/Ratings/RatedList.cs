@@ -17,11 +17,9 @@ internal sealed class RatedList(RatingLists lists, RatingFigures figures) : ITak
         CancellationToken cancel
     )
     {
-        var (query, grade, underReview) = (
-            RatingTableList.QueryOf(viewer, filter),
-            filter["grade"],
-            filter.Flag("underReview")
-        );
+        var query = RatingTableList.QueryOf(viewer, filter);
+        var grade = filter["grade"];
+        var underReview = filter.Flag("underReview");
         if (await figures.OfAsync(viewer, query, RatingFigures.ByUnit, language, cancel) is not { } table)
             return null;
         string Say(string vi, string en) => language == Language.English ? en : vi;

@@ -55,10 +55,8 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         var context = views.Context(viewer, language);
         if (TopOf(viewer, query, context) is not { } top)
             return null;
-        var (year, before) = (
-            await OwnAsync(viewer, query, query.Year, top, context, cancel),
-            await OwnAsync(viewer, query, query.Year - 1, top, context, cancel)
-        );
+        var year = await OwnAsync(viewer, query, query.Year, top, context, cancel);
+        var before = await OwnAsync(viewer, query, query.Year - 1, top, context, cancel);
         var grades = GradesOf(query.Year, year, context);
         string? KeyOf(OrganisationId place) =>
             by == ByUnit ? StepBelow(top, place, context)?.ToString() : AttributeOf(by, place, context);
@@ -177,7 +175,8 @@ public sealed class RatingFigures(RatingStore reads, Views views)
     private static RatingRowView View(RatingRow row, string name, bool unit, GradeView[] grades, ViewContext context)
     {
         var named = grades.Where(grade => grade.IsGrade).Select(grade => grade.Id).ToArray();
-        var (rated, before) = (RatingRow.Rated(row.Grades, named), RatingRow.Rated(row.Before, named));
+        var rated = RatingRow.Rated(row.Grades, named);
+        var before = RatingRow.Rated(row.Before, named);
         var isPartial = IsPartial(rated, before, context.Rules.At(ComparablePercent, context.Today).Count);
         return new(
             row.Key,

@@ -179,7 +179,9 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
 
         )
         {
-            var (room, few, sum) = (count - found.Count, 0, 0);
+            var room = count - found.Count;
+            var few = 0;
+            var sum = 0;
             for (; at + few < places.Length && sum < room && places[at + few].Count <= Large; few++)
                 sum += places[at + few].Count;
             if (few == 0)

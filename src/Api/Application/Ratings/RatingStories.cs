@@ -40,7 +40,9 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
         var years = new List<RatedYearView>();
         foreach (var rows in noted.GroupBy(row => (row.Year, row.Object)))
         {
-            var (sentences, before, all) = (new List<string>(), (NotedRating?)null, rows.ToArray());
+            var sentences = new List<string>();
+            var before = (NotedRating?)null;
+            var all = rows.ToArray();
             foreach (var row in all)
             {
                 // The votes of earlier years can be read in their cases.

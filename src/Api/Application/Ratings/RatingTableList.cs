@@ -18,10 +18,9 @@ internal sealed class RatingTableList(RatingFigures figures) : ITakenList
         CancellationToken cancel
     )
     {
-        var (query, by) = (
-            QueryOf(viewer, filter),
-            filter["by"] is { } asked && RatingFigures.Rows.Any(row => row.Id == asked) ? asked : RatingFigures.ByUnit
-        );
+        var query = QueryOf(viewer, filter);
+        var by =
+            filter["by"] is { } asked && RatingFigures.Rows.Any(row => row.Id == asked) ? asked : RatingFigures.ByUnit;
         if (await figures.OfAsync(viewer, query, by, language, cancel) is not { } table)
             return null;
         string Say(string vi, string en) => language == Language.English ? en : vi;

@@ -49,7 +49,8 @@ internal sealed class OrganisationList(
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        var (directory, today) = (referenceData.Current.Directory, viewer.Today);
+        var directory = referenceData.Current.Directory;
+        var today = viewer.Today;
         var counted = new Dictionary<OrganisationId, (int Official, int Probationary)>();
         foreach (var (cell, official, probationary) in await members.CountsAsync(cancel))
         foreach (var unit in directory.Find(cell) is null ? [] : directory.AncestorsAt(cell, today).Prepend(cell))
@@ -59,7 +60,8 @@ internal sealed class OrganisationList(
         }
         foreach (var id in organisations.Listed(viewer, filter.Number("parent"), filter[ListFilter.Words]))
         {
-            var (organisation, type) = (directory.Get(id), directory.TypeAt(id, today));
+            var organisation = directory.Get(id);
+            var type = directory.TypeAt(id, today);
             var (official, probationary) = counted.GetValueOrDefault(id);
             yield return
             [

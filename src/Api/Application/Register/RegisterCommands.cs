@@ -184,7 +184,8 @@ public sealed class RegisterCommands(
         bool proposes
     )
     {
-        var (directory, now) = (current.Directory, clock.Now);
+        var directory = current.Directory;
+        var now = clock.Now;
         if (act is AddMember add)
         {
             var wanted = Complete(add.Record with { Name = MemberActs.Tidy(add.Record.Name) }, current);
@@ -383,7 +384,8 @@ public sealed class RegisterCommands(
         bool write
     )
     {
-        var (directory, now) = (current.Directory, clock.Now);
+        var directory = current.Directory;
+        var now = clock.Now;
         var today = now.Day;
         if (!May(act, by, directory, today))
             return (

@@ -81,7 +81,8 @@ public sealed partial class RegisterForm(Func<string, string?> given)
 
     private MemberRecord Record(MemberRecord seen)
     {
-        var (born, joined) = (Known("birthDate", seen.Born), Known("joinDate", seen.Joined));
+        var born = Known("birthDate", seen.Born);
+        var joined = Known("joinDate", seen.Joined);
         return seen with
         {
             Name = given("name") ?? seen.Name,

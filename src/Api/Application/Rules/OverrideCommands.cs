@@ -314,7 +314,8 @@ public sealed class OverrideCommands(
 
     private AuditLogEntry AuditEntryOf(OwnEntry entry)
     {
-        var (kind, context) = (OwnKinds.Find(entry.Kind)!, referenceData.Current.ContextOn(clock.Today));
+        var kind = OwnKinds.Find(entry.Kind)!;
+        var context = referenceData.Current.ContextOn(clock.Today);
         var content = entry.Content ?? context.Find(kind, entry.Key)?.Shown(entry.From).Content;
         return new(
             First: entry.From,

@@ -43,8 +43,10 @@ public sealed class OverridePreviews(
         if (entry is null)
             return (null, refusal);
 
-        var (context, after) = (current.ContextOn(clock.Today), current.With(entry));
-        var (then, first) = (after.ContextOn(clock.Today), entry.From > clock.Today ? entry.From : clock.Today);
+        var context = current.ContextOn(clock.Today);
+        var after = current.With(entry);
+        var then = after.ContextOn(clock.Today);
+        var first = entry.From > clock.Today ? entry.From : clock.Today;
         var thing = context.Find(known, entry.Key);
         var later = then.Find(known, entry.Key);
         var follows = entry.To is { } last

@@ -41,7 +41,8 @@ public sealed class AccountSteps(
     internal async Task<SetupStepView> PostsAsync(ViewContext context, bool hasMembers)
     {
         var held = await posts.ListAsync(context.Viewer, new PostQuery(), context.Language);
-        var (ready, all) = (Written.Number(held.All - held.Open), Written.Number(held.All));
+        var ready = Written.Number(held.All - held.Open);
+        var all = Written.Number(held.All);
         return new(
             "posts",
             context.Say("Chức danh, tài khoản", "Posts and accounts"),

@@ -55,7 +55,8 @@ public sealed class SetupQueries(
     public async Task<IReadOnlyList<SetupStepView>> LinesAsync(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
-        var (directory, today) = (referenceData.Current.Directory, viewer.Today);
+        var directory = referenceData.Current.Directory;
+        var today = viewer.Today;
         var root = directory.Get(directory.Root);
         var below = directory
             .All.Where(organisation => organisation.Id != directory.Root && organisation.Exists(today))

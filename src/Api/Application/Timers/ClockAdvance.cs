@@ -32,7 +32,8 @@ internal sealed class ClockAdvance(
         await oneAtATime.WaitAsync(cancel);
         try
         {
-            var (run, sent) = (DueRun.Nothing, OutboxRun.Nothing);
+            var run = DueRun.Nothing;
+            var sent = OutboxRun.Nothing;
             database.Hurry(true);
             try
             {

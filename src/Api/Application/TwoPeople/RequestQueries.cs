@@ -121,7 +121,8 @@ public sealed class RequestQueries(AccessRequestStore requests, TwoPersonRule ru
     {
         if (change.Concerned.Length < 2)
             return [];
-        var (directory, today) = (context.Organisations, context.Today);
+        var directory = context.Organisations;
+        var today = context.Today;
         var workplaces = change.Workplaces ?? change.Concerned.Select(PlaceOf);
         return
         [

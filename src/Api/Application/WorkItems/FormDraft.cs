@@ -38,12 +38,10 @@ public sealed record FormDraft(
             data.Remove(key);
             return node;
         }
-        var (outcome, returnTo, comment, item) = (
-            (string?)Take(OutcomeKey),
-            (string?)Take(ReturnToKey),
-            (string?)Take(CommentKey),
-            (int?)Take(ItemKey) ?? 0
-        );
+        var outcome = (string?)Take(OutcomeKey);
+        var returnTo = (string?)Take(ReturnToKey);
+        var comment = (string?)Take(CommentKey);
+        var item = (int?)Take(ItemKey) ?? 0;
         var dossier = Take(DossierKey)?.Deserialize<Dictionary<string, TypedLine>>(JsonSerializerOptions.Web) ?? [];
         data.Remove(PassagesKey);
         return new FormDraft(JsonSerializer.SerializeToElement(data), outcome, returnTo, comment, stored.Version, item)

@@ -91,7 +91,8 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
         ViewContext context
     )
     {
-        var (refusals, over) = (new Refusal?[commands.Count], await OverAsync(rows, context));
+        var refusals = new Refusal?[commands.Count];
+        var over = await OverAsync(rows, context);
         if (over.Count == 0)
             return refusals;
         // a row's other errors are reported first; the row is refused either way, because an earlier row of the sheet may fix those errors

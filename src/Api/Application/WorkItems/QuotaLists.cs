@@ -31,10 +31,8 @@ public sealed class QuotaLists(SheetStore sheets, CaseDryRun dryRuns)
         ViewContext context
     )
     {
-        var (read, ballots) = (
-            own.Select(row => (row.Key.Case, row.Key.Item, row.Version)).ToHashSet(),
-            own.GroupBy(row => row.Ballot).ToDictionary(alike => alike.Key, alike => alike.First().Key.Case)
-        );
+        var read = own.Select(row => (row.Key.Case, row.Key.Item, row.Version)).ToHashSet();
+        var ballots = own.GroupBy(row => row.Ballot).ToDictionary(alike => alike.Key, alike => alike.First().Key.Case);
         var found = await sheets.OthersAsync(
             sheet,
             context.Organisations.PathAt(sheet.Organisation, context.Today),

@@ -63,7 +63,8 @@ public sealed record SheetQuota(
             ballot?.Needed ?? 0
         );
         var quota = new SheetQuota(drawn, drawn.Refuses, grades, field?.Id, []);
-        var (best, lower) = (new Text(quota.Grade.Label), new Text(quota.Lower.Label));
+        var best = new Text(quota.Grade.Label);
+        var lower = new Text(quota.Lower.Label);
         return quota with
         {
             Others = others,

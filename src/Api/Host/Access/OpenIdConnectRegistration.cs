@@ -36,11 +36,9 @@ internal static class OpenIdConnectRegistration
     {
         if (!configuration.NamesIdentityProvider())
             return builder;
-        var (authority, client, secret) = (
-            Authority(configuration),
-            Required(configuration, "ClientId"),
-            Required(configuration, "ClientSecret")
-        );
+        var authority = Authority(configuration);
+        var client = Required(configuration, "ClientId");
+        var secret = Required(configuration, "ClientSecret");
         builder.Services.AddScoped<OpenIdConnectAnswers>();
         builder.Services.AddSingleton<LogoutTokens>();
         // The package would log the provider's own words, which may name a person. OpenIdConnectAnswers logs each failure.

@@ -56,7 +56,8 @@ internal sealed record DemoCase(
             return false;
         if (Turn is not null)
             return step == Turn.Step && !@case.Visits.ContainsKey(step);
-        var (seen, back) = (new HashSet<string>(), new Stack<string>([Waits]));
+        var seen = new HashSet<string>();
+        var back = new Stack<string>([Waits]);
         while (back.TryPop(out var to))
             foreach (var from in definition.Lines.Where(line => line.To == to).Select(line => line.From))
                 if (from == step)

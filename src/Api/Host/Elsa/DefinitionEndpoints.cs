@@ -172,7 +172,9 @@ internal static class DefinitionEndpoints
         Refusal? Refusal
     )> SortAsync(string[]? ids, Func<string, Task<DefinitionResult>> act)
     {
-        var (done, already, notFound) = (new List<string>(), new List<string>(), new List<string>());
+        var done = new List<string>();
+        var already = new List<string>();
+        var notFound = new List<string>();
         foreach (var id in ids ?? [])
         {
             var result = await act(id);
@@ -290,7 +292,8 @@ internal static class DefinitionEndpoints
             return ElsaProblems.Of(DefinitionRefusals.TooLarge, asking.Http);
         if (!IncomingDefinition.TryRead(body, imported: true, out var incoming, out var refusal))
             return ElsaProblems.Of(refusal, asking.Http);
-        var (notes, asked) = (incoming.Notes(), incoming.DefinitionId);
+        var notes = incoming.Notes();
+        var asked = incoming.DefinitionId;
         var result = await work.ImportAsync(incoming, SeenRevision(asking.Http), overwrite, asking.Viewer);
         return Result(result, asking.Http, stored =>
         {

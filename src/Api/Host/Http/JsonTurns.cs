@@ -12,7 +12,8 @@ internal static class JsonTurns
 
     public static WebApplication UseJsonTurns(this WebApplication app)
     {
-        var (some, single) = (new SemaphoreSlim(AtATime), new SemaphoreSlim(1));
+        var some = new SemaphoreSlim(AtATime);
+        var single = new SemaphoreSlim(1);
         app.Use(
             async (http, next) =>
             {

@@ -24,7 +24,8 @@ internal static class Telemetry
 
     public static void AddTelemetry(this WebApplicationBuilder builder)
     {
-        var (key, collects) = (builder.Configuration[Key], builder.Configuration[Collector] is { Length: > 0 });
+        var key = builder.Configuration[Key];
+        var collects = builder.Configuration[Collector] is { Length: > 0 };
         if (key is { Length: > 0 and < ShortestKey })
             throw new ConfigurationFaultException(
                 $"{Key}: đề nghị ghi khóa dài ít nhất {ShortestKey} ký tự.",

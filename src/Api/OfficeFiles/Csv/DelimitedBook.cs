@@ -64,7 +64,10 @@ internal sealed class DelimitedBook(string path, string fileName, Encoding encod
         var buffer = new char[16_384];
         var field = new StringBuilder();
         var fields = new List<string>();
-        var (quoted, closed, number, last) = (false, false, 1, '\0');
+        var quoted = false;
+        var closed = false;
+        var number = 1;
+        var last = '\0';
         for (int length; (length = text.ReadBlock(buffer)) > 0; )
         for (var i = 0; i < length; i++)
         {

@@ -16,10 +16,8 @@ internal static partial class TextEncodings
             return Encoding.Unicode;
         if (head is [0xFE, 0xFF, ..])
             return Encoding.BigEndianUnicode;
-        var (even, odd) = (
-            head.Where((b, i) => i % 2 == 0).Count(b => b == 0),
-            head.Where((b, i) => i % 2 == 1).Count(b => b == 0)
-        );
+        var even = head.Where((b, i) => i % 2 == 0).Count(b => b == 0);
+        var odd = head.Where((b, i) => i % 2 == 1).Count(b => b == 0);
         if (odd > head.Length / 5 && even < odd / 10)
             return Encoding.Unicode;
         if (even > head.Length / 5 && odd < even / 10)
@@ -56,7 +54,8 @@ internal static partial class TextEncodings
     /// <summary>Checks for UTF-8, and tolerates a few broken characters. Text in another encoding is almost never valid UTF-8 by chance.</summary>
     private static bool IsUtf8(string path)
     {
-        var (right, wrong) = (0L, 0L);
+        var right = 0L;
+        var wrong = 0L;
         using var file = File.OpenRead(path);
         var buffer = new byte[65_536];
         for (int kept = 0, read; (read = file.Read(buffer, kept, buffer.Length - kept)) > 0; )

@@ -117,7 +117,9 @@ internal sealed partial class XlsxBook : Book
         {
             if (xml.NodeType != XmlNodeType.Element || xml.LocalName != "c")
                 continue;
-            var (column, type, style) = (next, 'n', -1);
+            var column = next;
+            var type = 'n';
+            var style = -1;
             while (xml.MoveToNextAttribute())
                 if (xml.LocalName == "r")
                     column = ColumnOf(xml.Value);

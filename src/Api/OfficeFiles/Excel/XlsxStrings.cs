@@ -59,7 +59,9 @@ internal sealed class XmlText
     {
         if (xml.IsEmptyElement)
             return [];
-        var (depth, length, reading) = (xml.Depth, 0, int.MaxValue);
+        var depth = xml.Depth;
+        var length = 0;
+        var reading = int.MaxValue;
         while (xml.Read() && xml.Depth > depth)
         {
             if (xml.LocalName == "rPh")

@@ -64,7 +64,8 @@ public static class CellText
     /// </summary>
     public static string? FromCapitals(string name, Letters letters = Letters.Unicode)
     {
-        var (large, small) = (0, 0);
+        var large = 0;
+        var small = 0;
         foreach (var letter in name)
             if (letters == Letters.Tcvn3 && letter > '~')
                 continue;

@@ -108,10 +108,8 @@ internal sealed partial class HtmlBook : Book
         if (table.Cell is not { } text)
             return;
         table.Cell = null;
-        var (rows, columns) = (
-            Math.Clamp(table.Span.Rows, 1, 10_000),
-            Math.Clamp(table.Span.Columns, 1, BookRow.MaxColumns)
-        );
+        var rows = Math.Clamp(table.Span.Rows, 1, 10_000);
+        var columns = Math.Clamp(table.Span.Columns, 1, BookRow.MaxColumns);
         table.Row.Set(table.Column, LooseCell.Of(WebUtility.HtmlDecode(text.ToString()).Trim()));
         if (rows > 1 || columns > 1)
             joined.Add(

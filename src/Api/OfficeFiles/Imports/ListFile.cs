@@ -98,7 +98,9 @@ internal sealed class ListFile : IListFile
         );
         var sheets = ImmutableArray.CreateBuilder<ReadSheet>();
         var looked = new List<(SheetPlan Plan, Survey Survey)>();
-        var (asOf, otherKind, firstRows) = ((DateOnly?)null, false, ImmutableArray<ImmutableArray<string>>.Empty);
+        var asOf = (DateOnly?)null;
+        var otherKind = false;
+        var firstRows = ImmutableArray<ImmutableArray<string>>.Empty;
         for (var sheet = 0; sheet < book.Sheets.Count; sheet++)
         {
             var look = new SheetScan(book, sheet, kind, context, names);

@@ -43,7 +43,8 @@ internal static class MemberNumbers
     /// <summary>Checks the number against birth year and sex. The 4th digit gives sex and century, and the 5th and 6th give the year.</summary>
     public static bool Fits(string personal, KnownDay birth, string? sex)
     {
-        var (mark, year) = (personal[3] - '0', birth.First.Year);
+        var mark = personal[3] - '0';
+        var year = birth.First.Year;
         return mark / 2 == year / 100 - 19
             && int.Parse(personal.AsSpan(4, 2), CultureInfo.InvariantCulture) == year % 100
             && (sex is null || mark % 2 == (sex == "female" ? 1 : 0));

@@ -139,7 +139,8 @@ internal sealed class PersonRowReader(
 
     private (ImmutableArray<OrganisationId>, string? Words) Cells(string name)
     {
-        var (code, said) = (Text(Field.CellCode), Text(Field.Cell));
+        var code = Text(Field.CellCode);
+        var said = Text(Field.Cell);
         if (
             code is not null
             && names.ByCode(code, Cell(Field.CellCode).Kind == CellKind.Number) is { } known
@@ -178,7 +179,9 @@ internal sealed class PersonRowReader(
 
     private (string? State, ImmutableArray<string> Marks, bool Gone) State(KnownDay? joined, KnownDay? official)
     {
-        var (state, marks, gone) = ((string?)null, ImmutableArray<string>.Empty, false);
+        var state = (string?)null;
+        var marks = ImmutableArray<string>.Empty;
+        var gone = false;
         if (Text(Field.State) is { } text)
         {
             if (MemberWords.State(text) is { } known)

@@ -38,7 +38,8 @@ public static class Questions
             is var (name, day, field)
         )
         {
-            var (cells, other) = (surveys.Sum(s => s.ExchangedCells), Days.Exchanged(day)!);
+            var cells = surveys.Sum(s => s.ExchangedCells);
+            var other = Days.Exchanged(day)!;
             var (vi, en) =
                 field <= Field.Female ? ("sinh", "born on")
                 : field == Field.JoinDate ? ("vào Đảng", "joined on")

@@ -11,7 +11,8 @@ internal static partial class RowWords
     /// <summary>Matches column numbers below a header, "(1) (2) (3)" or "1 2 3", even if columns were moved or inserted later.</summary>
     public static bool IsNumbering(BookRow row)
     {
-        var (filled, numbers) = (0, 0);
+        var filled = 0;
+        var numbers = 0;
         for (var column = 0; column < row.Width; column++)
         {
             if (row[column].Kind == CellKind.Day)

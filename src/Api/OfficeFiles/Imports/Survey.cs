@@ -70,7 +70,9 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
     {
         Rows++;
         var header = plan.Header;
-        var (filled, digits, worded) = (0, false, false);
+        var filled = 0;
+        var digits = false;
+        var worded = false;
         for (var column = 0; column < row.Width; column++)
             filled += row[column].IsEmpty ? 0 : 1;
         var name = plan.Text(row[header[Field.Name] >= 0 ? header[Field.Name] : Math.Max(0, header[Field.GivenName])]);

@@ -18,7 +18,9 @@ internal static partial class TitleRows
         OrganisationId own
     )
     {
-        var (scope, cells, words) = (own, ImmutableArray<OrganisationId>.Empty, (string?)null);
+        var scope = own;
+        var cells = ImmutableArray<OrganisationId>.Empty;
+        var words = (string?)null;
         foreach (var text in texts)
         foreach (var name in Named(text))
         {

@@ -63,7 +63,8 @@ public static class PrintedLetters
 
     private static string Around(List<string> letters, int at)
     {
-        var (from, to) = (Math.Max(at - LettersAround, 0), Math.Min(at + LettersAround + 1, letters.Count));
+        var from = Math.Max(at - LettersAround, 0);
+        var to = Math.Min(at + LettersAround + 1, letters.Count);
         var shown = letters[from..to].Select(letter => IsMissing(letter) ? Box : letter);
         return $"{(from > 0 ? "…" : "")}{string.Concat(shown)}{(to < letters.Count ? "…" : "")}";
     }

@@ -39,7 +39,8 @@ internal sealed class ColumnWidths(int most)
         var wished = line.Take(count)
             .Zip(least, (width, needed) => Math.Max(width + 2 * padding + 40, needed))
             .ToArray();
-        var (needed, wishes) = (least.Sum(), wished.Sum());
+        var needed = least.Sum();
+        var wishes = wished.Sum();
         var widths =
             wishes <= all ? Shared(wished, wished, all - wishes)
             : needed < all ? Shared(least, [.. wished.Zip(least, (wish, need) => wish - need)], all - needed)

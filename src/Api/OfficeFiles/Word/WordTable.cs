@@ -138,7 +138,8 @@ internal sealed class WordTable
                     column++;
                 if (column == MostColumns)
                     break;
-                var (across, down) = (Math.Clamp(cell.ColumnSpan, 1, MostColumns - column), Math.Max(cell.RowSpan, 1));
+                var across = Math.Clamp(cell.ColumnSpan, 1, MostColumns - column);
+                var down = Math.Max(cell.RowSpan, 1);
                 cells.Add(new(cell, column, across, down));
                 for (; across > 0; across--)
                     taken[column++] = down;

@@ -65,7 +65,9 @@ internal static class TypedCases
         Language language
     )
     {
-        var (typed, saved, wrong) = (new SheetForm(sheet, form), 0, new Dictionary<int, Refusal>());
+        var typed = new SheetForm(sheet, form);
+        var saved = 0;
+        var wrong = new Dictionary<int, Refusal>();
         var keys = sheet.Rows.Select(row => row.Key).ToList();
         // a marked row (the pilot) goes first, because the others are checked against it
         foreach (

@@ -22,7 +22,8 @@ internal static class TypedFigures
         Language language
     )
     {
-        var (source, errors) = (posted["source"].ToString().Trim(), FormErrors.None);
+        var source = posted["source"].ToString().Trim();
+        var errors = FormErrors.None;
         var typed = ImmutableArray.CreateBuilder<FigureEntry>();
         foreach (var line in form.Lines)
             if (line.Figure is { } figure)

@@ -156,10 +156,10 @@ public sealed class Backups
         var others = Directory
             .EnumerateFiles(Path.GetDirectoryName(file)!, "*" + Path.GetExtension(file))
             .Count(other => NeedsAnother(other, secret));
-        var (vi, en) = (
-            "Đã mã hóa bằng Backup:Key. Mất khóa thì không ai khôi phục được: đề nghị cất khóa ở nơi khác máy chủ này.",
-            "It is encrypted with Backup:Key. Without the key nobody can restore it: keep the key on another machine than this, too."
-        );
+        var vi =
+            "Đã mã hóa bằng Backup:Key. Mất khóa thì không ai khôi phục được: đề nghị cất khóa ở nơi khác máy chủ này.";
+        var en =
+            "It is encrypted with Backup:Key. Without the key nobody can restore it: keep the key on another machine than this, too.";
         return others == 0
             ? new(vi, en)
             : new(

@@ -118,7 +118,8 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
         for (var found = Block; found == Block; )
         {
             found = 0;
-            var (calls, next) = (new List<Call>(), last);
+            var calls = new List<Call>();
+            var next = last;
             await database.ReadAsync(cancel, new Query(read.With(last, Block), row =>
                 {
                     found++;

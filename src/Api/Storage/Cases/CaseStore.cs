@@ -480,7 +480,9 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
     {
         if (await FindAsync(scope, id, cancel) is not { } seen)
             return null;
-        var (previous, count, broken) = (EventChain.Start, 0, (int?)null);
+        var previous = EventChain.Start;
+        var count = 0;
+        var broken = (int?)null;
         await database.ReadAsync(cancel, new Query(ReadChain.With(id), row =>
             {
                 count++;

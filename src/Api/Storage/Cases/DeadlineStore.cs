@@ -107,10 +107,8 @@ public sealed class DeadlineStore
             && int.TryParse(number, CultureInfo.InvariantCulture, out var last)
         )
         {
-            var (due, @case) = (
-                DateOnly.FromDayNumber(Math.Min(dayNumber, DateOnly.MaxValue.DayNumber)),
-                new CaseId(key)
-            );
+            var due = DateOnly.FromDayNumber(Math.Min(dayNumber, DateOnly.MaxValue.DayNumber));
+            var @case = new CaseId(key);
             rows = rows.Where(row =>
                 row.deadline.Due >= due
                 && (

@@ -107,12 +107,10 @@ internal sealed class SqliteSession : IDisposable
     private int Run(Statement otherStatement, object?[] lists)
     {
         // for each column: the offset of its next value, and of the value that is still bound to the statement
-        var (count, touched, next, kept) = (
-            ((ValueList)lists[0]!).Count,
-            0,
-            new int[lists.Length],
-            new int[lists.Length]
-        );
+        var count = ((ValueList)lists[0]!).Count;
+        var touched = 0;
+        var next = new int[lists.Length];
+        var kept = new int[lists.Length];
         Array.Fill(next, ValueList.First);
         for (var (row, before) = (0, 0); row < count; row += before)
         {
@@ -120,7 +118,9 @@ internal sealed class SqliteSession : IDisposable
             var (statement, places, _) = PrepareRows(otherStatement, rows);
             for (var column = 0; column < lists.Length; column++)
             {
-                var (list, at, was) = ((ValueList)lists[column]!, next[column], kept[column]);
+                var list = (ValueList)lists[column]!;
+                var at = next[column];
+                var was = kept[column];
                 for (var i = 0; i < rows; i++)
                 {
                     var entry = list.At(at);

@@ -162,7 +162,8 @@ internal sealed class SqliteStore : IStore
     public async Task MeasureGrownAsync(CancellationToken cancel)
     {
         // the tables of the full-text index need no statistics, and some have no rowid
-        var (known, grown) = (new Dictionary<string, long>(), new List<string>());
+        var known = new Dictionary<string, long>();
+        var grown = new List<string>();
         await ReadAsync(
             cancel,
             new Query(

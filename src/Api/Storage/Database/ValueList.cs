@@ -66,7 +66,8 @@ internal sealed class ValueList(Column column)
     /// <summary>Copies the lists of one statement into one rented array. Nothing can be added afterwards.</summary>
     public static ValueList[] Finish(ValueList[] lists)
     {
-        var (all, at) = (ArrayPool<byte>.Shared.Rent(lists.Sum(list => list.length)), 0);
+        var all = ArrayPool<byte>.Shared.Rent(lists.Sum(list => list.length));
+        var at = 0;
         foreach (var list in lists)
         {
             list.WriteHead();

@@ -32,7 +32,8 @@ internal static class FactQueries
         Dictionary<PersonId, List<MemberRow>>? histories = null
     )
     {
-        var (lives, accounts) = (histories ?? [], new HashSet<PersonId>());
+        var lives = histories ?? [];
+        var accounts = new HashSet<PersonId>();
         PersonId[] unread = [.. keys.Select(WhoseHistory).OfType<PersonId>().Where(person => lives.TryAdd(person, []))];
         var asked = keys.Where(key =>
                 WhoseHistory(key) is null && key is not (AccountFact or RecordsFact { Person: not null })

@@ -56,10 +56,8 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
 
     public void Add(Accepted accepted)
     {
-        var (state, effects) = (
-            accepted.State,
-            accepted.Events.Only<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray()
-        );
+        var state = accepted.State;
+        var effects = accepted.Events.Only<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray();
         cases.Add(state.Id);
         procedures.Add(state.Procedure);
         if (state.Subject.Person is { } about)

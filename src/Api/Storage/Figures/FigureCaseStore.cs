@@ -123,7 +123,8 @@ public sealed class FigureCaseStore(
                             proposals.Add(new(row.Case(0), row.Organisation(1), new(row.Int(3), 1), row.Instant(2).Day))
                     )
                 );
-        var (tasks, inTime) = (Wanted(Figure.Tasks), Wanted(Figure.TasksInTime));
+        var tasks = Wanted(Figure.Tasks);
+        var inTime = Wanted(Figure.TasksInTime);
         if (tasks is not null || inTime is not null)
             foreach (var (procedure, feed) in definitions.Feeds(FigureFeed.Tasks))
                 queries.Add(
@@ -214,12 +215,11 @@ public sealed class FigureCaseStore(
 
     private static void AddText(Row row, Dictionary<CaseId, FigureCase> texts)
     {
-        var (text, cells) = (row.Case(0), row.Long(5));
+        var text = row.Case(0);
+        var cells = row.Long(5);
         using var shown = JsonDocument.Parse(row.TextOrNull(3) ?? "{}");
-        var (reached, expected) = (
-            Value.At(shown.RootElement, "reached").Whole ?? 0,
-            Value.At(shown.RootElement, "expected").Whole ?? 0
-        );
+        var reached = Value.At(shown.RootElement, "reached").Whole ?? 0;
+        var expected = Value.At(shown.RootElement, "expected").Whole ?? 0;
         var here = new FigureNumber(row.Int(4) == 0 ? 0 : reached * cells, expected * cells);
         texts[text] = texts.TryGetValue(text, out var before)
             ? before with

@@ -85,7 +85,8 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
 
     public async Task<SaidByOrganisations> SaidAsync(DateOnly on, CancellationToken cancel)
     {
-        var (profiles, seats) = (new Dictionary<OrganisationId, CellProfile>(), new Dictionary<OrganisationId, int>());
+        var profiles = new Dictionary<OrganisationId, CellProfile>();
+        var seats = new Dictionary<OrganisationId, int>();
         await database.ReadAsync(cancel, new Query(ReadSaid.With(on), row =>
             {
                 using var data = JsonDocument.Parse(row.Text(2));

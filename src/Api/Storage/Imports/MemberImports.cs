@@ -35,7 +35,8 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
         OrganisationDirectory directory
     )
     {
-        var (now, cause) = (clock.Now, ImportStatements.CauseOf(act));
+        var now = clock.Now;
+        var cause = ImportStatements.CauseOf(act);
         var late = await SetLateApartAsync(session, import, directory);
         List<Call> calls =
         [
@@ -78,11 +79,9 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
         OrganisationDirectory directory
     )
     {
-        var (now, cause, was) = (
-            clock.Now,
-            ImportStatements.CauseOf(act),
-            ImportStatements.CauseOf(import.ConfirmedAct!.Value)
-        );
+        var now = clock.Now;
+        var cause = ImportStatements.CauseOf(act);
+        var was = ImportStatements.CauseOf(import.ConfirmedAct!.Value);
         var confirmed = default(Instant);
         await session.ReadAsync(
             new Query(ImportStatements.ActAt.With(import.ConfirmedAct), row => confirmed = row.Instant(0))
@@ -162,7 +161,8 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
         OrganisationDirectory directory
     )
     {
-        var (last, late) = (0L, new Dictionary<int, LineRemarks>());
+        var last = 0L;
+        var late = new Dictionary<int, LineRemarks>();
         var cells = new HashSet<OrganisationId>();
         await session.ReadAsync(
             new Query(ImportStatements.LastMemberRow.With(), row => last = row.Long(0)),

@@ -73,7 +73,8 @@ public static class OrganisationImportStore
                     more |= waiting.Add(organisation.Id);
             }
         }
-        var (after, calls) = (directory.All.ToDictionary(organisation => organisation.Id), new List<Call>());
+        var after = directory.All.ToDictionary(organisation => organisation.Id);
+        var calls = new List<Call>();
         for (var at = 0; at < late.Length; at++)
         {
             if (late[at])
@@ -135,12 +136,10 @@ public static class OrganisationImportStore
             ),
             new Query(InUse.With(import.ConfirmedAct), row => used.Add(row.Organisation(0)))
         );
-        var (after, calls, kept, back) = (
-            directory.All.ToDictionary(organisation => organisation.Id),
-            new List<Call>(),
-            new List<string>(),
-            0
-        );
+        var after = directory.All.ToDictionary(organisation => organisation.Id);
+        var calls = new List<Call>();
+        var kept = new List<string>();
+        var back = 0;
         // the ancestors of an organisation that stays must stay too
         foreach (var id in used.Where(id => directory.Find(id) is not null).ToArray())
             used.UnionWith(directory.AncestorsAt(id, import.AsOf));

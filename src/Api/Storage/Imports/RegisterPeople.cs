@@ -105,8 +105,11 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
                 numbers[row.Person(0)] = (row.IsNull(1) ? 0 : row.Long(1), row.IsNull(2) ? 0 : row.Long(2))
             ),
         ]);
-        var (seen, first) = (0L, (DateOnly?)null);
-        var (person, latest, covers) = (default(PersonId), (string?)null, false);
+        var seen = 0L;
+        var first = (DateOnly?)null;
+        var person = default(PersonId);
+        var latest = (string?)null;
+        var covers = false;
         await read([new Query(histories, row =>
             {
                 if (row.Person(0) != person)

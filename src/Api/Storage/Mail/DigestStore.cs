@@ -173,7 +173,8 @@ public sealed class DigestStore
         CancellationToken cancel = default
     )
     {
-        var (mailed, off) = (new List<(PersonId, ToldLine)>(), new HashSet<PersonId>());
+        var mailed = new List<(PersonId, ToldLine)>();
+        var off = new HashSet<PersonId>();
         await database.ReadAsync(
             cancel,
             new Query(ReadLines.With(), row => mailed.Add(ReadLine(row))),
@@ -191,7 +192,9 @@ public sealed class DigestStore
         CancellationToken cancel = default
     )
     {
-        var (mailed, off, queued) = (new List<ToldLine>(), false, (Instant?)null);
+        var mailed = new List<ToldLine>();
+        var off = false;
+        var queued = (Instant?)null;
         await database.ReadAsync(
             cancel,
             new Query(ReadLinesOf.With(person), row => mailed.Add(ReadLine(row).Line)),
@@ -234,7 +237,8 @@ public sealed class DigestStore
 
         public void Add(Row row)
         {
-            var (id, deadline) = (row.Case(0), row.Int(1));
+            var id = row.Case(0);
+            var deadline = row.Int(1);
             var isHolder = !row.Flag(7) || IsCovered(row.Text(10), row.Text(2), row.TextOrNull(18));
             var person = isHolder ? row.PersonOrNull(14) : null;
             var place = isHolder ? row.OrganisationOrNull(15) : null;
@@ -254,7 +258,8 @@ public sealed class DigestStore
                 return;
             }
             var head = new CaseSummary(id, row.Text(8), row.DecryptedText(9), row.Text(10), row.Organisation(11));
-            var (of, due) = (row.Text(2), row.Day(5));
+            var of = row.Text(2);
+            var due = row.Day(5);
             var (isWork, every) = Drawn(head.DefinitionVersion, of, due);
             if (!isWork || !referenceData.InUse.At(row.Text(17), head.Organisation, today))
                 return;

@@ -60,7 +60,8 @@ public static class PaperLedgerStore
     public static async Task<PaperLedger> ReadAsync(Func<Query[], Task> read, PaperBook book)
     {
         var numbers = ImmutableArray.CreateBuilder<BookedNumber>();
-        var (before, closed) = (0, (DateOnly?)null);
+        var before = 0;
+        var closed = (DateOnly?)null;
         await read([
             new Query(ReadBook.With(book.Issuer, book.Series, book.Begins), row =>
                 (before, closed) = (row.Int(0), row.InstantOrNull(1)?.Day)

@@ -70,7 +70,8 @@ public static class Projection
         // another version may have made a step more secret, so the case's rows are written again
         moved |=
             before is not null && (before.DefinitionVersion != after.DefinitionVersion || before.Class != after.Class);
-        var (gone, back) = (new List<(int, PersonId)>(), TakenBackBy(entry));
+        var gone = new List<(int, PersonId)>();
+        var back = TakenBackBy(entry);
         var items = new List<WorkItemRow>();
         var assignees = new List<WorkItemAssigneeRow>();
         foreach (var (id, item) in Touched(before, after, entry))
@@ -185,7 +186,8 @@ public static class Projection
     /// </summary>
     private static IEnumerable<KnowerRow> Knowers(CaseState? before, CaseState after, CaseEntry entry)
     {
-        var (was, @is) = (before?.Circle ?? CircleChanged.NoCircle, after.Circle ?? CircleChanged.NoCircle);
+        var was = before?.Circle ?? CircleChanged.NoCircle;
+        var @is = after.Circle ?? CircleChanged.NoCircle;
         if (ReferenceEquals(was, @is))
             yield break;
         foreach (var row in @is.Values)

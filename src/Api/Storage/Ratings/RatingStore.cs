@@ -220,7 +220,8 @@ public sealed class RatingStore(IDatabase database)
     )
     {
         PersonId[] asked = [.. persons.Distinct()];
-        var (years, awards) = (new List<(PersonId Person, long Id, RatedYear Year)>(), new Dictionary<PersonId, int>());
+        var years = new List<(PersonId Person, long Id, RatedYear Year)>();
+        var awards = new Dictionary<PersonId, int>();
         Query[] queries = [.. ReadYears.Of(asked, row =>
             {
                 using var data = JsonDocument.Parse(row.Text(3));

@@ -37,11 +37,9 @@ public sealed class ListedMemberStore(IDatabase database)
     )
     {
         var records = new Dictionary<PersonId, MemberRecord>(people.Count);
-        var (cards, emails, history) = (
-            new Dictionary<PersonId, string?>(),
-            new Dictionary<PersonId, string>(),
-            new List<MemberRow>()
-        );
+        var cards = new Dictionary<PersonId, string?>();
+        var emails = new Dictionary<PersonId, string>();
+        var history = new List<MemberRow>();
         Query[] queries = [.. Histories.Of(people, row =>
             {
                 var read = MemberJson.Read(row);

@@ -322,7 +322,8 @@ public sealed class MemberStore
     /// <summary>Returns the cells whose members' sanctions the reader may see.</summary>
     private OrganisationId[] CellsWithVisibleSanctions(ReadScope scope)
     {
-        var (directory, today) = (register.Current.Directory, clock.Today);
+        var directory = register.Current.Directory;
+        var today = clock.Today;
         return
         [
             .. directory

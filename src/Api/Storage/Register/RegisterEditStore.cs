@@ -98,7 +98,10 @@ public sealed class RegisterEditStore(IDatabase database)
         DateOnly on
     )
     {
-        var (members, others, open, visible) = (0, 0, 0, 0);
+        var members = 0;
+        var others = 0;
+        var open = 0;
+        var visible = 0;
         await transaction.ReadAsync(
             new(OpenCasesAt.With(organisation), row => (open, visible) = ((int)row.Long(0), (int)row.Long(1))),
             new(StepStatements.ReadRoll.With(organisation, on), row =>

@@ -42,7 +42,8 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
     public async Task<int> RewriteAsync(DateOnly today, CancellationToken cancel = default)
     {
         var directory = (await referenceData.RefreshAsync(cancel)).Directory;
-        var (cases, persons) = (await MovedAsync(OfCases, OfCasesOn), await MovedAsync(OfPersons, OfPersonsOn));
+        var cases = await MovedAsync(OfCases, OfCasesOn);
+        var persons = await MovedAsync(OfPersons, OfPersonsOn);
         foreach (var moved in cases)
         {
             var path = directory.PathAt(moved, today);
@@ -64,7 +65,8 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
 
         async Task<HashSet<OrganisationId>> MovedAsync(Statement ways, Statement on)
         {
-            var (old, moved) = (new List<string>(), new HashSet<OrganisationId>());
+            var old = new List<string>();
+            var moved = new HashSet<OrganisationId>();
             await database.ReadAsync(cancel, new Query(ways.With(), row =>
                 {
                     if (!Leads(row.Text(0)))

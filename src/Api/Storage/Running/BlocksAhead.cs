@@ -84,7 +84,8 @@ internal sealed class BlocksAhead : IAsyncDisposable
 
     private async Task DecideAsync(OpeningPlan? after)
     {
-        var (unread, last) = (new List<Unwritten>(), default(OpeningBlock));
+        var unread = new List<Unwritten>();
+        var last = default(OpeningBlock);
         Begun? first = null,
             second = null;
         try

@@ -91,7 +91,9 @@ internal sealed class CaseBlocks(
             commands[place].Command is CompleteWorkItem done ? AskedAt.Of(cases[place].State, done.WorkItem) : null;
         for (var at = 0; at < commands.Count; at++)
         {
-            var ((id, command), (before, unitPath, head), asked) = (commands[at], cases[at], AskedOf(at));
+            var (id, command) = commands[at];
+            var (before, unitPath, head) = cases[at];
+            var asked = AskedOf(at);
             if (unwritten is not null && (before is null || unwritten.Has(id)))
                 break;
             // the case has closed in the meantime: it has no stored state and no work left

@@ -206,11 +206,14 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         bool withExamples = true
     )
     {
-        var (facts, results) = (current.Facts(), new OfferResult[rows.Count]);
+        var facts = current.Facts();
+        var results = new OfferResult[rows.Count];
         facts.SkipsExamples = !withExamples;
         foreach (var alike in Enumerable.Range(0, rows.Count).GroupBy(at => rows[at].At))
         {
-            var (first, others, asked) = (rows[alike.First()], alike.Skip(1).ToArray(), new List<FactKey>());
+            var first = rows[alike.First()];
+            var others = alike.Skip(1).ToArray();
+            var asked = new List<FactKey>();
             results[alike.First()] = await EvaluateAsync(
                 current,
                 first.Case.Id,
@@ -268,11 +271,9 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         CancellationToken cancel = default
     )
     {
-        var (current, now, known) = (
-            await referenceData.RefreshAsync(cancel),
-            clock.Now,
-            new Dictionary<FactKey, object?>()
-        );
+        var current = await referenceData.RefreshAsync(cancel);
+        var now = clock.Now;
+        var known = new Dictionary<FactKey, object?>();
         Task ReadAsync(Query[] queries) => database.ReadAsync(cancel, queries);
         var decisions = new List<Decision>(commands.Count);
         foreach (var (@case, command) in commands)

@@ -152,11 +152,9 @@ public sealed class CaseRunner
         CancellationToken cancel = default
     )
     {
-        var (results, papers, size) = (
-            ImmutableArray.CreateBuilder<RunResult>(commands.Count),
-            new HashSet<string>(),
-            MostTogether
-        );
+        var results = ImmutableArray.CreateBuilder<RunResult>(commands.Count);
+        var papers = new HashSet<string>();
+        var size = MostTogether;
         while (results.Count < commands.Count)
         {
             var next = commands.Skip(results.Count).Take(size).ToArray();

@@ -41,11 +41,9 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
         // a case that itself joins another case has also written in that case
         if (joined.IsEmpty || answered.Events.Any(@event => @event is PapersHandedOver))
             return joined;
-        var (next, later, unwritten) = (
-            new Queue<(CaseId Case, AnswerAlike Command)>(joined),
-            ImmutableArray.CreateBuilder<(CaseId, AnswerAlike)>(),
-            new Unwritten(new HashSet<string>())
-        );
+        var next = new Queue<(CaseId Case, AnswerAlike Command)>(joined);
+        var later = ImmutableArray.CreateBuilder<(CaseId, AnswerAlike)>();
+        var unwritten = new Unwritten(new HashSet<string>());
         unwritten.Add(answered);
         while (next.TryDequeue(out var entry))
         {
@@ -96,7 +94,8 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
     )
     {
         CaseState? before = null;
-        var (unitPath, head) = ("", Array.Empty<byte>());
+        var unitPath = "";
+        var head = Array.Empty<byte>();
         await session.ReadAsync(
             new Query(StepStatements.ReadCase.With(id), row =>
                 (before, unitPath, head) = (StoredCases.StateOf(row, 0), row.Text(2), row.Bytes(3))

@@ -42,7 +42,8 @@ public sealed class OpeningLine<TPlan>(
         var decided = await line.TakeAsync();
         if (decided is { Plan.Size: 0 })
             return null;
-        var (waited, written) = (database.Waited, new List<OpeningBlock>());
+        var waited = database.Waited;
+        var written = new List<OpeningBlock>();
         var stood =
             decided
             == await runner.BlockOpener.OpenTogetherAsync(

@@ -58,7 +58,8 @@ internal sealed class OpeningPlanner(
         if (command.By.Person is not null && !current.InUse.At(procedure, command.Organisation, clock.Today))
             return (new RunResult.Refused(NotInUse), null);
         another &= command.Subject.Kind == Subject.Applicant;
-        var (given, occasionKey) = (subjectKey, (byte[]?)null);
+        var given = subjectKey;
+        var occasionKey = (byte[]?)null;
         // A case that is only suggested has no occasion when somebody opens it by hand.
         var isOnePerSubject = definition.Start.Openings.All(opening =>
             (opening.Suggest is not null || opening.Records is not null) && command.Occasion is null
@@ -97,11 +98,9 @@ internal sealed class OpeningPlanner(
         if (command.Subject is { Kind: Subject.Member, Person: { } member })
             await loader.AddAsync(facts, [new MemberFact(member, now.Day)]);
         await loader.AddAsync(facts, [new CaseNumberFact(definition.Prefix, now.Day.Year)]);
-        var (foreseen, at, asker) = (
-            loader.Asked.Count,
-            AskedAt.Opening(definition.VersionId),
-            Asker.Of(command, current.Directory, now.Day)
-        );
+        var foreseen = loader.Asked.Count;
+        var at = AskedAt.Opening(definition.VersionId);
+        var asker = Asker.Of(command, current.Directory, now.Day);
         block?.Ahead.Give(at, asker, facts, block.Earlier);
         var decision = await Deciding.DecideAsync(
             () => Engine.Decide(null, definition, facts, command, now),

@@ -38,7 +38,8 @@ public sealed class PlannedBlock(
 
     public override async Task NoteAsync(Func<Query[], Task> read, int index, RunResult result)
     {
-        var (row, opening) = (rows[index], Openings[index]);
+        var row = rows[index];
+        var opening = Openings[index];
         var planned = new SubCaseRow
         {
             Parent = campaign.Id,
@@ -91,7 +92,8 @@ public sealed class PlannedBlock(
     /// <summary>Returns the case's place in the tree, which is usually the planned one.</summary>
     private (string UnitPath, OrganisationId Grassroots) PlaceOf(PlannedRow row, OpenCase opening)
     {
-        var (directory, today) = (referenceData.Current.Directory, clock.Today);
+        var directory = referenceData.Current.Directory;
+        var today = clock.Today;
         return directory.PathAt(opening.Organisation, today) is var path && path == row.UnitPath
             ? (path, row.Grassroots)
             : (path, SubCaseCalls.GrassrootsOf(opening.Organisation, directory, today));
@@ -99,7 +101,8 @@ public sealed class PlannedBlock(
 
     private async Task<string> OpenAlreadyAsync(PlannedRow row, CaseId other, Func<Query[], Task> read)
     {
-        var (number, name) = ("", referenceData.Current.Directory.NameOf(row.Organisation));
+        var number = "";
+        var name = referenceData.Current.Directory.NameOf(row.Organisation);
         await read([new Query(ReadNumber.With(other), found => number = found.Text(0))]);
         if (row.Person is { } person)
             await read([new Query(ReadName.With(person), found => name = found.Text(0))]);

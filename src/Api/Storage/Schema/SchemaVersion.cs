@@ -16,7 +16,8 @@ internal static class SchemaVersion
     /// <exception cref="ConfigurationFaultException">The database belongs to a newer program, and holds data that this one does not know.</exception>
     public static async Task<bool> IsCurrentAsync(IStore store, SqlMigrations migrations, CancellationToken cancel)
     {
-        var (applied, latest) = (await ReadAsync(store, cancel), migrations.Ids[^1]);
+        var applied = await ReadAsync(store, cancel);
+        var latest = migrations.Ids[^1];
         if (string.CompareOrdinal(applied, latest) > 0)
             throw new ConfigurationFaultException(
                 $"Cơ sở dữ liệu này của một phiên bản mới hơn ({applied}); chương trình này chỉ biết đến {latest}. Đề nghị cài phiên bản mới hơn, hoặc khôi phục bản sao lưu trước khi nâng cấp.",

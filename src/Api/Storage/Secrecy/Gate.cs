@@ -18,7 +18,8 @@ internal static class Gate
         var cases = db.Set<CaseRow>();
         if (scope.IsHost)
             return cases;
-        var (work, known) = (Work(db, scope).Select(row => row.CaseId), Known(db, scope));
+        var work = Work(db, scope).Select(row => row.CaseId);
+        var known = Known(db, scope);
         // no path filter for a reader who sees the whole province, so lists are read in their own order and stop at the page's end
         var open = scope.SeesEverywhere ? _ => true : WithinAny<CaseRow>(scope.UnitPaths, row => row.UnitPath);
         Expression<Func<CaseRow, bool>> notSecret = row => row.Class < NeedToKnow.From;
@@ -54,7 +55,9 @@ internal static class Gate
     /// <summary>Returns the cases that the person may know through a drawn circle.</summary>
     private static IQueryable<CaseId> Known(ProceduresDb db, ReadScope scope)
     {
-        var (person, now, inspected) = (scope.Person, scope.Now, scope.Inspects.ToArray());
+        var person = scope.Person;
+        var now = scope.Now;
+        var inspected = scope.Inspects.ToArray();
         var kept = scope.Keeps.ToArray();
         var alias = db.Cipher.AliasOf(person);
         var byPost = inspected.Union(kept).ToArray();
@@ -133,7 +136,8 @@ internal static class Gate
         // do not use the path index for the whole province: it would be read from end to end
         if (path == OrganisationDirectory.Everywhere)
             return _ => true;
-        var (first, end) = (path, string.Concat(path.AsSpan(0, path.Length - 1), "0"));
+        var first = path;
+        var end = string.Concat(path.AsSpan(0, path.Length - 1), "0");
 #pragma warning disable CA1309 // becomes SQL, where the column's collation compares byte by byte
         Expression<Func<string, bool>> range = text =>
             string.Compare(text, first) >= 0 && string.Compare(text, end) < 0;

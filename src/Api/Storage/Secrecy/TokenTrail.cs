@@ -19,7 +19,8 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
 
     public IEnumerable<CaseEvent> Follow(ImmutableArray<CaseEvent> events)
     {
-        var (passed, needless) = (new HashSet<string>(), Needless(events));
+        var passed = new HashSet<string>();
+        var needless = Needless(events);
         for (var at = 0; at < events.Length; at++)
             switch (events[at])
             {

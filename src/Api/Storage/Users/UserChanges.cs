@@ -115,11 +115,9 @@ public sealed class UserChanges
 
     public async Task<UsersFound> FindAsync(IEnumerable<PersonId> persons)
     {
-        var (people, accounts, names) = (
-            new Dictionary<PersonId, (string, string, string?)>(),
-            new Dictionary<PersonId, Account>(),
-            new HashSet<string>()
-        );
+        var people = new Dictionary<PersonId, (string, string, string?)>();
+        var accounts = new Dictionary<PersonId, Account>();
+        var names = new HashSet<string>();
         await session.ReadAsync([
             AccountStore.ReadingAll(account =>
             {

@@ -226,10 +226,13 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         CancellationToken cancel = default
     )
     {
-        var (found, known) = (new HashSet<(CaseId Case, string Step)>(), new HashSet<(CaseId Case, string Step)>());
+        var found = new HashSet<(CaseId Case, string Step)>();
+        var known = new HashSet<(CaseId Case, string Step)>();
         var list = sheet with { On = null };
         // "/" sorts directly after ".", so it ends the range
-        var (first, last, end) = (list.ToString(), $"{list}/", SubCaseStore.EndOf(path));
+        var first = list.ToString();
+        var last = $"{list}/";
+        var end = SubCaseStore.EndOf(path);
         void Add(Row row, HashSet<(CaseId, string)> to)
         {
             if (row.Text(2) is var key && (key == first || SheetKey.Read(key)?.Campaign == list.Campaign))

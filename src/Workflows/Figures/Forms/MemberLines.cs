@@ -38,7 +38,8 @@ internal static class MemberLines
         tally.Set(figure + Minority, people.Count(IsOfMinority), known);
         foreach (var (id, _) in unit.Bands.AgeGroups)
             tally.Set($"{figure}.{id}", 0, known);
-        var (years, of) = (0L, 0L);
+        var years = 0L;
+        var of = 0L;
         foreach (var member in people)
         {
             if (member.AgeOn(unit.On) is not { } age)

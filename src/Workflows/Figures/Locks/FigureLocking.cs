@@ -17,7 +17,8 @@ public static class FigureLocking
     /// <param name="forThoseBelow">also locks the organisations below that have not locked yet</param>
     public static LockDecision Decide(ReportBook book, OrganisationId unit, bool forThoseBelow, DateOnly today)
     {
-        var (tree, period) = (book.Register.Tree, book.Register.Period);
+        var tree = book.Register.Tree;
+        var period = book.Register.Period;
         if (today <= period.Last)
             return No(
                 new(
@@ -40,7 +41,8 @@ public static class FigureLocking
         if (open.Length > 0 && !forThoseBelow)
         {
             var direct = book.Below(unit).ToArray();
-            var (left, all) = (direct.Count(organisation => !book.IsLocked(organisation)), direct.Length);
+            var left = direct.Count(organisation => !book.IsLocked(organisation));
+            var all = direct.Length;
             return No(
                 Refusal.At(
                     "below",

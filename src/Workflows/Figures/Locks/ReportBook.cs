@@ -157,7 +157,8 @@ public sealed class ReportBook(PeriodBook register, ReportedFacts facts)
     /// </summary>
     private static ILookup<OrganisationId, OrganisationId> Merged(PeriodBook register, ReportedFacts facts)
     {
-        var (tree, on) = (register.Tree, register.On);
+        var tree = register.Tree;
+        var on = register.On;
         return facts
             .Locked.Keys.Where(unit => tree.Find(unit) is not null && !ReportingUnits.Reports(unit, tree, on))
             .Select(unit => (Unit: unit, Into: Into(unit)))

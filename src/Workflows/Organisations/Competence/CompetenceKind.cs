@@ -139,7 +139,8 @@ internal sealed class CompetenceKind : OwnKind
     {
         if (before.Directory is not { } directory || after.Directory is not { } then)
             return null;
-        var (was, now) = (Decider(before.Competence, directory), Decider(after.Competence, then));
+        var was = Decider(before.Competence, directory);
+        var now = Decider(after.Competence, then);
         return was.Vi == now.Vi
             ? null
             : new($"{now.Vi} quyết định, thay vì {Small(was.Vi)}", $"{now.En} decides instead of {Small(was.En)}");

@@ -229,10 +229,8 @@ public sealed class CompetenceTable
     {
         if (row.Decider is { } decider)
         {
-            var (proposes, decides) = (
-                row.Proposer is { } proposer ? Acting(proposer, Powers.Proposes) : null,
-                Acting(decider, Powers.Decides)
-            );
+            var proposes = row.Proposer is { } proposer ? Acting(proposer, Powers.Proposes) : null;
+            var decides = Acting(decider, Powers.Decides);
             return new Competence(
                 row.Case,
                 proposes?.Organisation,

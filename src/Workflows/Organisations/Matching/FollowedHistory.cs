@@ -96,7 +96,8 @@ public static class FollowedHistory
     {
         T Then<T>(Func<MemberRecord, T> value) =>
             EqualityComparer<T>.Default.Equals(value(record), value(was)) ? value(now) : value(record);
-        var (born, joined) = (Then(member => member.Born), Then(member => member.Joined));
+        var born = Then(member => member.Born);
+        var joined = Then(member => member.Joined);
         return record with
         {
             Name = Then(member => member.Name),

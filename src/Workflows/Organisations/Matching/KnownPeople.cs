@@ -106,7 +106,8 @@ public sealed class KnownPeople(int expected = 0)
         {
             if (key == 0)
                 continue;
-            var (first, more) = (-1, false);
+            var first = -1;
+            var more = false;
             foreach (var at in Chain(kind, key))
             {
                 // two people may share this number: a different personal number means a different person
@@ -141,7 +142,8 @@ public sealed class KnownPeople(int expected = 0)
                 || Differ(entry.Personal, keys.Personal)
             )
                 continue;
-            var (sameName, sameCell) = (entry.Name == keys.Name, cells.Contains(new OrganisationId(entry.Cell)));
+            var sameName = entry.Name == keys.Name;
+            var sameCell = cells.Contains(new OrganisationId(entry.Cell));
             if (sameName && sameCell)
                 exact.Add(at);
             // two new people with the same name and date of birth in different cells are different people

@@ -45,7 +45,8 @@ public sealed record ListedMember(
     /// </summary>
     public MemberRecord Follow(MemberRecord record, OrganisationId cell, int probation)
     {
-        var (born, joined) = (Better(record.Born, BirthDate), Better(record.Joined, JoinDate));
+        var born = Better(record.Born, BirthDate);
+        var joined = Better(record.Joined, JoinDate);
         var official = OfficialDate is { Part: KnownPart.Day } day ? day.First : record.OfficialDate;
         var followed = record with
         {

@@ -6,7 +6,8 @@ public static class PersonNames
     /// <summary>"NGUYỄN VĂN AN" and "nguyễn văn an" → "Nguyễn Văn An". A name in mixed case is taken as intended and is not changed.</summary>
     public static string Written(string name)
     {
-        var (large, small) = (name.Count(char.IsUpper), name.Count(char.IsLower));
+        var large = name.Count(char.IsUpper);
+        var small = name.Count(char.IsLower);
         return small == 0 && large > 1 || large == 0 && small > 0 ? Capitalised(name.Normalize()) : name;
     }
 

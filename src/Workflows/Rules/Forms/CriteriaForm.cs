@@ -118,15 +118,13 @@ internal sealed class CriteriaForm : RuleForm<CriteriaRule>
     {
         if (row.Number("max") <= 0)
             throw row.Wrong("max", "Điểm tối đa phải lớn hơn 0.", "The most points are more than 0.");
-        var (vi, by) = (
-            row.Word("vi")!,
-            row.Word("by") switch
-            {
-                Met => CriterionKind.Met,
-                Computed => CriterionKind.Computed,
-                _ => CriterionKind.Points,
-            }
-        );
+        var vi = row.Word("vi")!;
+        var by = row.Word("by") switch
+        {
+            Met => CriterionKind.Met,
+            Computed => CriterionKind.Computed,
+            _ => CriterionKind.Points,
+        };
         if (by == CriterionKind.Computed && before?.Of is null)
             throw row.Wrong(
                 "by",

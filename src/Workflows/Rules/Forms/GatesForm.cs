@@ -109,7 +109,8 @@ internal sealed class GatesForm : RuleForm<GatesRule>
             .. rows.Select(
                 (row, at) =>
                 {
-                    var (before, vi) = (now?.Gates.FirstOrDefault(gate => gate.Id == ids[at]), row.Word("vi")!);
+                    var before = now?.Gates.FirstOrDefault(gate => gate.Id == ids[at]);
+                    var vi = row.Word("vi")!;
                     var looked = now?.Gates.FirstOrDefault(gate => gate.Id == row.Word("unless"))
                         ?? throw row.Wrong("unless", "Đề nghị chọn điều kiện.", "Choose the condition.");
                     return new Gate(

@@ -124,7 +124,9 @@ internal sealed class GradesForm : RuleForm<GradesRule>
             .. rows.Select(
                 (row, at) =>
                 {
-                    var (before, vi, brief) = (now?.Find(ids[at]), row.Word("vi")!, row.Word("short"));
+                    var before = now?.Find(ids[at]);
+                    var vi = row.Word("vi")!;
+                    var brief = row.Word("short");
                     return new Grade(
                         ids[at],
                         vi,

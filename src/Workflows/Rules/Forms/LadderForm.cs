@@ -116,7 +116,8 @@ internal sealed class LadderForm : RuleForm<LadderRule>
 
     private static LadderRung Rung(Typed row, LadderRule? now)
     {
-        var (when, amount) = (row.Word("when"), row.Whole("amount"));
+        var when = row.Word("when");
+        var amount = row.Whole("amount");
         if (when == Month && amount > 31)
             throw row.Wrong("amount", "Ngày trong tháng là từ 1 đến 31.", "A day of the month is 1 to 31.");
         var offset = when switch

@@ -60,7 +60,9 @@ internal sealed class ThresholdForm : RuleForm<ThresholdRule>
 
     protected override ThresholdRule Read(Typed typed, ThresholdRule? now)
     {
-        var (part, whole, strict) = (typed.Whole("part"), typed.Whole("whole"), typed.Word("comparator") == MoreThan);
+        var part = typed.Whole("part");
+        var whole = typed.Whole("whole");
+        var strict = typed.Word("comparator") == MoreThan;
         if (part > whole)
             throw typed.Wrong(
                 "part",

@@ -27,7 +27,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         string reason
     )
     {
-        var (entry, done) = (sent.Entry, sent.Done);
+        var entry = sent.Entry;
+        var done = sent.Done;
         var (data, settled, changedIds) = Read(sent, typed);
         var item = Facts.StateBefore(entry.Number).WorkItems[done.WorkItem];
         var asked = new StepContext(Run, Definition.Step(done.Step), item).Step;
@@ -72,7 +73,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     /// <summary>Checks the corrected form as the step would have, and returns it whole. Refuses a form without a change.</summary>
     internal (JsonElement Data, Settled? Settled, string[] ChangedIds) Read(SentForm sent, JsonElement typed)
     {
-        var (entry, done) = (sent.Entry, sent.Done);
+        var entry = sent.Entry;
+        var done = sent.Done;
         var before = Facts.StateBefore(entry.Number);
         var (wasRead, _, errorsBefore) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, sent.Data);
         var (isRead, settled, errors) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, typed);
@@ -250,7 +252,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     /// <summary>Returns the effects of a finished step on the register, keyed by their JSON.</summary>
     private Dictionary<string, RegisterEffect> EffectsOf(string id)
     {
-        var (step, visit) = (Definition.Step(id), State.Visits[id]);
+        var step = Definition.Step(id);
+        var visit = State.Visits[id];
         var values = Values(step, visit.Data, visit.Outcome);
         return step
             .Effects.Where(effect => effect.On is null || effect.On == visit.Outcome)

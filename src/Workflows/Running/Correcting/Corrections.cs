@@ -196,7 +196,8 @@ internal sealed class Corrections(Run run) : RunPart(run)
     private IssuedPaper? SameCorrection(IssuedPaper paper, CorrectPaper correct)
     {
         var issuedSince = Run.EventsSince(1).OfType<PaperIssued>().Reverse().TakeWhile(issued => issued.Paper != paper);
-        var (wrong, right) = (TrimOrNull(correct.Wrong), TrimOrNull(correct.Right));
+        var wrong = TrimOrNull(correct.Wrong);
+        var right = TrimOrNull(correct.Right);
         return issuedSince
             .Where(issued => issued.Corrects(paper))
             .TakeWhile(issued => issued.Amends!.Wrong != right)

@@ -92,7 +92,8 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         if (deadline.Length is not { } length)
             return deadline;
         var explained = DeadlineArithmetic.Explain(deadline.Start, length, Calendar);
-        var (vi, en) = (explained.Vi, explained.En);
+        var vi = explained.Vi;
+        var en = explained.En;
         if (deadline.ExtendedBy != 0)
             (vi, en) = (
                 $"{vi}; gia hạn thêm {deadline.ExtendedBy} ngày làm việc",

@@ -128,7 +128,8 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         var ownEffects = Run.EventsSince(1).OfType<RegisterChanged>().SelectMany(change => change.Effects);
         if (ownEffects.OfType<OrganisationDissolved>().Any(dissolved => dissolved.Organisation == own))
             return null;
-        var (name, successor) = (State.Subject.Name, Facts.Organisations.NameOf(State.Organisation));
+        var name = State.Subject.Name;
+        var successor = Facts.Organisations.NameOf(State.Organisation);
         return new(
             $"Hồ sơ này là của {name}, nay không còn hoạt động, nên không áp dụng cho {successor} được. Đề nghị thu hồi hồ sơ.",
             $"This case is about {name}, which has ended. It cannot change {successor}. Withdraw the case."
@@ -430,7 +431,8 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     /// </summary>
     private DateOnly DayOfLeaving(PersonId person, DateOnly since)
     {
-        var (earliest, latest) = (Math.Min(since.DayNumber, Today.DayNumber), Today.DayNumber);
+        var earliest = Math.Min(since.DayNumber, Today.DayNumber);
+        var latest = Today.DayNumber;
         while (earliest < latest)
         {
             var middle = (earliest + latest) / 2;

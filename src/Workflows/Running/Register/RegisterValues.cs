@@ -75,7 +75,8 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
     /// <param name="other">the organisation to read; null: the case's own</param>
     internal Value OfOrganisation(string name, DateOnly on, OrganisationId? other = null)
     {
-        var (directory, id) = (Facts.Organisations, other ?? State.Organisation);
+        var directory = Facts.Organisations;
+        var id = other ?? State.Organisation;
         if (directory.Find(id) is not { } organisation)
             return Value.Empty;
         return name switch
@@ -208,7 +209,8 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
     /// <summary>Returns the rows of an earlier case whose sub-cases are not done.</summary>
     private Value Left(CaseState before, Node step, string? column)
     {
-        var (left, missing) = (ImmutableArray.CreateBuilder<Value>(), new List<FactKey>());
+        var left = ImmutableArray.CreateBuilder<Value>();
+        var missing = new List<FactKey>();
         foreach (var (index, opens) in step.Campaign!.Opens.Index())
             if (
                 opens.For is RowsAt { Path: var path }

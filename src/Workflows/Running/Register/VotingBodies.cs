@@ -100,7 +100,8 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
     {
         if (rule != VotingBody.OfCompetence)
             return Rule(rule, on);
-        var (table, seat) = (Run.Competence.On(on), Seat(body, on));
+        var table = Run.Competence.On(on);
+        var seat = Seat(body, on);
         return Rule(
             table.RuleOf(seat.Organisation, seat.Body)
                 ?? (body.CompetentAs == Places.Proposer ? table.ProposerRule : null)

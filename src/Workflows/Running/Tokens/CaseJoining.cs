@@ -116,7 +116,8 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
             is not { } item
         )
             return Accept(Nothing);
-        var (step, data) = (Definition.Step(alike.Step), JsonNode.Parse(alike.Data.GetRawText())!.AsObject());
+        var step = Definition.Step(alike.Step);
+        var data = JsonNode.Parse(alike.Data.GetRawText())!.AsObject();
         // a file belongs to its case
         foreach (var file in step.Fields.Where(field => field.Type == FieldType.File))
             data.Remove(file.Id);

@@ -104,10 +104,8 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         );
         if (Definition.VersionId != State.Migration!.From)
             throw new InvalidOperationException("A case goes back with the definition that it came from.");
-        var (entry, withdrawn) = (
-            State.Migration.Entry,
-            State.Deadlines.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.Due)
-        );
+        var entry = State.Migration.Entry;
+        var withdrawn = State.Deadlines.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.Due);
         Emit(
             new MigrationUndone(
                 State.DefinitionVersion,

@@ -103,7 +103,9 @@ internal sealed partial class Run
     /// <summary>Lets a token arrive at its node. If the rules cannot answer, discards what began there and parks the token.</summary>
     private void ArriveOrPark(Token token, Returned? returned)
     {
-        var (then, count, waiting) = (State, events.Count, arrivals.Count);
+        var then = State;
+        var count = events.Count;
+        var waiting = arrivals.Count;
         try
         {
             Arrive(token, returned);

@@ -117,12 +117,10 @@ internal sealed class Completion(Run run) : RunPart(run)
         string how
     )
     {
-        var (step, outcome, token, seat) = (
-            context.Step,
-            OutcomeOf(context, settled),
-            State.Tokens[item.Token],
-            context.Step.Seat(context)
-        );
+        var step = context.Step;
+        var outcome = OutcomeOf(context, settled);
+        var token = State.Tokens[item.Token];
+        var seat = context.Step.Seat(context);
         var on = Run.EventDateOf(step, data);
         var reason = FormChecks.BreachReason(data, done);
         foreach (

@@ -16,8 +16,10 @@ internal sealed class FormScores(Run run) : RunPart(run)
             var field in step.Fields.Where(field => field.Scores is not null && data.TryGetProperty(field.Id, out _))
         )
         {
-            var (drawn, form) = (field.Scores!, JsonNode.Parse(data.GetRawText())!.AsObject());
-            var (sheet, given) = (Sheet(step, drawn, data), data.GetProperty(field.Id).GetProperty(Scores.Given));
+            var drawn = field.Scores!;
+            var form = JsonNode.Parse(data.GetRawText())!.AsObject();
+            var sheet = Sheet(step, drawn, data);
+            var given = data.GetProperty(field.Id).GetProperty(Scores.Given);
             foreach (var line in sheet.Lines)
                 Check(field, line, given, demands, errors);
             var toStore = SheetToStore(step, drawn, data);
@@ -65,10 +67,8 @@ internal sealed class FormScores(Run run) : RunPart(run)
         {
             if (field.ShownWhen?.Holds(Values(step, data)) == false)
                 continue;
-            var (form, known) = (
-                JsonNode.Parse(data.GetRawText())!.AsObject(),
-                JsonNode.Parse(data.GetRawText())!.AsObject()
-            );
+            var form = JsonNode.Parse(data.GetRawText())!.AsObject();
+            var known = JsonNode.Parse(data.GetRawText())!.AsObject();
             foreach (var found in record.EnumerateObject().Where(found => !form.ContainsKey(found.Name)))
                 known[found.Name] = JsonNode.Parse(found.Value.GetRawText());
             var sheet = SheetToStore(step, field.Scores!, JsonSerializer.SerializeToElement(known));
@@ -78,7 +78,8 @@ internal sealed class FormScores(Run run) : RunPart(run)
             data = JsonSerializer.SerializeToElement(form);
             if (sheet.SumOf(CaseJson.Empty) is not { } sum)
                 continue;
-            var (points, band) = (Print(sum), sheet.Bands.FirstOrDefault(band => sum >= band.From)?.Name ?? new(""));
+            var points = Print(sum);
+            var band = sheet.Bands.FirstOrDefault(band => sum >= band.From)?.Name ?? new("");
             settled = settled with
             {
                 Words = new(
@@ -195,7 +196,8 @@ internal sealed class FormScores(Run run) : RunPart(run)
             var drawn = field.Scores!;
             var given = Read(field, typed);
             var sheet = Sheet(step, drawn, typed);
-            var (sum, values) = (sheet.SumOf(given), Values(step, typed));
+            var sum = sheet.SumOf(given);
+            var values = Values(step, typed);
             var barred = sheet.Barred(null);
             offered[field.Id] = new(
                 drawn.By,

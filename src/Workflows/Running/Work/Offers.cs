@@ -163,7 +163,8 @@ internal sealed class Offers(Run run) : RunPart(run)
     /// <param name="row">whether the form is a row of a long list</param>
     private JsonElement Prefill(StepContext context, SharedMeeting? meeting, bool row = false)
     {
-        var (step, item) = (context.Step, context.Item!);
+        var step = context.Step;
+        var item = context.Item!;
         if (item.Pending is { } pending)
             return JsonElement.Parse(pending.Data);
         var data = JsonNode.Parse(context.Typed.GetRawText())!.AsObject();

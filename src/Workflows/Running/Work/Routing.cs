@@ -15,7 +15,8 @@ internal sealed class Routing(Run run) : RunPart(run)
     {
         if (step.IsUnattended)
             return [];
-        var (acting, before) = (ActingBody(token), HandlerBefore(token));
+        var acting = ActingBody(token);
+        var before = HandlerBefore(token);
         var restricted = step.Class.IsNeedToKnow();
         ImmutableArray<Assignee> found =
         [

@@ -211,7 +211,8 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         }
         if (!errors.IsEmpty)
             return null;
-        var (more, fewer) = (changes.Count(change => change.Added), changes.Count(change => !change.Added));
+        var more = changes.Count(change => change.Added);
+        var fewer = changes.Count(change => !change.Added);
         return Settled.Then(
             Adjusting,
             new($"Phạm vi: thêm {more}, bớt {fewer}.", $"Scope: {more} added, {fewer} removed.")

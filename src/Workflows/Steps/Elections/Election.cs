@@ -290,8 +290,10 @@ internal static class ElectionKind
 
     private static Election Read(Source activity, string id, Text label)
     {
-        var (elects, surplus) = (activity["elects"].Input, activity["surplus"].Input);
-        var (body, role) = (elects["body"].Text, elects["role"].Text);
+        var elects = activity["elects"].Input;
+        var surplus = activity["surplus"].Input;
+        var body = elects["body"].Text;
+        var role = elects["role"].Text;
         if (body is null == role is null)
             elects.Error("Bầu chức danh: chọn một tập thể, hoặc một chức danh.", "Elects: choose a body, or a post.");
         if (!surplus["required"].IsNothing && surplus["max"].IsNothing)

@@ -161,7 +161,8 @@ internal sealed class ElectionDay
     public ImmutableArray<NeededRow> Shares(RuleValue threshold)
     {
         var all = new Attendance([.. Members.Select(member => member.Person)], []);
-        var (most, summoned) = (Base(threshold, all).Size, quorum is null ? 0 : Base(Rule(quorum), all).Size);
+        var most = Base(threshold, all).Size;
+        var summoned = quorum is null ? 0 : Base(Rule(quorum), all).Size;
         return NeededRow.Of(
             threshold.Threshold.Threshold,
             summoned == 0 ? 1 : Rule(quorum!).Threshold.Threshold.VotesNeeded(summoned),
@@ -188,10 +189,8 @@ internal sealed class ElectionDay
                 "Không có ai được tính để bầu vào ngày này. Đề nghị kiểm tra lại danh sách điểm danh.",
                 "Nobody may vote on this day. Check the roll of the meeting."
             );
-        var (present, needed) = (
-            Present(summoned),
-            quorum is null ? 1 : rule.Threshold.Threshold.VotesNeeded(summoned.Size)
-        );
+        var present = Present(summoned);
+        var needed = quorum is null ? 1 : rule.Threshold.Threshold.VotesNeeded(summoned.Size);
         return present >= needed
             ? null
             : new(

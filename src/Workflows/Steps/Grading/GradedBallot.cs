@@ -216,7 +216,8 @@ internal sealed class GradedBallot
 
         foreach (var problem in problems)
             errors.Add(problem.Path, new(problem.Vi, problem.En));
-        var (votes, valid) = (GradedFields.VotesIn(context.Typed), Typed(VoteSheetFields.Valid));
+        var votes = GradedFields.VotesIn(context.Typed);
+        var valid = Typed(VoteSheetFields.Valid);
         foreach (var vote in votes.Where(vote => vote.Count > 0))
             if (NotOpen(vote.Grade) is { } why)
                 errors.Add($"{GradedFields.Votes}[{vote.Row}].{GradedFields.Count}", why);
@@ -245,11 +246,9 @@ internal sealed class GradedBallot
     {
         if (NotOpen(listed) is { } why)
             return Refuse(errors, GradedFields.Listed, why);
-        var (votes, against, on) = (
-            Typed(GradedFields.ListFor),
-            Typed(GradedFields.ListAgainst),
-            Open.First(grade => grade.Grade.Id == listed)
-        );
+        var votes = Typed(GradedFields.ListFor);
+        var against = Typed(GradedFields.ListAgainst);
+        var on = Open.First(grade => grade.Grade.Id == listed);
         if ((long)votes + against > Present)
             return Refuse(
                 errors,

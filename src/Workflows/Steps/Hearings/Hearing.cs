@@ -136,7 +136,8 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
 
     private JsonObject Invite(StepContext context, DateOnly day)
     {
-        var (sent, invitedFor) = (Iso(context.Before(day, Notice).AddDays(-7)), Iso(day));
+        var sent = Iso(context.Before(day, Notice).AddDays(-7));
+        var invitedFor = Iso(day);
         return new()
         {
             [HearingFields.SentOn] = sent,
@@ -238,11 +239,9 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                     $"Who hears must be a member of {body.Name.En}."
                 )
             );
-        var (invited, missed, needed) = (
-            Invited(context, data),
-            MissedOf(context, data),
-            context.Rule(Invitations).Count
-        );
+        var invited = Invited(context, data);
+        var missed = MissedOf(context, data);
+        var needed = context.Rule(Invitations).Count;
         var isTooFew = outcome == Absent && missed < needed;
         if (isTooFew)
             errors.Add(

@@ -252,7 +252,8 @@ internal static class MeetingForm
     public static MeetingRoll Roll(Meeting meeting, StepContext context, JsonElement data, Errors errors)
     {
         var members = Members(meeting, context).ToDictionary(member => member.Person.ToString());
-        var (states, wrong) = (new Dictionary<string, string>(), false);
+        var states = new Dictionary<string, string>();
+        var wrong = false;
         foreach (var (key, row, number) in Rows(data, MeetingFields.Roll, MeetingFields.Member))
         {
             var path = $"{MeetingFields.Roll}[{number}]";
@@ -434,7 +435,8 @@ internal static class MeetingForm
     private static Text Missing(string[] names)
     {
         const int Few = 4;
-        var (some, more) = (string.Join(", ", names.Take(Few)), names.Length - Few);
+        var some = string.Join(", ", names.Take(Few));
+        var more = names.Length - Few;
         return new(
             $"Chưa điểm danh: {some}{(more > 0 ? $" và {more} đồng chí khác" : "")}.",
             $"Not on the roll yet: {some}{(more > 0 ? $" and {more} more" : "")}."

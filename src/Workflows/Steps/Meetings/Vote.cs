@@ -159,7 +159,9 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
     private OfferedVote Measure(StepContext context)
     {
         var (organisation, body) = context.Seat(Body);
-        var (@base, threshold, quorum) = (context.Base(Body), context.Threshold(Threshold, Body), context.Rule(Quorum));
+        var @base = context.Base(Body);
+        var threshold = context.Threshold(Threshold, Body);
+        var quorum = context.Rule(Quorum);
         var size = Math.Max(1, @base.Size);
         return new(
             organisation,
@@ -176,7 +178,8 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)
     {
-        var (threshold, quorum) = (context.Threshold(Threshold, Body), context.Rule(Quorum));
+        var threshold = context.Threshold(Threshold, Body);
+        var quorum = context.Rule(Quorum);
         var @base = context.Base(Body).Without(VoteSheetFields.ExcludedIn(data));
         var minimum = Minimum is { } rule ? context.Rule(rule).Count : 0;
         if (@base.Size == 0)

@@ -109,7 +109,8 @@ public sealed record CandidateList(
             return Says(who, word => $"{word} không nhận đề cử.", word => $"{word} does not accept the nomination.");
         if (rules.Support is not { } support || electorate.Present == 0)
             return null;
-        var (supporters, needed) = (name.Supporters ?? 0, support.VotesNeeded(electorate.Present));
+        var supporters = name.Supporters ?? 0;
+        var needed = support.VotesNeeded(electorate.Present);
         return supporters >= needed
             ? null
             : Says(
@@ -178,7 +179,8 @@ public sealed record CandidateList(
     {
         if (electorate.Base == 0)
             yield break;
-        var (sum, needed) = ((long)sheet.For + sheet.Against, rules.Motion.VotesNeeded(electorate.Base));
+        var sum = (long)sheet.For + sheet.Against;
+        var needed = rules.Motion.VotesNeeded(electorate.Base);
         if (sum > electorate.Present)
             yield return Say(
                 "listFor",

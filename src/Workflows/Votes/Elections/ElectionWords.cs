@@ -14,7 +14,8 @@ public static class ElectionWords
             ", ",
             elected.Select(member => string.Create(CultureInfo.InvariantCulture, $"{member.Name} {member.Votes}"))
         );
-        var (needed, next) = (Needed(election, threshold), Ahead(election));
+        var needed = Needed(election, threshold);
+        var next = Ahead(election);
         return new(
             $"Trúng cử {head}{(names.Length > 0 ? $": {names}" : "")} ({needed.Vi}){(next is null ? "" : $". {next.Vi}")}",
             $"Elected {head}{(names.Length > 0 ? $": {names}" : "")} ({needed.En}){(next is null ? "" : $". {next.En}")}"

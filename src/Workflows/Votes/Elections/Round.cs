@@ -77,7 +77,8 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
             if (Wrong(count.Names[i], count.Valid, $"counts[{i}]") is { } problem)
                 problems.Add(problem);
 
-        var (sum, most) = (count.Names.Sum(name => (long)name.For), (long)count.Valid * Seats);
+        var sum = count.Names.Sum(name => (long)name.For);
+        var most = (long)count.Valid * Seats;
         if (problems.Count == 0 && HasSurplus && (sum < count.Valid || sum > most))
             problems.Add(
                 Say(

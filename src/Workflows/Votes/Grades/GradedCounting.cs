@@ -41,7 +41,8 @@ public static class GradedCounting
         if (ballot.FirstOrDefault(on => Own(on) >= on.Needed) is { } alone)
             return new(alone, Majority, Own(alone), []);
 
-        var (sum, running) = (0, ImmutableArray.CreateBuilder<RunningSum>());
+        var sum = 0;
+        var running = ImmutableArray.CreateBuilder<RunningSum>();
         foreach (var on in ballot)
         {
             sum += Own(on);

@@ -7,18 +7,17 @@ public static class GradedWords
     /// <param name="one">the word for one grade: "hình thức"; null: "mức"</param>
     public static Text Of(GradedResult result, int needed, int @base, Text? called, Text? one = null)
     {
-        var (each, added) = (
-            one ?? new("mức", "grade"),
-            one is null
-                ? new Text("Cộng dồn", "Added up")
-                : new($"Cộng dồn từ {one.Vi} cao nhất", $"Added up from the heaviest {one.En}")
-        );
+        var each = one ?? new("mức", "grade");
+        var added = one is null
+            ? new Text("Cộng dồn", "Added up")
+            : new($"Cộng dồn từ {one.Vi} cao nhất", $"Added up from the heaviest {one.En}");
         if (result.Result is not { } found)
             return new(
                 $"Không {each.Vi} nào đủ {needed}/{@base} phiếu. {added.Vi}: {Sums(result).Vi}: không {each.Vi} nào đạt",
                 $"No {each.En} has {needed} of {@base} votes. {added.En}: {Sums(result).En}: no {each.En} is reached"
             );
-        var (name, small) = (found.Grade.Name, found.Grade.Short);
+        var name = found.Grade.Name;
+        var small = found.Grade.Short;
         var end = called is null ? name : new Text($"{called.Vi} {name.Vi}", $"{called.En} {name.En}");
         if (result.How == GradedCounting.Majority)
             return new(

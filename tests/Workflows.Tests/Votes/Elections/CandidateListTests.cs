@@ -212,7 +212,8 @@ public sealed class CandidateListTests
     [Fact]
     public void A_ballot_names_people_as_Vietnamese_lists_do()
     {
-        var (an, binh) = (Official(21) with { Name = "Rơ Châm Bình" }, Official(22) with { Name = "Nguyễn Văn An" });
+        var an = Official(21) with { Name = "Rơ Châm Bình" };
+        var binh = Official(22) with { Name = "Nguyễn Văn An" };
         new ACongress { Officials = 19, Others = [an, binh] }
             .List(3, [21, 22, 1, 2])
             .Names.Select(name => name.Name)

@@ -45,7 +45,8 @@ public sealed class ElectionModelTests
     private static RoundCount Cast(Round round, int @base, Random chance)
     {
         var ballots = chance.Next(1, @base + 1);
-        var (votesFor, against) = (new int[round.Names.Length], new int[round.Names.Length]);
+        var votesFor = new int[round.Names.Length];
+        var against = new int[round.Names.Length];
         for (var ballot = 0; ballot < ballots; ballot++)
             if (round.HasSurplus)
                 foreach (

@@ -97,7 +97,8 @@ internal sealed class ContentViews(
     /// <summary>Returns what was filled in earlier, for a step that is not a decision. Null if nothing was filled in.</summary>
     public EarlierView? Earlier(string step)
     {
-        var (subject, keySteps) = (Person(brief: true), KeyStepViews(step));
+        var subject = Person(brief: true);
+        var keySteps = KeyStepViews(step);
         // whoever fills in the opening form again already sees its values in the form
         if (subject.Opening?.Step.Id == step)
             subject = subject with { Opening = null };
@@ -200,7 +201,8 @@ internal sealed class ContentViews(
 
     private ContentFieldView? Describe(Field field, RecordedStep step)
     {
-        var (last, earlier) = (step.Last, step.Rounds.Reverse().Skip(1));
+        var last = step.Last;
+        var earlier = step.Rounds.Reverse().Skip(1);
         var type = FieldKind.IdOf(field.Type);
         var label = context.Say(context.Worded(field, @case, last.Drawn).Label);
         if (field.Type != FieldType.Repeat)

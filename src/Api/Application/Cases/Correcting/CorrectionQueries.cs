@@ -201,7 +201,8 @@ public sealed class CorrectionQueries(
             Members = await members.NamesAsync(FormChanges.Strangers(correction, found.Drawing, context)),
         };
         var follows = new List<string>();
-        var (was, now) = (ResultOf(visit?.Vote, visit?.Words), ResultOf(correction.Vote, correction.Words));
+        var was = ResultOf(visit?.Vote, visit?.Words);
+        var now = ResultOf(correction.Vote, correction.Words);
         if (now is not null)
             follows.Add(now == was ? context.Say($"Không đổi: {now.Vi}", $"Unchanged: {now.En}") : context.Say(now));
         follows.AddRange(proposal.Effects.Select(effect => context.Say(RegisterSentences.Of(effect, context))));

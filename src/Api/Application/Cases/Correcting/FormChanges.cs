@@ -73,7 +73,8 @@ internal static class FormChanges
             return OfMembers(field, RowsByMember(field, who, before), RowsByMember(field, who, after), context);
 
         var label = context.Say(field.Label);
-        var (was, now) = (RowsOf(field, before), RowsOf(field, after));
+        var was = RowsOf(field, before);
+        var now = RowsOf(field, after);
         if (field.Type != FieldType.Repeat || was.Length != now.Length)
             return [new(label, Words([field], before, context), Words([field], after, context))];
         return from index in Enumerable.Range(0, was.Length)
@@ -158,7 +159,8 @@ internal static class FormChanges
         if (field.Fields is not [{ Type: FieldType.Member } who, ..])
             return [new(label, Words([field], before, context), Words([field], after, context))];
 
-        var (was, now) = (RowsByMember(field, who, before), RowsByMember(field, who, after));
+        var was = RowsByMember(field, who, before);
+        var now = RowsByMember(field, who, after);
         var members = was.Concat(now).Select(rows => rows.Key).Distinct();
         return members.Select(member => new FormChange(
             $"{label}: {context.NameOf(member)}",

@@ -26,7 +26,8 @@ public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDa
         // The forms are submitted unchanged, so they are in Vietnamese whatever the viewer's language.
         if (await forms.OfAsync(viewer, unit, period, Language.Vietnamese, cancel) is not { } found)
             return (null, Refusals.NotFound);
-        var (tree, now) = (referenceData.Current.Directory, clock.Now);
+        var tree = referenceData.Current.Directory;
+        var now = clock.Now;
         FormWorkbook.Write(to, found, HeadingOf(unit, tree, now));
         await database.RunAsync(
             async session =>

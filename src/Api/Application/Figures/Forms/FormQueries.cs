@@ -49,11 +49,10 @@ public sealed class FormQueries(
             || !ReportingUnits.Reports(unit, tree, period.Last)
         )
             return null;
-        var (now, before) = (
-            await reports.ShownBookAsync(period, cancel),
-            await reports.ShownBookAsync(period.YearBefore, cancel)
-        );
-        var (locked, below) = (await locks.OfAsync(unit, period, cancel), await locks.AllAsync(period, cancel));
+        var now = await reports.ShownBookAsync(period, cancel);
+        var before = await reports.ShownBookAsync(period.YearBefore, cancel);
+        var locked = await locks.OfAsync(unit, period, cancel);
+        var below = await locks.AllAsync(period, cancel);
         var mayKeep = ReportingUnits.MayKeep(unit, viewer.Person, tree, context.Today);
         var balance = MovementBalance.Of(now.Of(unit));
         return new(
@@ -91,7 +90,8 @@ public sealed class FormQueries(
         bool mayKeep
     )
     {
-        var (figures, then) = (now.Of(unit), before.Of(unit));
+        var figures = now.Of(unit);
+        var then = before.Of(unit);
         var look = new FormLook(
             FormBands.On(context.Rules, period.Last, referenceData.Current.Province),
             FormReports.Grades(referenceData.Current, period),
@@ -112,7 +112,8 @@ public sealed class FormQueries(
 
         FormLineView Line(FormRow row)
         {
-            var (number, other) = (row.In(figures), row.In(then));
+            var number = row.In(figures);
+            var other = row.In(then);
             // For a viewer who may not know of expulsions, a small number gets the same neutral name as in the list of members.
             var name =
                 row.Figure == MovementForm.Expelled

@@ -29,7 +29,8 @@ public sealed class FormReports(
 
     private async Task<PeriodBook> CountAsync(FigurePeriod period, CancellationToken cancel)
     {
-        var (book, current) = (await members.CurrentAsync(cancel), referenceData.Current);
+        var book = await members.CurrentAsync(cancel);
+        var current = referenceData.Current;
         var on = period.Until(clock.Today).Last;
         var facts = new PeriodFacts(
             period,

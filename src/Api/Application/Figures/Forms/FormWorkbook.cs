@@ -120,7 +120,8 @@ internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int last)
     /// <summary>The share is cut off and never rounded, like every share that is printed.</summary>
     private void WriteShare(FormLineView line, CellStyle style)
     {
-        var (now, before) = (sheet.Address(Now), sheet.Address(Before));
+        var now = sheet.Address(Now);
+        var before = sheet.Address(Before);
         var formula =
             $"IF(AND(ISNUMBER({now}),ISNUMBER({before})),IF({before}=0,\"–\",TRUNC({now}*10000/{before})/100),\"\")";
         SheetValue result = (line.Now, line.Before) switch

@@ -28,7 +28,8 @@ public sealed class HalfYearPapers(
         CancellationToken cancel = default
     )
     {
-        var (current, now) = (referenceData.Current, clock.Now);
+        var current = referenceData.Current;
+        var now = clock.Now;
         var tree = current.Directory;
         if (tree.Find(unit) is null || !viewer.Sees(tree.PathAt(unit, now.Day)))
             return null;
@@ -77,10 +78,8 @@ public sealed class HalfYearPapers(
 
     private static Dictionary<string, object?> OfPaper(OrganisationId unit, OrganisationDirectory tree, Instant now)
     {
-        var (heading, cell) = (
-            FormFiles.HeadingOf(unit, tree, now),
-            OrganisationTypes.IsCell(tree.TypeAt(unit, now.Day))
-        );
+        var heading = FormFiles.HeadingOf(unit, tree, now);
+        var cell = OrganisationTypes.IsCell(tree.TypeAt(unit, now.Day));
         var signs = tree.Holders(cell ? Roles.CellSecretary : Roles.CommitteeSecretary, unit, now.Day)
             .FirstOrDefault(holder => holder.How != Holder.OnBehalf && holder.Organisation == unit);
         var words = new Dictionary<string, object?>

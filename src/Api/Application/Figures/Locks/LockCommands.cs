@@ -81,12 +81,11 @@ public sealed class LockCommands(
         return await database.RunAsync(
             async session =>
             {
-                var (number, now, tree) = (
-                    await AuditLog.NextAsync(session),
-                    clock.Now,
-                    referenceData.Current.Directory
-                );
-                var (locked, answered) = (await FigureLockStore.WhoAsync(period, session.ReadAsync), false);
+                var number = await AuditLog.NextAsync(session);
+                var now = clock.Now;
+                var tree = referenceData.Current.Directory;
+                var locked = await FigureLockStore.WhoAsync(period, session.ReadAsync);
+                var answered = false;
                 if (idempotency is not null)
                     await session.ReadAsync(AuditLog.Answered(idempotency, (_, _, _) => answered = true));
                 if (answered)
@@ -125,14 +124,17 @@ public sealed class LockCommands(
         database.RunAsync<int?>(
             async session =>
             {
-                var (number, now, answered) = (await AuditLog.NextAsync(session), clock.Now, false);
+                var number = await AuditLog.NextAsync(session);
+                var now = clock.Now;
+                var answered = false;
                 if (idempotency is not null)
                     await session.ReadAsync(AuditLog.Answered(idempotency, (_, _, _) => answered = true));
                 if (answered)
                     return 0;
                 if (!(await FigureLockStore.WhoAsync(period, session.ReadAsync)).SetEquals(book.Locked))
                     return null;
-                var (tree, others) = (book.Register.Tree, decision.Units.Length - 1);
+                var tree = book.Register.Tree;
+                var others = decision.Units.Length - 1;
                 var named = decision.Units.Take(others).Take(10).Select(entry => tree.NameOf(entry.Unit)).ToArray();
                 var detail =
                     others == 0

@@ -63,14 +63,12 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
             if (counted.Sum() + struckOff.GetValueOrDefault(half) == 0)
                 continue;
             // Each half-year is masked separately, so that its published figures do not change when the next one is added.
-            var (figures, others) = (
-                SmallGroups.Tell([.. counted.Select(count => (int[])[count])], least),
-                SmallGroups.Tell(
-                    [
-                        [struckOff.GetValueOrDefault(half)],
-                    ],
-                    least
-                )
+            var figures = SmallGroups.Tell([.. counted.Select(count => (int[])[count])], least);
+            var others = SmallGroups.Tell(
+                [
+                    [struckOff.GetValueOrDefault(half)],
+                ],
+                least
             );
             var first = end.AddMonths(-6 * half);
             halfYears.Add(

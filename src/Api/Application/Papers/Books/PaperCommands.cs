@@ -147,7 +147,8 @@ public sealed partial class PaperCommands(
                 return ReasonMissing;
             if (book.Ledger.Shut is { } shut)
                 return shut;
-            var (now, number) = (referenceData.Current, new BookNumber(book.Ledger.Next));
+            var now = referenceData.Current;
+            var number = new BookNumber(book.Ledger.Next);
             var until = DeadlineArithmetic.Due(
                 book.Today,
                 ((DurationRule)now.Rules.At(HoldRule, book.Today, now.Province).Content).Duration,
@@ -311,10 +312,8 @@ public sealed partial class PaperCommands(
                         "Give the whole number of the paper that revokes it, as the register has it, e.g. 31-QĐ/ĐU."
                     )
                 );
-            var (revoked, another) = (
-                PaperNumbers.InFull(row.Number, row.Series),
-                PaperNumbers.InFull(other.Number, other.Series)
-            );
+            var revoked = PaperNumbers.InFull(row.Number, row.Series);
+            var another = PaperNumbers.InFull(other.Number, other.Series);
             book.Add([
                 PaperLedgerStore.Changing(row with { RevokedBy = another, Entry = book.Entry }),
                 PaperLedgerStore.Changing(other with { Revokes = revoked, Entry = book.Entry }),

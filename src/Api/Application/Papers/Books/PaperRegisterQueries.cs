@@ -303,7 +303,8 @@ public sealed class PaperRegisterQueries(
 
     private static PaperLineView View(BookLine line, PaperLedger ledger, DateOnly today, Language language)
     {
-        var (row, written) = (line.Row, PaperNumbers.InFull(line.Row.Number, line.Row.Series));
+        var row = line.Row;
+        var written = PaperNumbers.InFull(line.Row.Number, line.Row.Series);
         if (line.IsRestricted)
             return new(
                 row.Number,

@@ -31,7 +31,8 @@ internal sealed partial class SignedHead
     {
         get
         {
-            var (ours, theirs) = (NumberLine().Match(draft), NumberLine().Match(signed));
+            var ours = NumberLine().Match(draft);
+            var theirs = NumberLine().Match(signed);
             var isOurSeries = ours.Success && ours.Groups["kind"].Value == theirs.Groups["kind"].Value;
             return isOurSeries && theirs.Groups["number"] is { Success: true } number ? number.Value : null;
         }
@@ -42,7 +43,8 @@ internal sealed partial class SignedHead
     {
         get
         {
-            var (ours, theirs) = (DateLine().Match(draft), DateLine().Match(signed));
+            var ours = DateLine().Match(draft);
+            var theirs = DateLine().Match(signed);
             var isOurPlace = ours.Success && ours.Groups["place"].Value == theirs.Groups["place"].Value;
             var written = $"{theirs.Groups["day"]}/{theirs.Groups["month"]}/{theirs.Groups["year"]}";
             var isDate = DateOnly.TryParseExact(

@@ -130,7 +130,8 @@ internal static class SimulatorEndpoints
         IReadOnlyList<string> before = [];
         for (var step = 0; step < Math.Max(left.Count, right.Count); step++)
         {
-            var (moment, other) = (left.ElementAtOrDefault(step), right.ElementAtOrDefault(step));
+            var moment = left.ElementAtOrDefault(step);
+            var other = right.ElementAtOrDefault(step);
             IReadOnlyList<string> what = moment is null || other is null ? ["stopped"] : moment.DiffersFrom(other);
             if (what.Count > 0 && !what.SequenceEqual(before))
                 yield return new PartingView(step, what, View(moment), View(other));

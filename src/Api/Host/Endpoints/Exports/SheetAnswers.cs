@@ -24,7 +24,8 @@ internal static class SheetAnswers
             65_536,
             FileOptions.DeleteOnClose
         );
-        var (name, refusal) = ((string?)null, (Refusal?)null);
+        var name = (string?)null;
+        var refusal = (Refusal?)null;
         try
         {
             (name, refusal) = await write(file);

@@ -222,7 +222,8 @@ internal static class PaperRegisterEndpoints
         var query = new PaperQuery(organisation, series, book);
         if (await reads.PageAsync(asking.Viewer, query, null, 1, Language.Vietnamese, asking.Aborted) is not { } found)
             return TypedResults.NotFound();
-        var (first, last) = (PostedForm.ParseDate(from), PostedForm.ParseDate(to));
+        var first = PostedForm.ParseDate(from);
+        var last = PostedForm.ParseDate(to);
         var lines = await reads
             .AllAsync(
                 asking.Viewer,

@@ -20,7 +20,8 @@ internal sealed class Uploads(FileCommands files)
         Language language
     )
     {
-        var (ids, wrong) = (new List<string>(), FormErrors.None);
+        var ids = new List<string>();
+        var wrong = FormErrors.None;
         foreach (var file in chosen.Where(file => file.Length > 0))
         {
             var (stored, refusal) = await SaveAsync(file, viewer);

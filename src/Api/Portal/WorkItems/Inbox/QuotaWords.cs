@@ -7,8 +7,10 @@ internal static class QuotaWords
 {
     public static string Of(SheetQuota quota, Language language)
     {
-        var (drawn, english) = (quota.Drawn, language == Language.English);
-        var (best, lower) = (Small(quota.Grade.Label), quota.Lower.Label);
+        var drawn = quota.Drawn;
+        var english = language == Language.English;
+        var best = Small(quota.Grade.Label);
+        var lower = quota.Lower.Label;
         return JsonSerializer.Serialize(
             new
             {
