@@ -1,6 +1,6 @@
 import { Suspense, lazy } from 'react';
 import { Loading } from './editor/states';
-import { t } from './words/say';
+import { t } from './words/locale';
 
 /** The page that an address opens: /designer, /designer/{id}, /designer/{id}/{simulator|versions|publish}. Pages use plain links. */
 type Address =
@@ -45,13 +45,13 @@ function Page() {
     case 'publish':
       return <PublishPage id={address.id} />;
     case 'unknown':
-      return <Missing />;
+      return <NotFound />;
     default:
       return address satisfies never;
   }
 }
 
-const Missing = () => (
+const NotFound = () => (
   <div className="state failed">
     <h1>{t('Không có trang này', 'There is no such page')}</h1>
     <p>

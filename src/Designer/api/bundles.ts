@@ -3,7 +3,7 @@ import type { Workflow } from '../model/workflow';
 import { ApiFailure, post } from './http';
 import type { Refined, Schema } from './schemas';
 
-/** A bundle holds the templates, rule values and scenarios that travel with a drawing. Only the server reads it. */
+/** A bundle holds the templates, rule values and scenarios that travel with a workflow. Only the server reads it. */
 const root = '/api/designer/bundles';
 
 export type BundleItem = Schema<'BundleItemView'>;
@@ -11,11 +11,11 @@ export type BundleItem = Schema<'BundleItemView'>;
 export interface Bundled {
   readonly bundle: Json;
   readonly items: readonly BundleItem[];
-  /** Why none of the bundle can be imported. The drawing still can. */
+  /** Why none of the bundle can be imported. The workflow still can. */
   readonly fault?: string;
 }
 
-/** The import of a drawing without a bundle does not say `awaitsApproval`. */
+/** The import of a workflow without a bundle does not say `awaitsApproval`. */
 export type Imported = Omit<Refined<'BundleImported', { awaitsApproval?: boolean }>, 'revision'>;
 
 export const bundleOf = (definition: Workflow): Promise<Json> => post(`${root}/export`, { definition });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { drawing } from './definitions';
+import { toWorkflow } from './definitions';
 
-test('what the host adds for itself or for Elsa Studio is no part of the drawing', () => {
+test('strips the properties that the host adds for itself and for Elsa Studio', () => {
   const step = { id: 'check', type: 'Procedures.Task', outcomes: [{ id: 'ok', vi: 'Đạt' }], theirs: [1] };
   const answered = {
     id: 'v1',
@@ -16,7 +16,7 @@ test('what the host adds for itself or for Elsa Studio is no part of the drawing
       connections: [],
     },
   };
-  expect(drawing(answered)).toEqual({
+  expect(toWorkflow(answered)).toEqual({
     id: 'v1',
     definitionId: 'leave',
     name: 'Nghỉ',

@@ -5,7 +5,7 @@ import { kindsOf } from '../model/kinds';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf } from '../model/workflow';
 import { call, get, post, remove } from './http';
-import type { Surroundings } from './vocabulary';
+import type { Catalogue } from './vocabulary';
 import { vocabulary } from './vocabulary';
 
 /** Elsa's design-time API. A draft is guarded by its revision (ETag, If-Match). */
@@ -28,15 +28,15 @@ export interface Summary {
   readonly savedAt?: string;
   readonly savedBy?: string;
   readonly topic: string;
-  /** Empty where the drawing has no English words. */ readonly nameEn: string;
+  /** Empty where the workflow has no English words. */ readonly nameEn: string;
   readonly descriptionEn: string;
 }
 
-/** The host adds these properties to Elsa's answer. They are not part of the drawing. */
-const ofTheHost = new Set(['links', 'revision', 'state', 'savedAt', 'savedBy', 'validationErrors', 'importNotes']);
-export function drawing(definition: JsonObject): Workflow {
+/** The host adds these properties to Elsa's answer. They are not part of the workflow. */
+const hostProperties = new Set(['links', 'revision', 'state', 'savedAt', 'savedBy', 'validationErrors', 'importNotes']);
+export function toWorkflow(definition: JsonObject): Workflow {
   const workflow = Object.fromEntries(
-    Object.entries(definition).filter(([name]) => !ofTheHost.has(name)),
+    Object.entries(definition).filter(([name]) => !hostProperties.has(name)),
   ) as unknown as Workflow;
   // the host lists the ports of each step for Elsa Studio; this designer derives them from the outcomes
   return {
@@ -49,7 +49,7 @@ export async function openDraft(definitionId: string, versionOptions = 'Latest')
   const { body, tag } = await call<JsonObject>(
     `${root}/by-definition-id/${encodeURIComponent(definitionId)}?versionOptions=${versionOptions}`,
   );
-  return { workflow: drawing(body), revision: tag };
+  return { workflow: toWorkflow(body), revision: tag };
 }
 
 /** Saves the draft; the answer's revision guards the next save. */
@@ -60,7 +60,7 @@ export async function saveDraft({ workflow, revision }: Draft, keepalive = false
     match: revision,
     keepalive,
   });
-  return { workflow: drawing(objectOf(body['workflowDefinition'] ?? body)), revision: tag };
+  return { workflow: toWorkflow(objectOf(body['workflowDefinition'] ?? body)), revision: tag };
 }
 
 export async function listDefinitions(): Promise<readonly Summary[]> {
@@ -83,26 +83,26 @@ export async function createDefinition(workflow: Workflow): Promise<Draft> {
     method: 'POST',
     body: { model: { ...model, id: null }, publish: false },
   });
-  return { workflow: drawing(objectOf(body['workflowDefinition'] ?? body)), revision: tag };
+  return { workflow: toWorkflow(objectOf(body['workflowDefinition'] ?? body)), revision: tag };
 }
 
 /** An import overwrites the draft of the procedure that the file names. Ask the user first. */
 export const importDefinition = async (workflow: Workflow, overwrite: boolean): Promise<Workflow> =>
-  drawing(await post<JsonObject>(`${root}/import?overwrite=${overwrite}`, workflow));
+  toWorkflow(await post<JsonObject>(`${root}/import?overwrite=${overwrite}`, workflow));
 export const deleteDefinition = (definitionId: string): Promise<void> =>
   remove(`${root}/${encodeURIComponent(definitionId)}`);
 export const exportAddress = (definitionId: string, version: number | 'Latest'): string =>
   `${root}/${encodeURIComponent(definitionId)}/export?versionOptions=${version}`;
 
 export const openVersion = async (versionId: string): Promise<Workflow> =>
-  drawing(await get<JsonObject>(`${root}/by-id/${encodeURIComponent(versionId)}`));
+  toWorkflow(await get<JsonObject>(`${root}/by-id/${encodeURIComponent(versionId)}`));
 
 export async function stepKinds(): Promise<Kinds> {
   const { items } = await get<{ readonly items: readonly JsonObject[] }>('/elsa/api/descriptors/activities');
-  return kindsOf(items.filter((each) => stringOf(each['typeName']) !== 'Elsa.Flowchart'));
+  return kindsOf(items.filter((descriptor) => stringOf(descriptor['typeName']) !== 'Elsa.Flowchart'));
 }
 
-export async function loadSurroundings(): Promise<Surroundings> {
+export async function loadCatalogue(): Promise<Catalogue> {
   const [kinds, known] = await Promise.all([stepKinds(), vocabulary()]);
   return { kinds, vocabulary: known };
 }

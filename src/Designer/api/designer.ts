@@ -8,37 +8,38 @@ export type Problem = Refined<'CheckView', { severity: 'error' | 'warning'; path
 export type Post = Schema<'PostsView'>;
 export type Unit = Schema<'UnitView'>;
 /** `due` is null while a value is missing. `asks` lists the paths of the case that the deadline depends on. */
-export type Reckoned = Schema<'DeadlinePreview'>;
+export type DeadlinePreview = Schema<'DeadlinePreview'>;
 export type PaperField = Schema<'DraftPaperField'>;
 export type Version = Refined<'VersionView', { state: 'draft' | 'published' | 'retired' | 'undone' }>;
 type Pattern = Refined<'PatternView', { definition: Workflow }>;
 
-const of = (values: Readonly<Record<string, string | number | undefined>>): string =>
+const queryString = (values: Readonly<Record<string, string | number | undefined>>): string =>
   new URLSearchParams(
     Object.entries(values).flatMap(([name, value]) =>
       value === undefined || value === '' ? [] : [[name, `${value}`]],
     ),
   ).toString();
 
-/** Who holds a post today in one unit, and in how many units nobody does. The matter decides which level is competent. */
-export const postHolders = (
+/** Who is assigned to a post today in one unit, and in how many units it is vacant. The matter decides which level is competent. */
+export const postAssignees = (
   role: string,
   place: string,
   matter: string,
   unit?: number,
   signal?: AbortSignal,
-): Promise<Post> => get(`/api/designer/posts?${of({ role, of: place, matter, unit })}`, signal);
+): Promise<Post> => get(`/api/designer/posts?${queryString({ role, of: place, matter, unit })}`, signal);
 export const findUnits = (q: string, signal?: AbortSignal): Promise<Schema<'PageOfUnitView'>> =>
-  get(`/api/designer/units?${of({ q })}`, signal);
-/** Computes a deadline and its reminders with the working calendar. `asked` is the request as JSON text. */
-export const reckonDeadline = (asked: string): Promise<Reckoned> => post('/api/designer/deadline', JSON.parse(asked));
+  get(`/api/designer/units?${queryString({ q })}`, signal);
+/** Computes a deadline and its reminders with the working calendar. `request` is JSON text. */
+export const previewDeadline = (request: string): Promise<DeadlinePreview> =>
+  post('/api/designer/deadline', JSON.parse(request));
 
 /** The values of a case that a paper may print. */
 export const paperFields = (definition: Workflow, step: string): Promise<readonly PaperField[]> =>
   post('/api/designer/paper-fields', { definition, step });
 
 export type PaperPreview = Schema<'DraftPaperView'>;
-/** A paper is issued by a step, or stands at a place in the procedure's list of printed papers. */
+/** Identifies a paper by the step that issues it, or by its index in the procedure's list of printed papers. */
 export type PaperPlace = { readonly step: string } | { readonly index: number };
 export const previewPaper = (definition: Workflow, place: PaperPlace): Promise<PaperPreview> =>
   post('/api/designer/paper-preview', { definition, ...place });
@@ -52,7 +53,7 @@ export const previewReminder = (
 
 export type StepTotal = Schema<'StepTotalView'>;
 export const stepTotals = (procedure: string): Promise<readonly StepTotal[]> =>
-  get(`/api/statistics/step-totals?${of({ procedure })}`);
+  get(`/api/statistics/step-totals?${queryString({ procedure })}`);
 
 export const serverChecks = async (definition: Workflow): Promise<readonly Problem[]> =>
   (await post<{ problems: readonly Problem[] }>('/api/designer/checks', { definition })).problems;
@@ -67,14 +68,14 @@ export const releaseLock = async (id: string): Promise<void> => {
 /** The procedures that need an order before use. A procedure without an order number is switched off. */
 export const switches = (): Promise<readonly Schema<'SwitchView'>[]> => get('/api/begin/switches');
 
-/** Drawings from which a new procedure may begin. */
+/** Workflows from which a new procedure may begin. */
 export const patterns = async (): Promise<readonly Pattern[]> =>
   (await get<{ items: readonly Pattern[] }>('/api/designer/patterns')).items;
 
 /** Nobody can open a new case of the procedure any more. Running cases go on. */
-export const stopUsing = (id: string, reason: string): Promise<void> =>
+export const retireProcedure = (id: string, reason: string): Promise<void> =>
   post(`/api/designer/procedures/${encodeURIComponent(id)}/stop`, { reason });
-export const takeBackIntoUse = (id: string): Promise<void> =>
+export const reactivateProcedure = (id: string): Promise<void> =>
   post(`/api/designer/procedures/${encodeURIComponent(id)}/use-again`, {});
 
 export const versions = async (id: string): Promise<readonly Version[]> =>

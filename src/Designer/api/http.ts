@@ -15,7 +15,7 @@ export class ApiFailure extends Error {
   }
 }
 
-interface Answer<T> {
+interface ApiResponse<T> {
   readonly body: T;
   readonly tag: string | undefined;
 }
@@ -31,19 +31,19 @@ interface Call {
 const meta = () => document.querySelector<HTMLMetaElement>('meta[name=csrf]');
 
 /** Calls the host in the portal's session. A call that changes data carries the page's anti-forgery token. */
-export async function call<T>(address: string, options: Call = {}): Promise<Answer<T>> {
-  const answer = await send(address, options);
-  if (answer.ok) return read(answer);
-  const failure = await failureOf(answer);
+export async function call<T>(address: string, options: Call = {}): Promise<ApiResponse<T>> {
+  const response = await send(address, options);
+  if (response.ok) return read(response);
+  const failure = await failureOf(response);
   if (failure.code !== 'form-expired' || !(await renewToken())) throw failure;
-  const again = await send(address, options);
-  if (!again.ok) throw await failureOf(again);
-  return read(again);
+  const retried = await send(address, options);
+  if (!retried.ok) throw await failureOf(retried);
+  return read(retried);
 }
 
-const read = async <T>(answer: Response): Promise<Answer<T>> => ({
-  body: (answer.status === 204 ? undefined : await json(answer)) as T,
-  tag: answer.headers.get('ETag') ?? undefined,
+const read = async <T>(response: Response): Promise<ApiResponse<T>> => ({
+  body: (response.status === 204 ? undefined : await json(response)) as T,
+  tag: response.headers.get('ETag') ?? undefined,
 });
 
 export const get = async <T>(address: string, signal?: AbortSignal): Promise<T> =>
@@ -71,26 +71,26 @@ async function send(address: string, { method = 'GET', body, match, signal, keep
       ...(signal === undefined ? {} : { signal }),
       ...(keepalive ? { keepalive } : {}),
     });
-  } catch (fault) {
-    if (fault instanceof DOMException && fault.name === 'AbortError') throw fault;
+  } catch (error) {
+    if (error instanceof DOMException && error.name === 'AbortError') throw error;
     throw new ApiFailure('offline', 'offline', []);
   }
 }
 
-async function json(answer: Response): Promise<unknown> {
-  const words = await answer.text();
-  if (words === '') return undefined;
+async function json(response: Response): Promise<unknown> {
+  const text = await response.text();
+  if (text === '') return undefined;
   try {
-    return JSON.parse(words) as unknown;
+    return JSON.parse(text) as unknown;
   } catch {
     throw new ApiFailure('broken', 'not-json', []);
   }
 }
 
-async function failureOf(answer: Response): Promise<ApiFailure> {
+async function failureOf(response: Response): Promise<ApiFailure> {
   let body: Json;
   try {
-    body = JSON.parse(await answer.text()) as Json;
+    body = JSON.parse(await response.text()) as Json;
   } catch {
     body = {};
   }
@@ -106,8 +106,8 @@ async function failureOf(answer: Response): Promise<ApiFailure> {
   const sentences = [...byPath.values()].flat();
   const all =
     sentences.length > 0 ? sentences : [stringOf(detail) || stringOf(title)].filter((sentence) => sentence !== '');
-  const named = stringOf(code) || (byPath.has('stale-draft') ? 'stale-draft' : '');
-  return new ApiFailure(kindOf(answer.status, named), named || `${answer.status}`, all, byPath);
+  const errorCode = stringOf(code) || (byPath.has('stale-draft') ? 'stale-draft' : '');
+  return new ApiFailure(kindOf(response.status, errorCode), errorCode || `${response.status}`, all, byPath);
 }
 
 function kindOf(status: number, code: string): FailureKind {
@@ -138,9 +138,9 @@ export async function renewToken(): Promise<boolean> {
       'text/html',
     );
     const token = page.querySelector<HTMLMetaElement>('meta[name=csrf]')?.content;
-    const own = meta();
-    if (!token || !own) return false;
-    own.content = token;
+    const tokenTag = meta();
+    if (!token || !tokenTag) return false;
+    tokenTag.content = token;
     return true;
   } catch {
     return false;

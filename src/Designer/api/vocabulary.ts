@@ -32,13 +32,13 @@ export interface Vocabulary {
   readonly today: string;
 }
 
-/** The data that does not change during editing. */
-export interface Surroundings {
+/** The step kinds and the vocabulary. Neither changes during editing. */
+export interface Catalogue {
   readonly kinds: Kinds;
   readonly vocabulary: Vocabulary;
 }
 
-/** Names for the ids that a drawing uses and does not define itself. */
+/** Names for the ids that a workflow uses and does not define itself. */
 interface BuiltInNames {
   /** By type of step. */
   readonly paths: Readonly<

@@ -4,15 +4,15 @@ import { problemsOf } from '../checks/all';
 import { withProperty } from '../model/edits';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, labelOf, lineId, notesOf } from '../model/workflow';
-import type { House } from '../procedures/importing';
+import type { ImportContext } from '../procedures/importing';
 import { readImport } from '../procedures/importing';
 import { shippedKinds as kinds, repositoryFile, shipped, shippedIds } from '../test/shipped';
-import { surroundings } from '../test/surroundings';
+import { catalogue } from '../test/catalogue';
 import { fromBpmn } from './fromBpmn';
 import { toBpmn } from './toBpmn';
 import { Namespaces } from './xml';
 
-const exported = (workflow: Workflow) => toBpmn(workflow, { ...surroundings, kinds });
+const exported = (workflow: Workflow) => toBpmn(workflow, { ...catalogue, kinds });
 const read = (xml: string) => fromBpmn(xml, { fileName: 'tệp.bpmn', kinds, now: '2026-01-05T08:00:00Z' });
 function imported(xml: string) {
   const made = read(xml);
@@ -21,11 +21,11 @@ function imported(xml: string) {
 }
 const process = (content: string) =>
   `<definitions xmlns="${Namespaces.bpmn}"><process id="p">${content}</process></definitions>`;
-const emptyHouse: House = {
+const emptyContext: ImportContext = {
   ids: [],
   kinds,
   open: () => Promise.reject(new Error('There is no draft.')),
-  vocabulary: () => Promise.resolve(surroundings.vocabulary),
+  vocabulary: () => Promise.resolve(catalogue.vocabulary),
   now: '2026-01-05T08:00:00Z',
 };
 const room = repositoryFile('tests/Examples/bpmn/room.bpmn');
@@ -37,11 +37,11 @@ describe('our own export', () => {
     expect(warnings).toEqual([]);
     const { xml } = await moddle.toXML(rootElement, { format: true });
     // the whole import, as the page runs it: it may also convert steps and choose another id
-    const importing = await readImport(new File([xml], `${id}.bpmn`), emptyHouse);
+    const importing = await readImport(new File([xml], `${id}.bpmn`), emptyContext);
     expect(importing).toHaveProperty('workflow', shipped(id));
   });
 
-  it('has the default return of an approval, and the ways of interrupts', () => {
+  it('includes the default return of an approval, and the flows of interrupts', () => {
     const { workflow } = imported(
       process('<task id="a" name="Lập"/><task id="b" name="Duyệt"/><sequenceFlow sourceRef="a" targetRef="b"/>'),
     );
@@ -86,9 +86,9 @@ describe('our own export', () => {
 });
 
 describe('a file with pools and boundary events, and without layout', () => {
-  const { workflow, became, also } = imported(room);
+  const { workflow, convertedSteps, remarks } = imported(room);
 
-  it('becomes a drawing that lacks only its people', () => {
+  it('becomes a workflow that lacks only its assignees', () => {
     expect(workflow.name).toBe('Mượn hội trường');
     expect(new Set(problemsOf(workflow, kinds).map((problem) => problem.check))).toEqual(new Set(['step-without-who']));
   });
@@ -110,11 +110,11 @@ describe('a file with pools and boundary events, and without layout', () => {
   });
 
   it('reports what was taken, approximated and dropped', () => {
-    const report = Object.fromEntries(became.map((step) => [step.step, step.open?.vi ?? step.how]));
+    const report = Object.fromEntries(convertedSteps.map((step) => [step.step, step.open?.vi ?? step.how]));
     expect(report).toMatchObject({ du: 'same', 'co-de-nghi': 'nearest' });
     expect(report['xem-lich']).toContain('“Văn thư”');
     expect(report['chuan-bi']).toContain('bên trong không được nhập');
-    expect(also.map((line) => line.vi).join(' ')).toMatch(/“Đơn vị mượn”.*1 đường gửi tin/);
+    expect(remarks.map((line) => line.vi).join(' ')).toMatch(/“Đơn vị mượn”.*1 đường gửi tin/);
     expect(
       activitiesOf(workflow)
         .flatMap(notesOf)
@@ -134,19 +134,22 @@ it.each([
 ])('refuses %s, and says why', (_, xml, cause) => expect(read(xml)).toContain(cause));
 
 it('names each approximation, and never by an id', () => {
-  const { became, also } = imported(
+  const { convertedSteps, remarks } = imported(
     process(`<task id="id_1" name="Xét"><standardLoopCharacteristics/></task><endEvent id="id_2"/>
       <boundaryEvent id="id_3" name="Hỏi thêm" attachedToRef="id_1" cancelActivity="false"/>
       <boundaryEvent id="id_4" name="Hoàn lại" attachedToRef="id_1"/>
       <sequenceFlow sourceRef="id_3" targetRef="id_2"/></process><process id="id_5">`),
   );
-  const report = [...became.flatMap((step) => [step.name, step.open?.vi]), ...also.map((line) => line.vi)].join(' ');
+  const report = [
+    ...convertedSteps.flatMap((step) => [step.name, step.open?.vi]),
+    ...remarks.map((line) => line.vi),
+  ].join(' ');
   for (const words of ['“Hỏi thêm” không dừng bước', 'Kết thúc: Hỏi thêm', 'lặp lại: “Xét”', '“Hoàn lại”'])
     expect(report).toContain(words);
   expect(report).not.toContain('id_');
 });
 
-it('makes a whole drawing of any graph', () => {
+it('converts any graph to a valid workflow', () => {
   let seed = 36;
   const random = (below: number) => (seed = (seed * 16807) % 2147483647) % below;
   const tags = 'startEvent endEvent task sendTask subProcess boundaryEvent exclusiveGateway parallelGateway'.split(' ');

@@ -1,55 +1,56 @@
-import type { FromElsa } from '../elsa/fromElsa';
-import type { Nearest } from '../elsa/nearest';
-import type { Became } from '../elsa/steps';
-import { becameOf } from '../elsa/steps';
+import type { ConversionResult } from '../elsa/fromElsa';
+import type { StepMapping } from '../elsa/stepMapping';
+import type { ConvertedStep } from '../elsa/steps';
+import { convertedStepOf } from '../elsa/steps';
 import { initialsOf } from '../model/copying';
 import { emptyWorkflow, resultsFollow } from '../model/edits';
 import { objectOf, stringOf, withValueAt } from '../model/json';
 import type { Kinds } from '../model/kinds';
 import { Overdue, portsOf } from '../model/kinds';
-import { free, text } from '../model/text';
+import { uniqueId, text } from '../model/text';
 import type { Activity, Connection, Workflow } from '../model/workflow';
 import { DefaultPort, labelOf, withNotes } from '../model/workflow';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import type { Exit, ForeignNode } from './foreignSteps';
 import { fork, idFor, nearestStep, timerOf } from './foreignSteps';
 import type { Flow } from './process';
 import { graphOf } from './process';
 import { attributeOf, childOf, extensionOf, oneLine } from './xml';
 
-/** Turns a process into a drawing. A file that we exported comes back complete, with the names and flows that it has now. */
-export function converted(process: Element, name: string, kinds: Kinds, now: string): FromElsa {
-  const { nodes, flows, dropped: also } = graphOf(process);
-  const drawing = new Conversion(kinds, now);
+/** Turns a process into a workflow. A file that we exported comes back complete, with the names and flows that it has now. */
+export function convertProcess(process: Element, name: string, kinds: Kinds, now: string): ConversionResult {
+  const { nodes, flows, dropped: remarks } = graphOf(process);
+  const conversion = new Conversion(kinds, now);
   // our own steps come first, so that they keep their ids
   const foreign: ForeignNode[] = [];
   for (const node of nodes) {
     const own = extensionOf(node.element, 'step');
     if (own === undefined) foreign.push(node);
-    else drawing.addOwn(node.element, own as Activity);
+    else conversion.addOwn(node.element, own as Activity);
   }
-  for (const node of foreign) drawing.addForeign(node);
-  drawing.connect(flows);
+  for (const node of foreign) conversion.addForeign(node);
+  conversion.connect(flows);
 
   const id = idFor(name);
   const frame = (extensionOf(process, 'definition') as Workflow | undefined) ?? emptyWorkflow(id, name, initialsOf(id));
-  const workflow = { ...frame, root: { ...frame.root, activities: drawing.steps, connections: drawing.lines } };
-  if (drawing.steps.length === nodes.length - foreign.length) return { workflow, became: drawing.became, also };
+  const workflow = { ...frame, root: { ...frame.root, activities: conversion.steps, connections: conversion.lines } };
+  if (conversion.steps.length === nodes.length - foreign.length)
+    return { workflow, convertedSteps: conversion.convertedSteps, remarks };
   return {
     workflow: resultsFollow(() => workflow)(frame),
-    became: drawing.became,
-    also: [
-      ...also,
+    convertedSteps: conversion.convertedSteps,
+    remarks: [
+      ...remarks,
       text('Sơ đồ được sắp xếp lại từ trên xuống.', 'The drawing was laid out anew, from top to bottom.'),
     ],
   };
 }
 
-/** The steps and lines of a drawing while they are collected. */
+/** The steps and lines of a workflow while they are collected. */
 class Conversion {
   readonly steps: Activity[] = [];
   readonly lines: Connection[] = [];
-  readonly became: Became[] = [];
+  readonly convertedSteps: ConvertedStep[] = [];
   private readonly ids = new Set<string>();
   private readonly stepOf = new Map<Element, { readonly id: string; readonly portOf: (flow: Flow) => string }>();
 
@@ -74,66 +75,73 @@ class Conversion {
       return (ports.find((port) => port.label.vi === flow.name) ?? ports[0])?.id ?? DefaultPort;
     };
     this.steps.push(step);
-    this.became.push({
+    this.convertedSteps.push({
       step: step.id,
       name: labelOf(step).vi,
       type: step.type,
       how: 'same',
-      did: undefined,
+      originalBehaviour: undefined,
       open: undefined,
     });
     this.stepOf.set(node, { id: step.id, portOf });
   }
 
   addForeign(node: ForeignNode): void {
-    const nearest = nearestStep(node);
-    const id = this.add(nearest, node.exits, node.element);
-    this.stepOf.set(node.element, { id, portOf: (flow) => nearest.port(flow.id) });
+    const mapping = nearestStep(node);
+    const id = this.add(mapping, node.exits, node.element);
+    this.stepOf.set(node.element, { id, portOf: (flow) => mapping.port(flow.id) });
   }
 
   /** A port has one line here, so several flows from one port get a fork. */
   connect(flows: readonly Flow[]): void {
-    const ways = flows.flatMap((flow) => {
+    const links = flows.flatMap((flow) => {
       const from = this.stepOf.get(flow.from);
       const to = this.stepOf.get(flow.to);
       return from === undefined || to === undefined
         ? []
         : { ...flow, step: from.id, port: from.portOf(flow), target: to.id };
     });
-    for (const way of ways) {
-      const alike = ways.filter((other) => other.step === way.step && other.port === way.port);
-      const exported = extensionOf(way.element, 'line');
-      if (alike.length === 1 || alike.every((other) => extensionOf(other.element, 'line') !== undefined)) {
-        this.lines.push({ ...exported, ...line(way.step, way.port, way.target) });
-      } else if (way === alike[0]) {
-        const split = fork(alike);
-        const id = this.add(split, alike);
+    for (const link of links) {
+      const fromSamePort = links.filter((other) => other.step === link.step && other.port === link.port);
+      const exported = extensionOf(link.element, 'line');
+      if (
+        fromSamePort.length === 1 ||
+        fromSamePort.every((other) => extensionOf(other.element, 'line') !== undefined)
+      ) {
+        this.lines.push({ ...exported, ...line(link.step, link.port, link.target) });
+      } else if (link === fromSamePort[0]) {
+        const split = fork(fromSamePort);
+        const id = this.add(split, fromSamePort);
         this.lines.push(
-          line(way.step, way.port, id),
-          ...alike.map((branch) => line(id, split.port(branch.id), branch.target)),
+          line(link.step, link.port, id),
+          ...fromSamePort.map((branch) => line(id, split.port(branch.id), branch.target)),
         );
       }
     }
   }
 
-  private add(nearest: Nearest, exits: readonly Exit[], node?: Element): string {
-    const { type, own, did, open } = nearest;
-    const name = attributeOf(node, 'name') || words(nearest.called ?? this.kinds.get(type)?.name ?? text(type));
+  private add(mapping: StepMapping, exits: readonly Exit[], node?: Element): string {
+    const { type, own, originalBehaviour, open } = mapping;
+    const name = attributeOf(node, 'name') || localise(mapping.called ?? this.kinds.get(type)?.name ?? text(type));
     const id = this.freeId(idFor(name));
-    const ports = Object.fromEntries(exits.map((exit) => [nearest.port(exit.id), { vi: exit.name }]));
+    const ports = Object.fromEntries(exits.map((exit) => [mapping.port(exit.id), { vi: exit.name }]));
     const metadata = type === 'Elsa.FlowFork' ? { displayText: name, ports } : { displayText: name };
-    const remarks = [did && words(did), open && words(open), childOf(node, 'documentation')?.textContent.trim()];
-    const notes = remarks.flatMap((remark) =>
+    const noteTexts = [
+      originalBehaviour && localise(originalBehaviour),
+      open && localise(open),
+      childOf(node, 'documentation')?.textContent.trim(),
+    ];
+    const notes = noteTexts.flatMap((remark) =>
       remark ? { text: remark, author: t('Nhập từ BPMN', 'Import from BPMN'), at: this.now } : [],
     );
     const step = withNotes({ id, type, version: 1, ...own, customProperties: {}, metadata }, notes);
     this.steps.push(step);
-    this.became.push(becameOf(step, name, nearest));
+    this.convertedSteps.push(convertedStepOf(step, name, mapping));
     return id;
   }
 
   private freeId(wanted: string): string {
-    const id = free(wanted, this.ids);
+    const id = uniqueId(wanted, this.ids);
     this.ids.add(id);
     return id;
   }

@@ -1,8 +1,8 @@
-import type { Nearest } from '../elsa/nearest';
-import { joining } from '../elsa/nearest';
+import type { StepMapping } from '../elsa/stepMapping';
+import { joinMode } from '../elsa/stepMapping';
 import { Overdue } from '../model/kinds';
 import type { Text } from '../model/text';
-import { free, kebab, text } from '../model/text';
+import { uniqueId, kebab, text } from '../model/text';
 import { attributeOf, childOf, childrenOf, oneLine } from './xml';
 
 /** A flow that leaves a node, or an event on the node's edge. */
@@ -14,7 +14,7 @@ export interface Exit {
 }
 
 /** What else may run when a case comes to a node: nothing, branches that wait for this one, or branches with ends of their own. */
-export type Company = 'none' | 'awaited' | 'independent';
+export type Concurrency = 'none' | 'awaited' | 'independent';
 
 /** A node that another tool has drawn. */
 export interface ForeignNode {
@@ -23,13 +23,17 @@ export interface ForeignNode {
   readonly entries: number;
   readonly exits: readonly Exit[];
   readonly isFirstStart: boolean;
-  readonly company: Company;
+  readonly concurrency: Concurrency;
   readonly closesFork: boolean;
   /** The name of what comes before it. It names an end that has no name. */
   readonly after: string;
 }
 
-const plain = (type: string, own: Nearest['own'] = {}, port = 'Done'): Nearest => ({ type, own, port: () => port });
+const plain = (type: string, own: StepMapping['own'] = {}, port = 'Done'): StepMapping => ({
+  type,
+  own,
+  port: () => port,
+});
 
 export const timerOf = (event: Element | undefined): Element | undefined => childOf(event, 'timerEventDefinition');
 
@@ -52,7 +56,7 @@ export const chooses = (node: Element, exits: readonly Exit[]): boolean =>
     ? node.localName !== 'parallelGateway'
     : exits.some((exit) => exit.isConditional && exit.boundary === undefined);
 
-const together = (remarks: readonly Text[]): Text =>
+const joinRemarks = (remarks: readonly Text[]): Text =>
   text(remarks.map((remark) => remark.vi).join(' '), remarks.map((remark) => remark.en).join(' '));
 
 const definitionsOf = (event: Element): readonly string[] =>
@@ -61,7 +65,7 @@ const definitionsOf = (event: Element): readonly string[] =>
     .filter((tag) => tag.endsWith('EventDefinition'));
 
 /** The step that is most like a node. Its `port` takes the id of a flow. */
-export function nearestStep(node: ForeignNode): Nearest {
+export function nearestStep(node: ForeignNode): StepMapping {
   const { element, exits } = node;
   const tag = element.localName;
   if (node.isFirstStart) return start(element);
@@ -73,16 +77,16 @@ export function nearestStep(node: ForeignNode): Nearest {
   return task(node);
 }
 
-function start(event: Element): Nearest {
+function start(event: Element): StepMapping {
   const hasTrigger = definitionsOf(event).length > 0;
-  const did = text(
+  const originalBehaviour = text(
     'Trong tệp: bắt đầu theo một sự kiện. Ở đây có người mở hồ sơ.',
     'In the file an event starts it. Here somebody opens a case.',
   );
-  return hasTrigger ? { ...plain('Elsa.Start'), did } : plain('Elsa.Start');
+  return hasTrigger ? { ...plain('Elsa.Start'), originalBehaviour } : plain('Elsa.Start');
 }
 
-const Differences: Readonly<Record<Company, readonly Text[]>> = {
+const Differences: Readonly<Record<Concurrency, readonly Text[]>> = {
   none: [],
   awaited: [
     text(
@@ -103,29 +107,34 @@ const SendsNothing = text(
 );
 
 /** An end becomes a result of the case, unless that would cut off a branch that has its own end. */
-function end({ element, company, after }: ForeignNode): Nearest {
+function end({ element, concurrency, after }: ForeignNode): StepMapping {
   const called = after === '' ? {} : { called: text(`Kết thúc: ${after}`, `End: ${after}`) };
   const definitions = definitionsOf(element);
   if (definitions.includes('terminateEventDefinition')) return { ...plain('Elsa.Finish'), ...called };
-  const step = { ...plain(company === 'independent' ? 'Elsa.End' : 'Elsa.Finish'), ...called };
-  const remarks = [...Differences[company], ...(definitions.length > 0 ? [SendsNothing] : [])];
-  return remarks.length === 0 ? step : { ...step, did: together(remarks) };
+  const step = { ...plain(concurrency === 'independent' ? 'Elsa.End' : 'Elsa.Finish'), ...called };
+  const remarks = [...Differences[concurrency], ...(definitions.length > 0 ? [SendsNothing] : [])];
+  return remarks.length === 0 ? step : { ...step, originalBehaviour: joinRemarks(remarks) };
 }
 
-function join({ element, closesFork }: ForeignNode): Nearest {
+function join({ element, closesFork }: ForeignNode): StepMapping {
   const tag = element.localName;
-  const step = plain('Elsa.FlowJoin', joining('WaitAllActive'));
-  const did = text('Ở đây bước này chờ mọi nhánh còn đang chạy.', 'Here it waits for all branches that still run.');
-  return (tag === 'parallelGateway' && closesFork) || tag === 'inclusiveGateway' ? step : { ...step, did };
+  const step = plain('Elsa.FlowJoin', joinMode('WaitAllActive'));
+  const originalBehaviour = text(
+    'Ở đây bước này chờ mọi nhánh còn đang chạy.',
+    'Here it waits for all branches that still run.',
+  );
+  return (tag === 'parallelGateway' && closesFork) || tag === 'inclusiveGateway'
+    ? step
+    : { ...step, originalBehaviour };
 }
 
-export function fork(exits: readonly Exit[]): Nearest {
+export function fork(exits: readonly Exit[]): StepMapping {
   const ports = portsFor(exits);
   const branches = { typeName: null, expression: { type: 'Object', value: JSON.stringify([...ports.values()]) } };
   return { type: 'Elsa.FlowFork', own: { branches }, port: (flow) => ports.get(flow) ?? '' };
 }
 
-function wait(event: Element): Nearest {
+function wait(event: Element): StepMapping {
   const days = daysOf(event);
   if (days !== undefined) return plain('Procedures.Wait', { until: { addDays: ['today', days] } }, 'due');
   return {
@@ -134,13 +143,13 @@ function wait(event: Element): Nearest {
   };
 }
 
-const notice = (element: Element): Nearest => ({
+const notice = (element: Element): StepMapping => ({
   ...plain('Procedures.Notice', { to: [], mail: { subject: { vi: attributeOf(element, 'name') }, text: { vi: '' } } }),
   open: text('Cần chọn gửi cho ai và viết nội dung thư.', 'Choose who gets the mail, and write it.'),
 });
 
 /** Makes a task for a person. A timer on the node's edge becomes the deadline. Choices and other events become outcomes. */
-function task({ element, lane, exits }: ForeignNode): Nearest {
+function task({ element, lane, exits }: ForeignNode): StepMapping {
   const sideTimer = sideTimerOf(exits);
   const isChoice = chooses(element, exits);
   // all flows of one event share one outcome
@@ -174,12 +183,12 @@ function task({ element, lane, exits }: ForeignNode): Nearest {
     type: 'Procedures.Task',
     own: { who: [], outcomes, ...(days === undefined ? {} : { deadline: { lasts: { amount: days, unit: 'days' } } }) },
     port: (flow) => ports.get(flow) ?? 'done',
-    open: together(remarks),
+    open: joinRemarks(remarks),
   };
 }
 
-function eventRemark({ boundary, name: way }: Exit, isOverdue: boolean): Text {
-  const name = attributeOf(boundary, 'name') || way;
+function eventRemark({ boundary, name: flowName }: Exit, isOverdue: boolean): Text {
+  const name = attributeOf(boundary, 'name') || flowName;
   if (isOverdue)
     return text(
       `Cần xem lại thời hạn của “${name}”: nhánh quá hạn đóng lại khi bước này xong.`,
@@ -211,7 +220,8 @@ function differenceOf(tag: string): Text | undefined {
 /** A port for each flow, named after it. */
 function portsFor(exits: readonly Exit[]): Map<string, string> {
   const ports = new Map<string, string>();
-  for (const exit of exits) ports.set(exit.id, free(idFor(exit.name), new Set(['done', Overdue, ...ports.values()])));
+  for (const exit of exits)
+    ports.set(exit.id, uniqueId(idFor(exit.name), new Set(['done', Overdue, ...ports.values()])));
   return ports;
 }
 

@@ -1,10 +1,10 @@
-import type { FromElsa } from '../elsa/fromElsa';
+import type { ConversionResult } from '../elsa/fromElsa';
 import type { Kinds } from '../model/kinds';
 import type { Text } from '../model/text';
 import { text } from '../model/text';
-import { MostLines, MostSteps, tooManyLines, tooManySteps } from '../words/limits';
-import { t } from '../words/say';
-import { converted } from './converting';
+import { MaxLines, MaxSteps, tooManyLines, tooManySteps } from '../words/limits';
+import { t } from '../words/locale';
+import { convertProcess } from './converting';
 import { nameOf, nodesIn } from './process';
 import { attributeOf, childOf, childrenOf, descendantsOf, extensionOf, Namespaces, oneLine } from './xml';
 
@@ -16,7 +16,7 @@ interface BpmnImport {
 }
 
 /** Reads BPMN 2.0 as a draft, with a report. A string says why the file is refused. See docs/administrators/bpmn.md. */
-export function fromBpmn(xml: string, { fileName, kinds, now }: BpmnImport): FromElsa | string {
+export function fromBpmn(xml: string, { fileName, kinds, now }: BpmnImport): ConversionResult | string {
   // entities of a DTD can unfold to any size, so the parser never sees one
   if (xml.includes('<!DOCTYPE'))
     return t(
@@ -25,7 +25,7 @@ export function fromBpmn(xml: string, { fileName, kinds, now }: BpmnImport): Fro
     );
   // counted before the file is parsed, so that the refusal comes at once
   const lines = xml.match(/<([\w.-]+:)?sequenceFlow\b/g)?.length ?? 0;
-  if (lines > MostLines) return tooManyLines(lines);
+  if (lines > MaxLines) return tooManyLines(lines);
   const file = new DOMParser().parseFromString(xml.trim(), 'application/xml');
   if (file.querySelector('parsererror') !== null) return damaged();
   const root = file.documentElement;
@@ -39,14 +39,14 @@ export function fromBpmn(xml: string, { fileName, kinds, now }: BpmnImport): Fro
     const steps = process === undefined ? 0 : nodesIn(process).length;
     if (process === undefined || steps === 0)
       return t('Tệp BPMN này không có bước nào.', 'This BPMN file has no steps.');
-    if (steps > MostSteps) return tooManySteps(steps);
+    if (steps > MaxSteps) return tooManySteps(steps);
     const pools = descendantsOf(root, 'participant');
     const poolOf = (of: Element): Element =>
       pools.find((pool) => attributeOf(pool, 'processRef') === attributeOf(of, 'id')) ?? of;
     const name = attributeOf(process, 'name') || attributeOf(poolOf(process), 'name') || fileName.replace(/\.\w+$/, '');
     const others = [...new Set([...pools, ...processes.map(poolOf)])].filter((pool) => pool !== poolOf(process));
-    const made = converted(process, name, kinds, now);
-    return { ...made, also: [...others.map(droppedPool), ...droppedElements(root), ...made.also] };
+    const made = convertProcess(process, name, kinds, now);
+    return { ...made, remarks: [...others.map(droppedPool), ...droppedElements(root), ...made.remarks] };
   } catch (fault) {
     if (fault instanceof SyntaxError) return damaged();
     throw fault;
@@ -86,7 +86,7 @@ const droppedElements = (root: Element): readonly Text[] =>
       : text(`Không nhập ${found.length} ${name.vi}${listed}.`, `Dropped ${found.length} ${name.en}${listed}.`);
   });
 
-/** A marker is called after its step, and an annotation by its text. */
+/** A marker is named after its step, and an annotation after its text. */
 function labelOf(element: Element): string {
   if (element.localName.endsWith('Characteristics')) return attributeOf(element.parentElement ?? undefined, 'name');
   return attributeOf(element, 'name') || oneLine(childOf(element, 'text')?.textContent ?? '');

@@ -22,7 +22,7 @@ const Sizes = {
 };
 const Column = 260;
 const Row = 190;
-/** From the top of a lane to the middle of its nodes. Names of gateways and events stand above them. */
+/** From the top of a lane to the middle of its nodes. Names of gateways and events are above them. */
 const Middle = 110;
 const Track = 36;
 const Approach = 24;
@@ -43,7 +43,7 @@ export class LaneLayout {
     const width = nodes.length * Column + Heading;
     let y = 0;
     for (const lane of new Set(nodes.map((node) => node.lane))) {
-      const tracks = this.assignTracks(flows.filter((flow) => known(this.nodes, flow.from).lane === lane));
+      const tracks = this.assignTracks(flows.filter((flow) => required(this.nodes, flow.from).lane === lane));
       const height = Row + tracks * Track;
       this.lanes.set(lane, { x: Heading, y, width, height });
       y += height;
@@ -52,10 +52,10 @@ export class LaneLayout {
   }
 
   boxOf(id: string): Box {
-    const node = known(this.nodes, id);
+    const node = required(this.nodes, id);
     const size = Sizes[node.shape];
     const x = 2 * Heading + (node.column + 0.5) * Column - size.width / 2;
-    return { x, y: known(this.lanes, node.lane).y + Middle - size.height / 2, ...size };
+    return { x, y: required(this.lanes, node.lane).y + Middle - size.height / 2, ...size };
   }
 
   timerOf(id: string): Box {
@@ -72,7 +72,7 @@ export class LaneLayout {
     const to = this.boxOf(flow.to);
     const track = this.trackOfFlow.get(flow.id);
     if (track === undefined) return toNeighbour(from, to);
-    const y = known(this.lanes, known(this.nodes, flow.from).lane).y + Row + (track + 0.5) * Track;
+    const y = required(this.lanes, required(this.nodes, flow.from).lane).y + Row + (track + 0.5) * Track;
     const leaves = from.x + from.width / 2;
     const down = [
       { x: leaves, y: from.y + from.height },
@@ -80,11 +80,11 @@ export class LaneLayout {
     ];
     // every flow arrives from the left, so none is mistaken for one that leaves
     const arrival = { x: to.x, y: to.y + to.height / 2 };
-    const beside = to.x - Approach;
-    return [...down, { x: beside, y }, { x: beside, y: arrival.y }, arrival];
+    const approachX = to.x - Approach;
+    return [...down, { x: approachX, y }, { x: approachX, y: arrival.y }, arrival];
   }
 
-  /** The name of a flow stands above its first horizontal part. */
+  /** The name of a flow is above its first horizontal part. */
   labelOf(flow: LaneFlow): Box {
     const [start, bend, next] = this.routeOf(flow) as [Point, Point, Point?];
     if (next === undefined || start.y === bend.y) return { x: start.x + 5, y: start.y - 50, width: 90, height: 44 };
@@ -95,8 +95,8 @@ export class LaneLayout {
   /** Gives each long flow the first track that is free, and returns the number of tracks. */
   private assignTracks(flows: readonly LaneFlow[]): number {
     const spans = flows.map((flow) => {
-      const from = known(this.nodes, flow.from).column;
-      const to = known(this.nodes, flow.to).column;
+      const from = required(this.nodes, flow.from).column;
+      const to = required(this.nodes, flow.to).column;
       return { flow, first: Math.min(from, to), last: Math.max(from, to), isShort: to === from + 1 && !flow.isOverdue };
     });
     const hasShortFlow = new Set<string>();
@@ -122,7 +122,7 @@ function toNeighbour(from: Box, to: Box): readonly Point[] {
   return start.y === end.y ? [start, end] : [start, { x: between, y: start.y }, { x: between, y: end.y }, end];
 }
 
-function known<T>(all: ReadonlyMap<string, T>, id: string): T {
+function required<T>(all: ReadonlyMap<string, T>, id: string): T {
   const found = all.get(id);
   if (found === undefined) throw new Error(`“${id}” has no place in the lanes.`);
   return found;

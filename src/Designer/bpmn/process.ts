@@ -1,6 +1,6 @@
 import type { Text } from '../model/text';
 import { text } from '../model/text';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { branchesOf } from './branches';
 import type { Exit, ForeignNode } from './foreignSteps';
 import { attributeOf, childOf, childrenOf, descendantsOf, extensionOf } from './xml';
@@ -50,9 +50,9 @@ export function graphOf(process: Element): Graph {
     entries: flows.filter((flow) => flow.to === element).length,
     exits: flows.filter((flow) => flow.from === element),
     isFirstStart: element === start,
-    company: branches.companyOf(element),
+    concurrency: branches.concurrencyOf(element),
     closesFork: branches.closesFork(element),
-    after: wayInto(element, flows),
+    after: incomingName(element, flows),
   }));
   const idle = childrenOf(process)
     .filter((child) => child.localName === 'boundaryEvent' && !flows.some((flow) => flow.boundary === child))
@@ -120,7 +120,10 @@ function withLinksJoined(
 }
 
 /** The name of the flow, event or step by which a case comes to a node. */
-function wayInto(node: Element, flows: readonly Flow[]): string {
-  const way = flows.find((flow) => flow.to === node);
-  return [way?.element, way?.boundary, way?.from].map((named) => attributeOf(named, 'name')).find(Boolean) ?? '';
+function incomingName(node: Element, flows: readonly Flow[]): string {
+  const incoming = flows.find((flow) => flow.to === node);
+  return (
+    [incoming?.element, incoming?.boundary, incoming?.from].map((named) => attributeOf(named, 'name')).find(Boolean) ??
+    ''
+  );
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { drawingOf } from '../checks/drawing';
+import { workflowGraphOf } from '../checks/graph';
 import { activitiesOf, labelOf } from '../model/workflow';
 import { shippedKinds as kinds } from '../test/shipped';
 import { fromBpmn } from './fromBpmn';
@@ -94,10 +94,15 @@ function* trials(isParallel: boolean) {
     const xml = `<definitions xmlns="${Namespaces.bpmn}"><process>${diagram.xml.join('')}</process></definitions>`;
     const made = fromBpmn(xml, { fileName: 'a.bpmn', kinds, now: '' });
     if (typeof made === 'string') throw new Error(made);
-    const { reachable } = drawingOf(made.workflow, kinds);
+    const { reachable } = workflowGraphOf(made.workflow, kinds);
     const ends = activitiesOf(made.workflow).filter((step) => step.type === 'Elsa.Finish' && reachable.has(step.id));
     const results = ends.map((step) => labelOf(step).vi).sort();
-    yield { xml, results, differing: made.became.filter((step) => step.did !== undefined), ...play(diagram) };
+    yield {
+      xml,
+      results,
+      differing: made.convertedSteps.filter((step) => step.originalBehaviour !== undefined),
+      ...play(diagram),
+    };
   }
 }
 

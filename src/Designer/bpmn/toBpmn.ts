@@ -1,4 +1,4 @@
-import type { Surroundings } from '../api/vocabulary';
+import type { Catalogue } from '../api/vocabulary';
 import { objectsOf, stringOf } from '../model/json';
 import type { Kinds } from '../model/kinds';
 import { outcomesOf, Overdue, portsOf, returnsToItself } from '../model/kinds';
@@ -16,7 +16,7 @@ import {
   unwrapped,
 } from '../model/workflow';
 import { labelFor } from '../words/describe';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import type { Box, LaneFlow, LaneNode } from './lanes';
 import { LaneLayout } from './lanes';
 import { element, extension, Namespaces, oneLine, serialized } from './xml';
@@ -35,9 +35,9 @@ interface Flow extends LaneFlow {
 }
 
 /** The procedure as BPMN 2.0, with a lane for each post. See docs/administrators/bpmn.md. */
-export function toBpmn(workflow: Workflow, surroundings: Surroundings): string {
-  const nodes = nodesOf(workflow, surroundings);
-  const flows = flowsOf(workflow, nodes, surroundings.kinds);
+export function toBpmn(workflow: Workflow, catalogue: Catalogue): string {
+  const nodes = nodesOf(workflow, catalogue);
+  const flows = flowsOf(workflow, nodes, catalogue.kinds);
   const layout = new LaneLayout(nodes, flows);
   const timed = [...new Set(flows.filter((flow) => flow.isOverdue).map((flow) => flow.from))];
   const lanes = [...layout.lanes].map(([name, box], index) => ({ id: `Lane_${index}`, name, box }));
@@ -78,8 +78,8 @@ export function toBpmn(workflow: Workflow, surroundings: Surroundings): string {
   );
 }
 
-/** Lists the nodes from top to bottom. A step without a handler stays in the lane of the step above it. */
-function nodesOf(workflow: Workflow, { kinds, vocabulary }: Surroundings): readonly FlowNode[] {
+/** Lists the nodes from top to bottom. A step without an assignee stays in the lane of the step above it. */
+function nodesOf(workflow: Workflow, { kinds, vocabulary }: Catalogue): readonly FlowNode[] {
   const steps = activitiesOf(workflow).toSorted((a, b) => positionOf(a).y - positionOf(b).y);
   const postOf = (step: Activity): string => {
     const [who] = objectsOf(unwrapped(step['who']));
@@ -98,7 +98,9 @@ function nodesOf(workflow: Workflow, { kinds, vocabulary }: Surroundings): reado
 }
 
 function interruptsTo(target: FlowNode, workflow: Workflow): readonly FlowNode[] {
-  const interrupts = objectsOf(procedureOf(workflow)['interrupts']).filter((each) => each['goTo'] === target.step.id);
+  const interrupts = objectsOf(procedureOf(workflow)['interrupts']).filter(
+    (interrupt) => interrupt['goTo'] === target.step.id,
+  );
   return interrupts.map((interrupt, index) => {
     const id = `${target.id}_interrupt_${index}`;
     const step = { id, type: 'Elsa.Start', name: textOf(interrupt).vi };
@@ -137,11 +139,11 @@ function shapeOf(tag: string): LaneNode['shape'] {
   return tag.endsWith('Gateway') ? 'gateway' : 'event';
 }
 
-/** The lines of the drawing, and the ways that have no line there. */
+/** The connections of the workflow, including the implicit ones. */
 function flowsOf(workflow: Workflow, nodes: readonly FlowNode[], kinds: Kinds): readonly Flow[] {
   const lines = connectionsOf(workflow).map((line) => ({ line, content: extension('line', line) }));
   const returns = nodes
-    .flatMap((node) => unlinedWaysOf(node, workflow, kinds))
+    .flatMap((node) => implicitConnectionsOf(node, workflow, kinds))
     .map((line) => ({ line, content: extension('return', {}) }));
   const byStep = new Map(nodes.map((node) => [node.step.id, node]));
   return [...lines, ...returns].flatMap(({ line, content }, index) => {
@@ -150,14 +152,15 @@ function flowsOf(workflow: Workflow, nodes: readonly FlowNode[], kinds: Kinds): 
     if (from === undefined || to === undefined) return [];
     const ports = portsOf(from.step, kinds.get(from.step.type));
     const isOverdue = portOf(line) === Overdue;
-    const hasSeveralWays = ports.filter((port) => port.id !== Overdue).length > 1 || from.step['reroute'] !== undefined;
+    const hasSeveralExits =
+      ports.filter((port) => port.id !== Overdue).length > 1 || from.step['reroute'] !== undefined;
     const label = ports.find((port) => port.id === portOf(line))?.label.vi ?? 'Thẩm quyền thay đổi';
-    const isChoice = hasSeveralWays && !isOverdue && from.tag !== 'parallelGateway';
+    const isChoice = hasSeveralExits && !isOverdue && from.tag !== 'parallelGateway';
     return {
       id: `Flow_${index}`,
       from: from.id,
       to: to.id,
-      name: hasSeveralWays || isOverdue ? label : '',
+      name: hasSeveralExits || isOverdue ? label : '',
       isOverdue,
       isChoice,
       content,
@@ -166,15 +169,15 @@ function flowsOf(workflow: Workflow, nodes: readonly FlowNode[], kinds: Kinds): 
 }
 
 /** Returns, rerouted votes, interrupts, and outcomes after which the case waits at the same step. */
-function unlinedWaysOf({ step, goTo }: FlowNode, workflow: Workflow, kinds: Kinds): readonly Connection[] {
+function implicitConnectionsOf({ step, goTo }: FlowNode, workflow: Workflow, kinds: Kinds): readonly Connection[] {
   const kind = kinds.get(step.type);
   const returns = goTo === undefined ? returnsOf(workflow, step, kinds) : [{ port: DefaultPort, to: goTo }];
   const lines = connectionsOf(workflow).filter((line) => line.source.activity === step.id);
-  const taken = new Set([...lines.map(portOf), ...returns.map((way) => way.port)]);
+  const taken = new Set([...lines.map(portOf), ...returns.map((exit) => exit.port)]);
   const loops = (kind?.isHuman === true ? outcomesOf(step, kind) : [])
     .filter((outcome) => returnsToItself(kind, stringOf(outcome['id'])) || outcome['suspendsUntil'] !== undefined)
     .map((outcome) => ({ port: stringOf(outcome['id']), to: step.id }))
-    .filter((way) => !taken.has(way.port));
+    .filter((exit) => !taken.has(exit.port));
   return [...returns, ...loops].map(({ port, to }) => ({
     source: { activity: step.id, port },
     target: { activity: to },

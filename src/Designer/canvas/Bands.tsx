@@ -1,10 +1,10 @@
 import type { Band } from '../diagram/diagram';
 import { useSession } from '../editor/context';
 import { PhasePath } from '../model/phases';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { useActions } from './actions';
 
-/** The ground of each phase. Its title selects all its steps, and a double click renames it. */
+/** The background of each phase. Its title selects all its steps, and a double click renames it. */
 export function Bands({ bands }: { readonly bands: readonly Band[] }) {
   const session = useSession();
   const { openInspector } = useActions();
@@ -18,7 +18,7 @@ export function Bands({ bands }: { readonly bands: readonly Band[] }) {
             'Bấm để chọn cả giai đoạn, bấm đúp để đổi tên',
             'Click to select the phase, double-click to rename it',
           )}
-          onClick={() => session.choose(steps)}
+          onClick={() => session.select(steps)}
           onDoubleClick={() => openInspector(steps[0] ?? '', PhasePath)}
         >
           {titleLines.join('\n')}

@@ -8,12 +8,12 @@ import type { Chip } from '../diagram/chips';
 import { diagramOf } from '../diagram/diagram';
 import { pathTreeOf } from '../diagram/paths';
 import { useFolding } from '../diagram/useFolding';
-import { useSession, useSessionState, useSurroundings, useWorkflow } from '../editor/context';
-import { leaveProperties } from '../editor/panes';
-import type { Found } from '../editor/problems';
+import { useSession, useSessionState, useCatalogue, useWorkflow } from '../editor/context';
+import { blurInspector } from '../editor/panes';
+import type { ProblemIndex } from '../editor/problems';
 import { errorToFillIn } from '../editor/problems';
 import { DefaultPort } from '../model/workflow';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import type { EditorActions } from './actions';
 import { ActionsContext } from './actions';
 import { Bands } from './Bands';
@@ -54,7 +54,7 @@ const flowSettings = {
 };
 
 interface CanvasProps {
-  readonly found: Found;
+  readonly problemIndex: ProblemIndex;
   readonly width: number;
   readonly hasInspector: boolean;
   readonly renaming: string | undefined;
@@ -64,37 +64,43 @@ interface CanvasProps {
 }
 
 /** The diagram of the draft, to be edited. */
-export function Canvas({ found, width, hasInspector, renaming, footer, editor }: CanvasProps) {
+export function Canvas({ problemIndex, width, hasInspector, renaming, footer, editor }: CanvasProps) {
   const session = useSession();
-  const surroundings = useSurroundings();
+  const catalogue = useCatalogue();
   const workflow = useWorkflow();
-  const chosen = useSessionState((state) => state.chosen);
+  const selection = useSessionState((state) => state.selection);
   const line = useSessionState((state) => state.line);
-  const isLocked = useSessionState((state) => state.heldBy) !== undefined;
+  const isLocked = useSessionState((state) => state.lockedBy) !== undefined;
   const [shown, show] = useState<Shown>({ kind: 'deadlines' });
   const [pointed, point] = useState<readonly string[]>([]);
   const [revealed, reveal] = useState<readonly string[]>([]);
 
-  const tree = useMemo(() => pathTreeOf(workflow, surroundings.kinds), [workflow, surroundings]);
-  const folding = useFolding(tree, [...chosen, ...revealed]);
+  const tree = useMemo(() => pathTreeOf(workflow, catalogue.kinds), [workflow, catalogue]);
+  const folding = useFolding(tree, [...selection, ...revealed]);
   const { isUnfolded, set: unfold } = folding;
   const diagram = useMemo(() => {
-    const drawn = shown.kind === 'details' ? detailCaption(workflow, surroundings) : deadlineCaption(surroundings);
+    const drawn = shown.kind === 'details' ? detailCaption(workflow, catalogue) : deadlineCaption(catalogue);
     const caption = shown.kind === 'times' ? timeCaption(shown.totals) : drawn;
     const problemsOf = (step: string): readonly Chip[] => {
-      const error = errorToFillIn(found, step);
-      return error === undefined ? [] : [{ kind: 'problem', text: words(error.text), field: error.path ?? 'name' }];
+      const error = errorToFillIn(problemIndex, step);
+      return error === undefined ? [] : [{ kind: 'problem', text: localise(error.text), field: error.path ?? 'name' }];
     };
     return diagramOf(tree, { width, isUnfolded, caption, problemsOf });
-  }, [tree, width, isUnfolded, shown, found, workflow, surroundings]);
-  const elementsOf = useMemo(() => elementMaker(surroundings), [surroundings]);
+  }, [tree, width, isUnfolded, shown, problemIndex, workflow, catalogue]);
+  const elementsOf = useMemo(() => elementMaker(catalogue), [catalogue]);
   const { nodes, edges } = useMemo(
-    () => elementsOf(diagram, tree, found, { steps: chosen, line, highlighted: [...pointed, ...revealed], renaming }),
-    [elementsOf, diagram, tree, found, chosen, line, pointed, revealed, renaming],
+    () =>
+      elementsOf(diagram, tree, problemIndex, {
+        steps: selection,
+        line,
+        highlighted: [...pointed, ...revealed],
+        renaming,
+      }),
+    [elementsOf, diagram, tree, problemIndex, selection, line, pointed, revealed, renaming],
   );
   const actions = useMemo(() => ({ ...editor, unfold, point, reveal }), [editor, unfold]);
 
-  useEffect(() => scrollToCard(chosen.length === 1 ? chosen[0] : undefined), [chosen, hasInspector]);
+  useEffect(() => scrollToCard(selection.length === 1 ? selection[0] : undefined), [selection, hasInspector]);
   useEffect(() => scrollToCard(revealed[0]), [revealed]);
 
   const endConnecting: OnConnectEnd = useCallback(
@@ -109,17 +115,17 @@ export function Canvas({ found, width, hasInspector, renaming, footer, editor }:
     },
     [editor],
   );
-  const selectLine = useCallback((_: MouseEvent, { id }: LineType) => session.chooseLine(id), [session]);
+  const selectLine = useCallback((_: MouseEvent, { id }: LineType) => session.selectLine(id), [session]);
   const openLineMenu = useCallback(
     (event: MouseEvent, { id }: LineType) => {
       event.preventDefault();
-      session.chooseLine(id);
+      session.selectLine(id);
       editor.openMenu({ x: event.clientX, y: event.clientY });
     },
     [session, editor],
   );
   const deselect = (): void => {
-    session.choose([]);
+    session.select([]);
     reveal([]);
     editor.showInspector(false);
   };
@@ -129,7 +135,7 @@ export function Canvas({ found, width, hasInspector, renaming, footer, editor }:
 
   return (
     <ActionsContext value={actions}>
-      <div className="canvas-frame" data-locked={isLocked} onPointerDownCapture={leaveProperties}>
+      <div className="canvas-frame" data-locked={isLocked} onPointerDownCapture={blurInspector}>
         <div
           className="canvas"
           onDragOver={allowDrop}

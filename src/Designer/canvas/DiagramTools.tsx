@@ -5,8 +5,8 @@ import { actors } from '../diagram/actors';
 import type { Diagram } from '../diagram/diagram';
 import { UnfoldAll } from '../diagram/UnfoldAll';
 import type { Folding } from '../diagram/useFolding';
-import { ErrorLine, sentenceOf } from '../editor/states';
-import { t } from '../words/say';
+import { ErrorLine, errorMessageOf } from '../editor/states';
+import { t } from '../words/locale';
 
 /** What the cards show under their names. */
 export type Shown =
@@ -22,19 +22,19 @@ interface DiagramToolsProps {
 
 /** The legend and the switches below the diagram. */
 export function DiagramTools({ procedure, diagram, folding, shown, show }: DiagramToolsProps) {
-  const [fault, setFault] = useState('');
+  const [failure, setFailure] = useState('');
   const choose = (kind: Shown['kind']): void => {
-    setFault('');
+    setFailure('');
     if (kind !== 'times') show({ kind });
     else
       stepTotals(procedure).then(
         (totals) => show({ kind, totals }),
-        (reason: unknown) => setFault(sentenceOf(reason)),
+        (reason: unknown) => setFailure(errorMessageOf(reason)),
       );
   };
   return (
     <>
-      <ErrorLine text={fault} />
+      <ErrorLine text={failure} />
       {shown.kind === 'times' ? <small role="status">{timesNote(shown.totals)}</small> : <Legend diagram={diagram} />}
       <select
         aria-label={t('Hiện trên thẻ', 'Shown on the cards')}

@@ -2,9 +2,9 @@ import type { KeyboardEvent } from 'react';
 import type { Card } from '../diagram/cards';
 import type { Folding } from '../diagram/useFolding';
 import { announcementOf } from '../editor/announcement';
-import { useSession, useSurroundings } from '../editor/context';
+import { useSession, useCatalogue } from '../editor/context';
 import { workflowOf } from '../editor/session';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { useActions } from './actions';
 
 /** Left and right go in reading order, so they reach every card. Up and down go to the nearest card of the next row. */
@@ -19,24 +19,24 @@ function neighbourOf(from: Card, key: string, cards: readonly Card[]): Card | un
 /** The diagram is one tab stop. Arrow keys go from step to step, and a screen reader announces each step. */
 export function KeyboardFocus({ cards, folding }: { readonly cards: readonly Card[]; readonly folding: Folding }) {
   const session = useSession();
-  const surroundings = useSurroundings();
+  const catalogue = useCatalogue();
   const { run } = useActions();
 
   const goTo = (step: string | undefined): void => {
     if (step === undefined) {
-      session.say(t('Không còn bước nào theo hướng đó', 'No step further that way'));
+      session.announce(t('Không còn bước nào theo hướng đó', 'No step further that way'));
       return;
     }
-    session.choose([step]);
-    session.say(announcementOf(step, workflowOf(session.state()), surroundings));
+    session.select([step]);
+    session.announce(announcementOf(step, workflowOf(session.state()), catalogue));
   };
   const pressKey = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const from = cards.find((card) => card.id === session.state().chosen[0]);
+    const from = cards.find((card) => card.id === session.state().selection[0]);
     if (event.key.startsWith('Arrow'))
       goTo(from === undefined ? cards[0]?.id : neighbourOf(from, event.key, cards)?.id);
     else if (event.key === 'Enter') run('inspect');
-    else if (event.key === 'Escape') session.choose([]);
+    else if (event.key === 'Escape') session.select([]);
     else if (event.key === ' ' && from !== undefined) folding.set(from.id, !folding.isUnfolded(from.id));
     else return;
     event.preventDefault();

@@ -1,18 +1,18 @@
 import type { KeyboardEvent } from 'react';
 import { useState } from 'react';
-import { stepName } from '../editor/acts';
-import { useSession, useSurroundings } from '../editor/context';
-import { standOn } from '../editor/panes';
+import { stepName } from '../editor/editActions';
+import { useSession, useCatalogue } from '../editor/context';
+import { focusStep } from '../editor/panes';
 import { workflowOf } from '../editor/session';
 import { withActivity } from '../model/edits';
 import { withTypedName } from '../model/naming';
-import { language, t } from '../words/say';
+import { language, t } from '../words/locale';
 import { useActions } from './actions';
 
 /** Renames a step on its card. Enter or a click elsewhere keeps the new name, and Escape the old one. */
 export function NameInput({ step }: { readonly step: string }) {
   const session = useSession();
-  const { kinds } = useSurroundings();
+  const { kinds } = useCatalogue();
   const { endRenaming } = useActions();
   const [before] = useState(() => stepName(workflowOf(session.state()), step));
 
@@ -23,12 +23,12 @@ export function NameInput({ step }: { readonly step: string }) {
     endRenaming();
   };
   const pressKey = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
-    // Ctrl+Z takes back letters here, not the edit before
+    // here Ctrl+Z undoes typing, not the previous edit
     event.stopPropagation();
     if (event.nativeEvent.isComposing || !['Enter', 'Escape'].includes(event.key)) return;
     event.preventDefault();
     if (event.key === 'Escape') event.currentTarget.value = before;
-    standOn(step);
+    focusStep(step);
   };
   return (
     <textarea

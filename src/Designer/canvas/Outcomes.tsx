@@ -6,7 +6,7 @@ import type { Exit } from '../diagram/exits';
 import { useSession, useSessionState } from '../editor/context';
 import { Icon } from '../icons/Icon';
 import { pathOf } from '../model/json';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { useActions } from './actions';
 import { useDrop } from './dropping';
 
@@ -49,14 +49,14 @@ export function ChipButton({ step, chip }: { readonly step: string; readonly chi
   const press = (): void => {
     actions.reveal(targets);
     if (folds) actions.unfold(step, kind === 'unfold');
-    else if (exit?.line !== undefined) session.chooseLine(exit.line);
+    else if (exit?.line !== undefined) session.selectLine(exit.line);
     else if (outlet !== undefined) actions.askForStep(outlet);
     else if (chip.field !== undefined) actions.openInspector(step, pathOf(chip.field));
   };
   const openMenu = (event: MouseEvent): void => {
     if (exit?.line === undefined) return;
     event.preventDefault();
-    session.chooseLine(exit.line);
+    session.selectLine(exit.line);
     actions.openMenu({ x: event.clientX, y: event.clientY });
   };
   const button = (

@@ -9,13 +9,13 @@ import { useSession } from '../editor/context';
 import { InspectorWidth } from '../editor/panes';
 import { Tool } from '../editor/Tool';
 import { Icon } from '../icons/Icon';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { useActions } from './actions';
 import { StepMime, useDrop } from './dropping';
 import { NameInput } from './NameInput';
 import { ChipButton, Plus } from './Outcomes';
 
-export type StepFace = {
+export type StepNodeData = {
   readonly card: Omit<Card, 'x' | 'y'>;
   /** The exit whose arrow leaves the right side. */
   readonly onward: Exit | undefined;
@@ -29,7 +29,7 @@ export type StepFace = {
   readonly hasToolbar: boolean;
   readonly isRenaming: boolean;
 };
-export type StepNodeType = Node<StepFace, 'step'>;
+export type StepNodeType = Node<StepNodeData, 'step'>;
 
 /** Milliseconds. */
 const DoubleClick = 300;
@@ -45,7 +45,7 @@ const StepCard = memo(function StepCard({
   isSelected,
 }: {
   readonly id: string;
-  readonly face: StepFace;
+  readonly face: StepNodeData;
   readonly isSelected: boolean;
 }) {
   const session = useSession();
@@ -55,20 +55,20 @@ const StepCard = memo(function StepCard({
   const drop = useDrop(next && { step: id, port: next.port.id });
 
   const select = (event: MouseEvent): void => {
-    const others = session.state().chosen.filter((step) => step !== id);
+    const others = session.state().selection.filter((step) => step !== id);
     actions.reveal([]);
     if (event.shiftKey || event.ctrlKey || event.metaKey) {
-      session.choose(isSelected ? others : [...others, id]);
+      session.select(isSelected ? others : [...others, id]);
       return;
     }
-    session.choose([id]);
+    session.select([id]);
     // the inspector must not slip under the second click of a double click
     if (event.clientX > innerWidth - InspectorWidth) setTimeout(() => actions.showInspector(true), DoubleClick);
     else actions.showInspector(true);
   };
   const openMenu = (event: MouseEvent): void => {
     event.preventDefault();
-    if (!isSelected) session.choose([id]);
+    if (!isSelected) session.select([id]);
     actions.openMenu({ x: event.clientX, y: event.clientY });
   };
   return (
@@ -117,7 +117,7 @@ const StepCard = memo(function StepCard({
 });
 
 /** They sit on the upper edge, where they cover no word. */
-function Badges({ face: { card, problems, notes, isSecret } }: { readonly face: StepFace }) {
+function Badges({ face: { card, problems, notes, isSecret } }: { readonly face: StepNodeData }) {
   return (
     <div className="card-badges">
       {isSecret && (

@@ -1,14 +1,14 @@
 import { Position } from '@xyflow/react';
-import type { Surroundings } from '../api/vocabulary';
+import type { Catalogue } from '../api/vocabulary';
 import type { Diagram } from '../diagram/diagram';
 import type { PathStep, PathTree } from '../diagram/paths';
-import type { Found } from '../editor/problems';
+import type { ProblemIndex } from '../editor/problems';
 import { worstOf } from '../editor/problems';
 import { labelOf, notesOf } from '../model/workflow';
-import { deadlineWords, whoWords } from '../words/describe';
-import { t, words } from '../words/say';
+import { describeDeadline, describeAssignees } from '../words/describe';
+import { t, localise } from '../words/locale';
 import type { LineType } from './Line';
-import type { StepFace, StepNodeType } from './StepNode';
+import type { StepNodeData, StepNodeType } from './StepNode';
 
 interface Selection {
   readonly steps: readonly string[];
@@ -33,19 +33,19 @@ function reusing<T>(): (key: string, value: T) => T {
 
 /** Turns diagrams into React Flow's nodes and edges. What is unchanged keeps its object, so React does not draw it again. */
 export function elementMaker(
-  surroundings: Surroundings,
-): (diagram: Diagram, tree: PathTree, found: Found, selection: Selection) => Elements {
-  const reuseFace = reusing<StepFace>();
+  catalogue: Catalogue,
+): (diagram: Diagram, tree: PathTree, problemIndex: ProblemIndex, selection: Selection) => Elements {
+  const reuseFace = reusing<StepNodeData>();
   const reuseNode = reusing<StepNodeType>();
   const reuseEdge = reusing<LineType>();
 
-  return ({ cards, arrows }, tree, found, selection) => {
+  return ({ cards, arrows }, tree, problemIndex, selection) => {
     const stepOf = (id: string): PathStep => tree.steps.get(id) as PathStep;
-    const nameOf = (id: string): string => words(labelOf(stepOf(id).activity));
+    const nameOf = (id: string): string => localise(labelOf(stepOf(id).activity));
     const shown = new Set(cards.map((card) => card.id));
     const cardFor = (id: string): string | undefined => (shown.has(id) ? id : tree.steps.get(id)?.owner);
-    const problemsByCard = new Map<string | undefined, Found['all']>();
-    for (const [step, problems] of found.of) {
+    const problemsByCard = new Map<string | undefined, ProblemIndex['all']>();
+    for (const [step, problems] of problemIndex.of) {
       const card = cardFor(step ?? '');
       problemsByCard.set(card, [...(problemsByCard.get(card) ?? []), ...problems]);
     }
@@ -58,8 +58,8 @@ export function elementMaker(
       const data = reuseFace(id, {
         card,
         onward: arrows.find((arrow) => arrow.from === id && arrow.kind !== 'branch')?.exit,
-        tooltip: tooltipOf(stepOf(id), surroundings),
-        problems: problems.map((problem) => words(problem.text)),
+        tooltip: tooltipOf(stepOf(id), catalogue),
+        problems: problems.map((problem) => localise(problem.text)),
         worst: worstOf(problems),
         notes: notesOf(activity).length,
         isSecret: activity['class'] === 'C',
@@ -98,18 +98,18 @@ export function elementMaker(
   };
 }
 
-function tooltipOf({ activity }: PathStep, { kinds, vocabulary }: Surroundings): string {
+function tooltipOf({ activity }: PathStep, { kinds, vocabulary }: Catalogue): string {
   const kind = kinds.get(activity.type);
   const lines = [
-    kind === undefined ? t('Loại chưa biết', 'Unknown kind') : words(kind.name),
-    whoWords(activity['who'], vocabulary),
-    deadlineWords(activity['deadline'], vocabulary),
+    kind === undefined ? t('Loại chưa biết', 'Unknown kind') : localise(kind.name),
+    describeAssignees(activity['who'], vocabulary),
+    describeDeadline(activity['deadline'], vocabulary),
   ];
   return lines.filter(Boolean).join('\n');
 }
 
 /** Tells React Flow where a dragged line begins, so that it need not measure the page. */
-function handlesOf({ card, onward }: StepFace): NonNullable<StepNodeType['handles']> {
+function handlesOf({ card, onward }: StepNodeData): NonNullable<StepNodeType['handles']> {
   const side = { exit: onward, x: card.width, y: 0, width: 1, height: card.height };
   const sources = [side, ...card.chips].flatMap(({ exit, x, y, width, height }) =>
     exit === undefined

@@ -1,9 +1,9 @@
 import type { Text } from '../model/text';
 import { text } from '../model/text';
 import { labelOf } from '../model/workflow';
-import type { Drawing, Step } from './drawing';
+import type { WorkflowGraph, Step } from './graph';
 
-/** A problem of a drawing. Its step (null for the procedure itself) and JSON path let a click lead to the field. Errors block publishing. */
+/** A problem of a workflow. Its step (null for the procedure itself) and JSON path let a click lead to the field. Errors block publishing. */
 export interface Problem {
   readonly check: string;
   readonly severity: 'error' | 'warning';
@@ -15,17 +15,17 @@ export interface Problem {
 /** The host has the same check, and many more. Tests compare both with tests/Examples/checks. */
 export interface Check {
   readonly id: string;
-  readonly find: (drawing: Drawing) => readonly Problem[];
+  readonly find: (graph: WorkflowGraph) => readonly Problem[];
 }
 
-type Found = Omit<Problem, 'check'>;
+type Finding = Omit<Problem, 'check'>;
 
-export const check = (id: string, find: (drawing: Drawing) => readonly Found[]): Check => ({
+export const check = (id: string, find: (graph: WorkflowGraph) => readonly Finding[]): Check => ({
   id,
-  find: (drawing) => find(drawing).map((found) => ({ check: id, ...found })),
+  find: (graph) => find(graph).map((found) => ({ check: id, ...found })),
 });
 
-export const error = (node: string | null, path: string, vi: string, en: string): Found => ({
+export const error = (node: string | null, path: string, vi: string, en: string): Finding => ({
   severity: 'error',
   node,
   path,

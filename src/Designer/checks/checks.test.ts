@@ -5,7 +5,7 @@ import type { JsonObject } from '../model/json';
 import { kindsOf } from '../model/kinds';
 import type { Workflow } from '../model/workflow';
 import { checks, isLocal, problemsOf } from './all';
-import { drawingOf } from './drawing';
+import { workflowGraphOf } from './graph';
 
 interface Example {
   readonly check: string;
@@ -22,12 +22,14 @@ const examples = readdirSync(join(examplesFolder, 'checks')).map((file) =>
   read<Example>(join(examplesFolder, 'checks', file)),
 );
 const found = (example: Example, which: 'good' | 'bad') =>
-  checks.filter((each) => each.id === example.check).flatMap((each) => each.find(drawingOf(example[which], kinds)));
+  checks
+    .filter((check) => check.id === example.check)
+    .flatMap((check) => check.find(workflowGraphOf(example[which], kinds)));
 const place = ({ node, path }: { readonly node: string | null; readonly path: string }) => `${node ?? ''} ${path}`;
 
 describe('the checks', () => {
-  it("are some of the host's", () => {
-    expect(examples.map((example) => example.check)).toEqual(expect.arrayContaining(checks.map((each) => each.id)));
+  it("are a subset of the host's checks", () => {
+    expect(examples.map((example) => example.check)).toEqual(expect.arrayContaining(checks.map((check) => check.id)));
   });
 
   it.each(examples.filter((example) => isLocal(example.check)))(
@@ -48,13 +50,13 @@ describe('the checks', () => {
     },
   );
 
-  it('leave to the host what they do not know', () => {
+  it('leave unknown checks to the host', () => {
     expect(isLocal('unreachable-step')).toBe(true);
     expect(isLocal('soundness')).toBe(false);
     expect(isLocal(null)).toBe(false);
   });
 
-  it('say how long they take at two hundred steps', () => {
+  it('report their running time for 200 steps', () => {
     const steps = Array.from({ length: 200 }, (_, n) => ({
       id: `s${n}`,
       type: 'Procedures.Task',

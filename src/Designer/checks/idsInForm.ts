@@ -1,7 +1,7 @@
 import type { JsonObject } from '../model/json';
 import { objectsOf, stringOf } from '../model/json';
 import { check, error } from './check';
-import { inputOf } from './drawing';
+import { inputOf } from './graph';
 
 const kebab = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 const camel = /^[a-z][A-Za-z0-9]*$/;

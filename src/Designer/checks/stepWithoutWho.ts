@@ -1,6 +1,6 @@
 import { isObject, listOf, objectOf } from '../model/json';
 import { check, error, nameOf } from './check';
-import { inputOf } from './drawing';
+import { inputOf } from './graph';
 
 /** A step that nobody handles, or a procedure that nobody may start. */
 export const stepWithoutWho = check('step-without-who', ({ steps, procedure }) => {

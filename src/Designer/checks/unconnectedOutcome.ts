@@ -3,8 +3,8 @@ import { goesBack, isOptional, returnsToItself } from '../model/kinds';
 import { text, textOf } from '../model/text';
 import type { Text } from '../model/text';
 import { check, error, nameOf } from './check';
-import type { Step } from './drawing';
-import { inputOf, outcomeOf, outcomePath } from './drawing';
+import type { Step } from './graph';
+import { inputOf, outcomeOf, outcomePath } from './graph';
 
 /** An outcome, branch or answer from which the case cannot go on: no line leaves it and it returns to no step. */
 export const unconnectedOutcome = check('unconnected-outcome', ({ steps, isConnected, hasStepBefore }) =>
@@ -30,7 +30,7 @@ export const unconnectedOutcome = check('unconnected-outcome', ({ steps, isConne
           step.ports.some((other) => isOptional(step.kind, other) && isConnected(step.id, other))
         )
           return [];
-        const label = words(step, port);
+        const label = portLabel(step, port);
         return [
           error(
             step.id,
@@ -47,7 +47,7 @@ function path(step: Step, port: string): string {
   if (step.isHuman) return outcomePath(step, port);
   switch (step.activity.type) {
     case 'Elsa.FlowSwitch': {
-      const index = objectsOf(inputOf(step, 'cases')).findIndex((each) => each['label'] === port);
+      const index = objectsOf(inputOf(step, 'cases')).findIndex((switchCase) => switchCase['label'] === port);
       return index < 0 ? 'cases' : `cases[${index}]`;
     }
     case 'Elsa.FlowFork':
@@ -59,7 +59,7 @@ function path(step: Step, port: string): string {
   }
 }
 
-function words(step: Step, port: string): Text {
+function portLabel(step: Step, port: string): Text {
   const outcome = step.isHuman ? outcomeOf(step, port) : undefined;
   if (outcome !== undefined) return stringOf(outcome['vi']) === '' ? text(port) : textOf(outcome);
   if (step.activity.type === 'Elsa.FlowDecision') return port === 'True' ? text('Đúng', 'Yes') : text('Không', 'No');

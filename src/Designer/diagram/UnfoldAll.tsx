@@ -1,4 +1,4 @@
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import type { Folding } from './useFolding';
 
 export const UnfoldAll = ({ folding: { areAllUnfolded, setAll } }: { readonly folding: Folding }) => (

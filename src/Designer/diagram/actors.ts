@@ -1,6 +1,6 @@
 import { objectsOf, stringOf } from '../model/json';
 import type { Activity } from '../model/workflow';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 
 /** Who acts at a step, in a word and a colour. The inspector names the exact posts. */
 export const actors = {
@@ -18,7 +18,7 @@ export type Actor = keyof typeof actors;
 const CommitteePost = /^(committee-|standing-|clerk$)/;
 const BoardPost = /-(officer|head)$/;
 
-/** Goes by the first handler. */
+/** The first assignee decides. */
 export function actorOf(step: Activity): Actor {
   if (step['who'] === undefined) return 'automatic';
   const [who] = objectsOf(step['who']);

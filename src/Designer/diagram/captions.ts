@@ -1,10 +1,10 @@
 import type { StepTotal } from '../api/designer';
-import type { Surroundings } from '../api/vocabulary';
+import type { Catalogue } from '../api/vocabulary';
 import { isControl } from '../icons/kinds';
 import type { Activity, Workflow } from '../model/workflow';
-import { deadlineWords } from '../words/describe';
-import { number, t } from '../words/say';
-import { doneBy } from '../words/sentences';
+import { describeDeadline } from '../words/describe';
+import { formatNumber, t } from '../words/locale';
+import { stepSummary } from '../words/sentences';
 import { actorOf, actors } from './actors';
 
 /** Gives the small print under the name of a step. */
@@ -23,18 +23,18 @@ const kindWords: Readonly<Record<string, string>> = {
 const actorName = (step: Activity): string => (isControl(step.type) ? '' : actors[actorOf(step)].name);
 
 export const deadlineCaption =
-  ({ vocabulary }: Surroundings): Caption =>
+  ({ vocabulary }: Catalogue): Caption =>
   (step) => {
-    const time = deadlineWords(step['deadline'], vocabulary);
+    const time = describeDeadline(step['deadline'], vocabulary);
     const shortTime = time.replace('ngày làm việc', 'ngày LV').replace('working day', 'workday');
     return joined(actorName(step), shortTime || kindWords[step.type]);
   };
 
 /** The exact posts of a step, or the condition of a decision. */
 export const detailCaption =
-  (workflow: Workflow, { kinds, vocabulary }: Surroundings): Caption =>
+  (workflow: Workflow, { kinds, vocabulary }: Catalogue): Caption =>
   (step) =>
-    doneBy(step, vocabulary, workflow, kinds);
+    stepSummary(step, vocabulary, workflow, kinds);
 
 /** How long a step usually takes, and how much work waits there. */
 export const timeCaption =
@@ -46,7 +46,7 @@ export const timeCaption =
     return joined(
       actorName(step),
       days !== null && t(`${days} ngày`, `${days} days`),
-      open > 0 && t(`${number(open)} đang chờ`, `${number(open)} waiting`),
-      late > 0 && t(`✖ ${number(late)} quá hạn`, `✖ ${number(late)} late`),
+      open > 0 && t(`${formatNumber(open)} đang chờ`, `${formatNumber(open)} waiting`),
+      late > 0 && t(`✖ ${formatNumber(late)} quá hạn`, `✖ ${formatNumber(late)} late`),
     );
   };

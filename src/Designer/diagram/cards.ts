@@ -1,7 +1,7 @@
 import { isControl, isEnd } from '../icons/kinds';
 import type { Activity } from '../model/workflow';
 import { labelOf } from '../model/workflow';
-import { words } from '../words/say';
+import { localise } from '../words/locale';
 import type { Actor } from './actors';
 import { actorOf } from './actors';
 import type { Chip } from './chips';
@@ -36,10 +36,10 @@ export interface Card extends Box {
 
 export const CardPadding = { left: 8, right: 3, vertical: 4 };
 export const ChipPadding = 6;
-export const LeastCardHeight = 44;
+export const MinCardHeight = 44;
 const ChipGap = 1;
-const MostCardLines = 6;
-const MostChipLines = 5;
+const MaxCardLines = 6;
+const MaxChipLines = 5;
 
 const signs: Readonly<Record<string, string>> = { 'Elsa.FlowDecision': '◇ ', 'Elsa.FlowSwitch': '◇ ' };
 
@@ -47,13 +47,13 @@ const signs: Readonly<Record<string, string>> = { 'Elsa.FlowDecision': '◇ ', '
 export function cardOf(step: PathStep, caption: string, chips: readonly Chip[], width: number, isGoal: boolean): Card {
   const { id, number, activity } = step;
   const room = width - CardPadding.left - CardPadding.right;
-  const nameLines = wrapped((signs[activity.type] ?? '') + words(labelOf(activity)), NameFont, room, MostCardLines);
+  const nameLines = wrapped((signs[activity.type] ?? '') + localise(labelOf(activity)), NameFont, room, MaxCardLines);
   const captionLines = [
-    ...wrapped(caption, SmallFont, room, MostCardLines),
+    ...wrapped(caption, SmallFont, room, MaxCardLines),
     ...wrapped(answerOf(step), SmallFont, room, 1),
   ];
   const textHeight = (nameLines.length + captionLines.length) * LineHeight;
-  const height = Math.max(LeastCardHeight, textHeight + 2 * CardPadding.vertical);
+  const height = Math.max(MinCardHeight, textHeight + 2 * CardPadding.vertical);
   const stacked: PlacedChip[] = [];
   for (const chip of chips)
     stacked.push({ ...sizedChip(chip, width), y: fullHeight({ height, chips: stacked }) + ChipGap });
@@ -84,8 +84,8 @@ function shapeOf(step: Activity, isGoal: boolean): Card['shape'] {
   return isControl(step.type) ? 'control' : 'step';
 }
 
-export function sizedChip(chip: Chip, mostWidth: number, mostLines = MostChipLines): PlacedChip {
-  const lines = wrapped(chip.text, SmallFont, mostWidth - 2 * ChipPadding, chip.details === undefined ? mostLines : 1);
+export function sizedChip(chip: Chip, maxWidth: number, maxLines = MaxChipLines): PlacedChip {
+  const lines = wrapped(chip.text, SmallFont, maxWidth - 2 * ChipPadding, chip.details === undefined ? maxLines : 1);
   const textWidth = Math.max(0, ...lines.map((line) => widthOf(line, SmallFont)));
   // a free outcome is the next thing to press, so it is larger
   const padding = chip.kind === 'free' ? 10 : 1;

@@ -1,12 +1,12 @@
 import { isEnd } from '../icons/kinds';
 import { labelOf } from '../model/workflow';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import type { Exit } from './exits';
 import type { Cell } from './grid';
 import type { Branch, PathStep, PathTree } from './paths';
 import { isFork, stepsOn } from './paths';
 
-/** A small label of a card. A `branch` chip lies on the arrow to a side path, and the others stand under the card. */
+/** A small label of a card. A `branch` chip lies on the arrow to a side path, and the others are under the card. */
 export interface Chip {
   readonly kind: 'unfold' | 'fold' | 'jump' | 'free' | 'branch' | 'problem';
   readonly text: string;
@@ -17,7 +17,7 @@ export interface Chip {
   readonly exit?: Exit | undefined;
 }
 
-export const outcomeName = ({ port }: Exit): string => words(port.label) || port.id;
+export const outcomeName = ({ port }: Exit): string => localise(port.label) || port.id;
 
 /** The chips under a card, for those of its exits that have no arrow. */
 export function chipsOf(cell: Cell, arrows: ReadonlySet<Exit>, tree: PathTree): readonly Chip[] {
@@ -51,7 +51,7 @@ function foldable(
   return [{ kind: 'unfold', text: summary, details }];
 }
 
-const nameWithNumber = (step: PathStep): string => `${words(labelOf(step.activity))} (${step.number})`;
+const nameWithNumber = (step: PathStep): string => `${localise(labelOf(step.activity))} (${step.number})`;
 const numberOnly = (step: PathStep): string =>
   isEnd(step.activity.type) ? t('kết thúc', 'ends') : t(`đến ${step.number}`, `to ${step.number}`);
 

@@ -48,19 +48,19 @@ const BandFoot = 3;
 const BandGap = 4;
 /** Leaves room for the toolbar of a card in the first row. */
 const Top = 12;
-const TitleWidth = { least: 74, most: 130 };
-/** In a narrower diagram, the title of a phase stands above its cards. */
-const LeastWidthForTitleColumn = 800;
-const LeastColumnWidth = 164;
-const LeastWidth = 300;
-const Columns = { least: 2, most: 8 };
+const TitleWidth = { min: 74, max: 130 };
+/** In a narrower diagram, the title of a phase is above its cards. */
+const MinWidthForTitleColumn = 800;
+const MinColumnWidth = 164;
+const MinWidth = 300;
+const Columns = { min: 2, max: 8 };
 
 export function diagramOf(tree: PathTree, options: DiagramOptions): Diagram {
-  const width = Math.max(LeastWidth, Math.floor(options.width));
-  const hasTitleColumn = tree.hasPhases && width >= LeastWidthForTitleColumn;
+  const width = Math.max(MinWidth, Math.floor(options.width));
+  const hasTitleColumn = tree.hasPhases && width >= MinWidthForTitleColumn;
   const titleWidth = titleWidthOf(tree);
   const left = Gutter + (hasTitleColumn ? titleWidth + BandPadding : BandGap);
-  const columns = Math.min(Columns.most, Math.max(Columns.least, Math.floor((width - left) / LeastColumnWidth)));
+  const columns = Math.min(Columns.max, Math.max(Columns.min, Math.floor((width - left) / MinColumnWidth)));
   const columnWidth = Math.floor((width - left) / columns);
   const { rows, links } = gridOf(tree, columns, options.isUnfolded);
 
@@ -111,7 +111,7 @@ export function diagramOf(tree: PathTree, options: DiagramOptions): Diagram {
 /** The column of titles is as wide as their longest word. */
 function titleWidthOf({ phases }: PathTree): number {
   const widths = phases.flatMap((phase) => titleOf(phase).split(' ')).map((word) => Math.ceil(widthOf(word, NameFont)));
-  return Math.min(TitleWidth.most, Math.max(TitleWidth.least, ...widths));
+  return Math.min(TitleWidth.max, Math.max(TitleWidth.min, ...widths));
 }
 
 /** The name of the outcome lies on its arrow, just before the side path. */

@@ -49,7 +49,7 @@ export const stepsOn = (path: Path): Path =>
 export function pathTreeOf(workflow: Workflow, kinds: Kinds): PathTree {
   const rows = rowsOf(workflow, kinds);
   const openingLines = new Set(
-    rows.flatMap((row) => (row.kind === 'way' && row.hasChildren ? `${row.key}>${row.to}` : [])),
+    rows.flatMap((row) => (row.kind === 'exit' && row.hasChildren ? `${row.key}>${row.to}` : [])),
   );
   const opensPath = (exit: Exit): boolean => openingLines.has(exit.line ?? '');
   const listed = rows

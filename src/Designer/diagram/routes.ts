@@ -1,11 +1,11 @@
 import type { Point } from '../model/workflow';
-import { LeastCardHeight } from './cards';
+import { MinCardHeight } from './cards';
 import type { Link, Row } from './grid';
 
 /** The gap between two columns. Arrows run up and down only there, so none passes behind a card. */
 export const Gutter = 20;
 /** Arrows leave and arrive this far below the top of a card. */
-export const Anchor = LeastCardHeight / 2;
+export const Anchor = MinCardHeight / 2;
 /** An arrow that runs back to the left does so this far above a row. */
 export const Channel = 10;
 /** Paths of different depth keep apart in a gutter. */
@@ -51,7 +51,7 @@ export function routeOf(link: Link, { rows, leftOf, topOf }: Frame): readonly Po
       return through(side, laneAfter(lastColumn, to.row), laneBefore(to.column, to.row));
     }
     case 'branch': {
-      const foot = { x: leftOf(from.column), y: topOf(from.row) + LeastCardHeight - Channel };
+      const foot = { x: leftOf(from.column), y: topOf(from.row) + MinCardHeight - Channel };
       const down = laneBefore(from.column, from.row);
       // an arrow that comes from the right turns in the free cell, clear of the arrows in the gutter
       return through(foot, down, channel === undefined ? down : leftOf(to.column - 1));

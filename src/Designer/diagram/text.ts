@@ -27,11 +27,11 @@ export function widthOf(text: string, { size, weight }: Font): number {
 }
 
 /** Breaks a text into lines that fit a width. With more than `mostLines`, the last one ends in an ellipsis. */
-export function wrapped(text: string, font: Font, width: number, mostLines = Infinity): readonly string[] {
+export function wrapped(text: string, font: Font, width: number, maxLines = Infinity): readonly string[] {
   const lines: string[] = [];
   let rest = text.trim().replace(/[ \t\r\n]+/g, ' ');
   while (widthOf(rest, font) > width) {
-    const isLast = lines.length + 1 === mostLines;
+    const isLast = lines.length + 1 === maxLines;
     const length = lettersWithin(rest, font, isLast ? width - widthOf('…', font) : width);
     if (isLast) return [...lines, `${rest.slice(0, length).trimEnd()}…`];
     const space = rest.lastIndexOf(' ', length);

@@ -1,21 +1,21 @@
 import { Icon } from '../icons/Icon';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import type { Autosave } from './autosave';
 import { useSessionState } from './context';
 
 /** Says why changes are not saved: another person holds the lock, or the server cannot take them. */
 export function Banners({ saving, takeOver }: { readonly saving: Autosave; readonly takeOver: () => void }) {
   const save = useSessionState((state) => state.save);
-  const heldBy = useSessionState((state) => state.heldBy);
+  const lockedBy = useSessionState((state) => state.lockedBy);
   return (
     <>
-      {heldBy !== undefined && (
+      {lockedBy !== undefined && (
         <div className="banner soon" role="alert">
           <Icon name="lock" />
           <span>
             {t(
-              `${heldBy || 'Một người khác'} đang sửa quy trình này. Đồng chí chỉ xem được.`,
-              `${heldBy || 'Somebody else'} is editing this procedure. You can only look.`,
+              `${lockedBy || 'Một người khác'} đang sửa quy trình này. Đồng chí chỉ xem được.`,
+              `${lockedBy || 'Somebody else'} is editing this procedure. You can only look.`,
             )}
           </span>
           <button type="button" className="button small" onClick={takeOver}>

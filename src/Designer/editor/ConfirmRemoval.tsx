@@ -1,8 +1,8 @@
 import type { Text } from '../model/text';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import { Dialog } from './Dialog';
 
-/** Says what depends on the chosen steps before they are removed. */
+/** Says what depends on the selected steps before they are removed. */
 export function ConfirmRemoval({
   dependents,
   remove,
@@ -22,7 +22,7 @@ export function ConfirmRemoval({
       </p>
       <ul className="changes">
         {dependents.map((name, index) => (
-          <li key={index}>{words(name)}</li>
+          <li key={index}>{localise(name)}</li>
         ))}
       </ul>
       <p className="acts">

@@ -4,11 +4,11 @@ import type { Draft } from '../api/definitions';
 import { ApiFailure } from '../api/http';
 import { emptyWorkflow } from '../model/edits';
 import type { Workflow } from '../model/workflow';
-import { surroundings } from '../test/surroundings';
+import { catalogue } from '../test/catalogue';
 import type { Autosave } from './autosave';
-import { autosave, keeperOf } from './autosave';
-import { Drafts } from './Conflicts';
-import { SessionContext, SurroundingsContext } from './context';
+import { autosave, localDraftStoreOf } from './autosave';
+import { DraftMerger } from './Conflicts';
+import { SessionContext, CatalogueContext } from './context';
 import type { Session } from './session';
 import { sessionOf, workflowOf } from './session';
 
@@ -32,7 +32,7 @@ function begin(theirs: Workflow): { readonly session: Session; readonly saved: (
   });
   const started = autosave({
     save,
-    keeper: keeperOf('thu'),
+    localStore: localDraftStoreOf('thu'),
     revision: '"1"',
     opened: first,
     onState: (state) => act(() => session.setSaveState(state)),
@@ -40,11 +40,11 @@ function begin(theirs: Workflow): { readonly session: Session; readonly saved: (
   });
   saving = started;
   render(
-    <SurroundingsContext value={surroundings}>
+    <CatalogueContext value={catalogue}>
       <SessionContext value={session}>
-        <Drafts id="thu" saving={started} kept={undefined} done={() => undefined} />
+        <DraftMerger id="thu" saving={started} localDraft={undefined} done={() => undefined} />
       </SessionContext>
-    </SurroundingsContext>,
+    </CatalogueContext>,
   );
   return { session, saved: () => stored.workflow };
 }
@@ -58,7 +58,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it('takes in what another has changed elsewhere, says so, and saves both', async () => {
+it("merges another user's unrelated change, shows a notice and saves both", async () => {
   const { session, saved } = begin({ ...first, description: 'Của họ' });
   act(() => session.edit((workflow) => ({ ...workflow, name: 'Của tôi' })));
   expect(await screen.findByText(/đã gộp vào đây: Đổi mô tả của quy trình/)).toBeDefined();
@@ -68,7 +68,7 @@ it('takes in what another has changed elsewhere, says so, and saves both', async
   expect(screen.queryByRole('dialog')).toBeNull();
 });
 
-it('asks side by side where both changed the same, and undo brings back what was not chosen', async () => {
+it('shows conflicting changes side by side, and undo restores the rejected one', async () => {
   const { session, saved } = begin({ ...first, name: 'Của họ' });
   act(() => session.edit((workflow) => ({ ...workflow, name: 'Của tôi' })));
   expect((await screen.findByRole('dialog')).textContent).toContain('Đổi tên của quy trình');

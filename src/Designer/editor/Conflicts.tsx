@@ -4,116 +4,119 @@ import { openDraft } from '../api/definitions';
 import { Icon } from '../icons/Icon';
 import type { Difference } from '../model/compare';
 import { differences } from '../model/compare';
-import { sharing } from '../model/json';
-import type { Question } from '../model/merge';
-import { merged } from '../model/merge';
-import type { Seen, Side } from '../model/mergeLines';
+import { reuseEqualParts } from '../model/json';
+import type { Conflict } from '../model/merge';
+import { mergeDrafts } from '../model/merge';
+import type { MergeBase, Side } from '../model/mergeLines';
 import type { Workflow } from '../model/workflow';
-import { describeConflict } from '../words/questions';
-import { moment, t, words } from '../words/say';
-import type { Autosave, Kept } from './autosave';
-import { useSession, useSessionState, useSurroundings } from './context';
+import { describeConflict } from '../words/conflicts';
+import { formatDateTime, t, localise } from '../words/locale';
+import type { Autosave, LocalDraft } from './autosave';
+import { useSession, useSessionState, useCatalogue } from './context';
 import { Dialog } from './Dialog';
 import { workflowOf } from './session';
-import { Failed } from './states';
+import { LoadFailure } from './states';
 
-interface Asking {
+interface PendingMerge {
   readonly draft: Draft;
-  readonly seen: Seen | undefined;
+  readonly seen: MergeBase | undefined;
   readonly mine: Workflow;
-  readonly questions: readonly Question[];
+  readonly conflicts: readonly Conflict[];
 }
 
 /**
  * Merges two drafts: after somebody else has saved, or when this browser has kept edits of an older draft. If only one side changed
  * something, the user is just notified. If both changed the same thing, the user sees both and chooses.
  */
-export function Drafts({
+export function DraftMerger({
   id,
   saving,
-  kept,
+  localDraft,
   done,
 }: {
   readonly id: string;
   readonly saving: Autosave;
-  readonly kept: Kept | undefined;
+  readonly localDraft: LocalDraft | undefined;
   readonly done: () => void;
 }) {
   const session = useSession();
-  const { kinds } = useSurroundings();
+  const { kinds } = useCatalogue();
   const stale = useSessionState((state) => state.save.kind === 'stale');
-  const [asking, setAsking] = useState<Asking>();
-  const [news, setNews] = useState<readonly Difference[]>([]);
-  const [fault, setFault] = useState<unknown>();
-  const [turn, setTurn] = useState(0);
-  const needed = stale || kept !== undefined;
+  const [pending, setPending] = useState<PendingMerge>();
+  const [theirChanges, setTheirChanges] = useState<readonly Difference[]>([]);
+  const [failure, setFailure] = useState<unknown>();
+  const [attempt, setAttempt] = useState(0);
+  const needed = stale || localDraft !== undefined;
 
   const join = useCallback(
-    ({ draft, seen, mine, questions }: Asking, answer: (question: Question) => Side) => {
+    ({ draft, seen, mine, conflicts }: PendingMerge, answer: (conflict: Conflict) => Side) => {
       const theirs = draft.workflow;
       saving.rebase(draft.revision, theirs);
-      const { workflow: chosen, renamed } = merged(seen, mine, theirs, answer);
+      const { workflow: chosen, renamed } = mergeDrafts(seen, mine, theirs, answer);
       // undo brings back the values that the user did not choose
-      const after = questions.length === 0 ? [chosen] : [merged(seen, mine, theirs, () => 'theirs').workflow, chosen];
-      if (kept === undefined)
+      const after =
+        conflicts.length === 0 ? [chosen] : [mergeDrafts(seen, mine, theirs, () => 'theirs').workflow, chosen];
+      if (localDraft === undefined)
         session.join(
-          (each) => merged(seen, each, theirs).workflow,
+          (snapshot) => mergeDrafts(seen, snapshot, theirs).workflow,
           after,
           t('Đã gộp thay đổi của người khác', 'The changes of the other are joined'),
           renamed,
         );
       else
-        for (const each of after)
+        for (const snapshot of after)
           session.replace(
-            each,
+            snapshot,
             t('Đã lấy lại các thay đổi chưa gửi của lần trước', 'Changes of the last time that were not sent are back'),
           );
-      setNews(seen === undefined ? [] : differences(seen.stored, theirs, kinds));
-      setAsking(undefined);
+      setTheirChanges(seen === undefined ? [] : differences(seen.stored, theirs, kinds));
+      setPending(undefined);
       void saving.flush();
       done();
     },
-    [done, kept, kinds, saving, session],
+    [done, localDraft, kinds, saving, session],
   );
 
   useEffect(() => {
     if (!needed) return;
-    let gone = false;
+    let isCancelled = false;
     openDraft(id).then(
       (opened) => {
-        if (gone) return;
+        if (isCancelled) return;
         const [seen, mine] =
-          kept === undefined ? [saving.seen(), workflowOf(session.state())] : [kept.seen, kept.workflow];
-        // each step of undo is merged with this draft, so its unchanged parts must be the same objects
-        const draft = { ...opened, workflow: sharing(seen?.stored, opened.workflow) as Workflow };
-        const next = { draft, seen, mine, questions: merged(seen, mine, draft.workflow).questions };
-        if (next.questions.length === 0) join(next, () => 'mine');
-        else setAsking(next);
+          localDraft === undefined
+            ? [saving.seen(), workflowOf(session.state())]
+            : [localDraft.seen, localDraft.workflow];
+        // each undo step is merged with this draft, so its unchanged parts must be the same objects
+        const draft = { ...opened, workflow: reuseEqualParts(seen?.stored, opened.workflow) as Workflow };
+        const next = { draft, seen, mine, conflicts: mergeDrafts(seen, mine, draft.workflow).conflicts };
+        if (next.conflicts.length === 0) join(next, () => 'mine');
+        else setPending(next);
       },
       (reason: unknown) => {
-        if (!gone) setFault(reason);
+        if (!isCancelled) setFailure(reason);
       },
     );
     return () => {
-      gone = true;
+      isCancelled = true;
     };
-  }, [id, join, kept, needed, saving, session, turn]);
+  }, [id, join, localDraft, needed, saving, session, attempt]);
 
-  if (needed && fault !== undefined)
+  if (needed && failure !== undefined)
     return (
-      <Dialog title={titleOf(kept)} close={undefined} wide>
-        <Failed
-          fault={fault}
-          again={() => {
-            setFault(undefined);
-            setTurn(turn + 1);
+      <Dialog title={titleOf(localDraft)} close={undefined} wide>
+        <LoadFailure
+          failure={failure}
+          reload={() => {
+            setFailure(undefined);
+            setAttempt(attempt + 1);
           }}
         />
       </Dialog>
     );
-  if (needed && asking !== undefined)
-    return <Choose asking={asking} kept={kept} chosen={(answer) => join(asking, answer)} />;
-  if (news.length === 0) return null;
+  if (needed && pending !== undefined)
+    return <ConflictDialog pending={pending} localDraft={localDraft} chosen={(answer) => join(pending, answer)} />;
+  if (theirChanges.length === 0) return null;
   return (
     <div className="banner soon" role="status">
       <Icon name="users" />
@@ -122,69 +125,73 @@ export function Drafts({
           'Có người vừa lưu quy trình này; thay đổi của người đó đã gộp vào đây: ',
           'Somebody else has saved this procedure; the changes are joined with yours: ',
         )}
-        {news
+        {theirChanges
           .slice(0, 3)
-          .map((each) => words(each.text))
+          .map((difference) => localise(difference.text))
           .join('; ')}
-        {news.length > 3 && t(` và ${news.length - 3} thay đổi khác`, ` and ${news.length - 3} more`)}.
+        {theirChanges.length > 3 &&
+          t(` và ${theirChanges.length - 3} thay đổi khác`, ` and ${theirChanges.length - 3} more`)}
+        .
       </span>
-      <button type="button" className="button small" onClick={() => setNews([])}>
+      <button type="button" className="button small" onClick={() => setTheirChanges([])}>
         {t('Đã xem', 'Seen')}
       </button>
     </div>
   );
 }
 
-const titleOf = (kept: Kept | undefined): string =>
-  kept === undefined
+const titleOf = (localDraft: LocalDraft | undefined): string =>
+  localDraft === undefined
     ? t('Có người đã lưu bản nháp khác', 'Somebody has saved another draft')
     : t('Máy này còn giữ thay đổi chưa gửi', 'This machine keeps changes that were not sent');
 
-/** The places that both changed, side by side. */
-function Choose({
-  asking: { draft, mine, questions },
-  kept,
+/** Shows the conflicts side by side. */
+function ConflictDialog({
+  pending: { draft, mine, conflicts },
+  localDraft,
   chosen,
 }: {
-  readonly asking: Asking;
-  readonly kept: Kept | undefined;
-  readonly chosen: (answer: (question: Question) => Side) => void;
+  readonly pending: PendingMerge;
+  readonly localDraft: LocalDraft | undefined;
+  readonly chosen: (answer: (conflict: Conflict) => Side) => void;
 }) {
-  const surroundings = useSurroundings();
+  const catalogue = useCatalogue();
   const [theirs, setTheirs] = useState<ReadonlySet<string>>(new Set());
   const choose = (key: string, side: Side) =>
-    setTheirs(side === 'theirs' ? new Set([...theirs, key]) : new Set([...theirs].filter((each) => each !== key)));
+    setTheirs(
+      side === 'theirs' ? new Set([...theirs, key]) : new Set([...theirs].filter((conflictKey) => conflictKey !== key)),
+    );
   return (
-    <Dialog title={titleOf(kept)} close={undefined} wide>
+    <Dialog title={titleOf(localDraft)} close={undefined} wide>
       <p>
-        {kept === undefined
+        {localDraft === undefined
           ? ''
           : t(
-              `Thay đổi lúc ${moment(kept.at)} chưa gửi được, và từ đó bản trên máy chủ đã khác. `,
-              `Changes of ${moment(kept.at)} could not be sent, and the draft has changed since. `,
+              `Thay đổi lúc ${formatDateTime(localDraft.at)} chưa gửi được, và từ đó bản trên máy chủ đã khác. `,
+              `Changes of ${formatDateTime(localDraft.at)} could not be sent, and the draft has changed since. `,
             )}
         {t(
-          `Thay đổi ở những chỗ khác nhau đã được gộp. Còn ${questions.length} chỗ cả hai cùng sửa: chọn một bên. Bên không chọn lấy lại được bằng Hoàn tác.`,
-          `Changes in different places are joined. ${questions.length} were changed by both: choose one side. The other can be had back with undo.`,
+          `Thay đổi ở những chỗ khác nhau đã được gộp. Còn ${conflicts.length} chỗ cả hai cùng sửa: chọn một bên. Bên không chọn lấy lại được bằng Hoàn tác.`,
+          `Changes in different places are joined. ${conflicts.length} were changed by both: choose one side. The other can be had back with undo.`,
         )}
       </p>
       <div className="sides">
-        {questions.map((question) => {
-          const { what, ...said } = describeConflict(question, { ...surroundings, mine, theirs: draft.workflow });
+        {conflicts.map((conflict) => {
+          const { what, ...descriptions } = describeConflict(conflict, { ...catalogue, mine, theirs: draft.workflow });
           return (
-            <fieldset key={question.key}>
+            <fieldset key={conflict.key}>
               <legend>{what}</legend>
               {(['mine', 'theirs'] as const).map((side) => (
                 <label key={side} className="one-side">
                   <input
                     type="radio"
-                    name={question.key}
-                    checked={theirs.has(question.key) === (side === 'theirs')}
-                    onChange={() => choose(question.key, side)}
+                    name={conflict.key}
+                    checked={theirs.has(conflict.key) === (side === 'theirs')}
+                    onChange={() => choose(conflict.key, side)}
                   />
                   <span>
                     <small>{side === 'mine' ? t('Của đồng chí', 'Yours') : t('Trên máy chủ', 'On the server')}</small>
-                    {said[side]}
+                    {descriptions[side]}
                   </span>
                 </label>
               ))}

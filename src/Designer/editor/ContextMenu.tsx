@@ -2,7 +2,7 @@ import type { MouseEvent } from 'react';
 import { useLayoutEffect, useRef } from 'react';
 import { Icon } from '../icons/Icon';
 import type { Point } from '../model/workflow';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import type { Command } from './commands';
 
 const offered = ['rename', 'inspect', 'add', 'connect', 'phase', 'copy', 'cut', 'paste', 'duplicate', 'remove'];

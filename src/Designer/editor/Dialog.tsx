@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useEffect, useId, useRef } from 'react';
 import { Icon } from '../icons/Icon';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 
 /** A native dialog. It keeps the focus inside, closes with Escape and gives the focus back. Without `close`, the user must press one of its buttons. */
 export function Dialog({

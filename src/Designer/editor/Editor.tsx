@@ -6,26 +6,26 @@ import { FewSteps } from '../diagram/useFolding';
 import { useWidth } from '../diagram/useWidth';
 import { Icon } from '../icons/Icon';
 import { Inspector } from '../inspector/Inspector';
-import { placesOf } from '../inspector/reach';
+import { focusTargetsOf } from '../inspector/keyboard';
 import type { Path } from '../model/json';
 import type { Outlet } from '../model/rewiring';
 import { activitiesOf, nameOf } from '../model/workflow';
 import { Outline } from '../outline/Outline';
-import { t, words } from '../words/say';
-import { actsOf } from './acts';
-import type { Autosave, Kept } from './autosave';
+import { t, localise } from '../words/locale';
+import { editActionsOf } from './editActions';
+import type { Autosave, LocalDraft } from './autosave';
 import { Banners } from './Banners';
 import { commandFor, isTyping } from './commands';
-import { Drafts } from './Conflicts';
-import { useSession, useSessionState, useSurroundings, useWorkflow } from './context';
-import type { Asking } from './editorCommands';
+import { DraftMerger } from './Conflicts';
+import { useSession, useSessionState, useCatalogue, useWorkflow } from './context';
+import type { OpenDialog } from './editorCommands';
 import { commandsOf } from './editorCommands';
 import { FirstStep } from './FirstStep';
 import { Palette } from './Palette';
-import { InspectorWidth, PaletteWidth, isNarrow, properties, standOn } from './panes';
+import { InspectorWidth, PaletteWidth, isNarrow, inspectorPane, focusStep } from './panes';
 import { ProblemList, problemCount } from './ProblemList';
-import { Questions } from './Questions';
-import { SaveWords } from './SaveWords';
+import { EditorDialogs } from './EditorDialogs';
+import { SaveStatus } from './SaveStatus';
 import { Tool } from './Tool';
 import { useChecks } from './useChecks';
 import { useLayout } from './useLayout';
@@ -36,125 +36,125 @@ import { useView, ViewSwitch } from './views';
 export function Editor({
   id,
   saving,
-  kept: keptAtFirst,
+  localDraft: keptAtFirst,
 }: {
   readonly id: string;
   readonly saving: Autosave;
-  readonly kept: Kept | undefined;
+  readonly localDraft: LocalDraft | undefined;
 }) {
   const session = useSession();
-  const surroundings = useSurroundings();
-  const { kinds } = surroundings;
+  const catalogue = useCatalogue();
+  const { kinds } = catalogue;
   const workflow = useWorkflow();
-  const chosen = useSessionState((state) => state.chosen);
+  const selection = useSessionState((state) => state.selection);
   const line = useSessionState((state) => state.line);
   const save = useSessionState((state) => state.save);
-  const said = useSessionState((state) => state.said);
-  const heldBy = useSessionState((state) => state.heldBy);
+  const announcement = useSessionState((state) => state.announcement);
+  const lockedBy = useSessionState((state) => state.lockedBy);
   const canUndo = useSessionState((state) => state.history.past.length > 0);
   const canRedo = useSessionState((state) => state.history.future.length > 0);
-  const { found, known } = useChecks();
+  const { problemIndex, known } = useChecks();
   const { takeOver } = useLock(id);
-  const [kept, setKept] = useState(keptAtFirst);
+  const [localDraft, setKept] = useState(keptAtFirst);
   const forget = useCallback(() => setKept(undefined), []);
   const [view, setView] = useView();
-  const [asking, setAsking] = useState<Asking>();
+  const [dialog, setDialog] = useState<OpenDialog>();
   const [stepsAtFirst] = useState(activitiesOf(workflow).length);
   const opensWithTools = stepsAtFirst <= 1 && !isNarrow();
-  const [panel, setPanel] = useState(opensWithTools || (view === 'outline' && !isNarrow()));
+  const [panel, setInspectorOpen] = useState(opensWithTools || (view === 'outline' && !isNarrow()));
   const [shelf, setShelf] = useState(opensWithTools);
-  const [problems, setProblems] = useState(false);
+  const [problems, setProblemsOpen] = useState(false);
   const [renaming, setRenaming] = useState<string>();
   const [footer, setFooter] = useState<HTMLElement | null>(null);
   const [deskWidth, desk] = useWidth();
-  const acts = useMemo(() => actsOf(session, surroundings), [session, surroundings]);
-  const locked = heldBy !== undefined;
+  const actions = useMemo(() => editActionsOf(session, catalogue), [session, catalogue]);
+  const locked = lockedBy !== undefined;
 
   useEffect(() => {
-    document.title = `${words(nameOf(workflow))} – ${t('Thiết kế quy trình', 'Design a procedure')}`;
+    document.title = `${localise(nameOf(workflow))} – ${t('Thiết kế quy trình', 'Design a procedure')}`;
   }, [workflow]);
   useLayout();
 
-  const stand = useCallback((step = session.state().chosen[0]) => standOn(step), [session]);
-  const see = useCallback(
+  const focusSelection = useCallback((step = session.state().selection[0]) => focusStep(step), [session]);
+  const switchView = useCallback(
     (next: View) => {
-      if (next === 'outline' && !isNarrow()) setPanel(true);
+      if (next === 'outline' && !isNarrow()) setInspectorOpen(true);
       flushSync(() => setView(next));
-      stand();
+      focusSelection();
     },
-    [stand, setView],
+    [focusSelection, setView],
   );
   const openInspector = useCallback(
     (step: string, field: Path = ['name']) => {
-      setPanel(true);
-      session.choose([step], field);
+      setInspectorOpen(true);
+      session.select([step], field);
     },
     [session],
   );
-  const askPlace = useCallback(() => {
-    flushSync(() => setPanel(true));
-    const panel = properties();
+  const pickControl = useCallback(() => {
+    flushSync(() => setInspectorOpen(true));
+    const panel = inspectorPane();
     if (panel !== null)
-      setAsking({
+      setDialog({
         kind: 'place',
-        places: placesOf(panel, panel.contains(document.activeElement) ? document.activeElement : null),
+        places: focusTargetsOf(panel, panel.contains(document.activeElement) ? document.activeElement : null),
       });
   }, []);
-  const askPort = useCallback(
+  const pickPort = useCallback(
     (step: string) => {
-      const ports = acts.portsOfStep(step);
+      const ports = actions.portsOfStep(step);
       const [first] = ports;
-      if (first === undefined) session.say(t('Bước này không có lối ra', 'No way leaves this step'));
-      else if (ports.length === 1) setAsking({ kind: 'target', step, port: first.id });
-      else setAsking({ kind: 'port', step });
+      if (first === undefined) session.announce(t('Bước này không có lối ra', 'No way leaves this step'));
+      else if (ports.length === 1) setDialog({ kind: 'target', step, port: first.id });
+      else setDialog({ kind: 'port', step });
     },
-    [acts, session],
+    [actions, session],
   );
   const rename = view === 'canvas' ? setRenaming : openInspector;
 
-  const chosenStep = chosen.length === 1 ? chosen[0] : undefined;
+  const selectedStep = selection.length === 1 ? selection[0] : undefined;
   const commands = useMemo(
     () =>
       commandsOf({
         id,
         session,
-        surroundings,
-        acts,
+        catalogue,
+        actions,
         saving,
-        chosenStep,
+        selectedStep,
         line,
         locked,
         canUndo,
         canRedo,
-        setAsking,
-        setPanel,
-        setProblems,
-        stand,
-        see,
+        setDialog,
+        setInspectorOpen,
+        setProblemsOpen,
+        focusSelection,
+        switchView,
         openInspector,
-        askPlace,
+        pickControl,
         rename,
-        askPort,
-        chosenCount: chosen.length,
+        pickPort,
+        selectedCount: selection.length,
       }),
     [
-      acts,
-      askPlace,
-      askPort,
+      actions,
+      pickControl,
+      pickPort,
       canRedo,
       canUndo,
-      chosen.length,
+      selection.length,
       id,
       line,
       locked,
-      chosenStep,
+      selectedStep,
       openInspector,
       saving,
-      see,
+      switchView,
       session,
       rename,
-      stand,
-      surroundings,
+      focusSelection,
+      catalogue,
     ],
   );
 
@@ -187,37 +187,37 @@ export function Editor({
     const pasted = (event: ClipboardEvent) => {
       if (isTyping(event.target) || document.querySelector('dialog[open]') !== null) return;
       event.preventDefault();
-      acts.pasteClip(event.clipboardData?.getData('text/plain') ?? '');
+      actions.pasteClip(event.clipboardData?.getData('text/plain') ?? '');
     };
     document.addEventListener('paste', pasted);
     return () => document.removeEventListener('paste', pasted);
-  }, [acts]);
+  }, [actions]);
 
   const addStep = useCallback(
     (type: string, at?: Outlet) => {
-      const added = acts.addStep(type, at);
+      const added = actions.addStep(type, at);
       if (added !== undefined) openInspector(added);
     },
-    [acts, openInspector],
+    [actions, openInspector],
   );
   const diagramActions = useMemo(
     (): EditorActions => ({
       run,
       addStep,
       openInspector,
-      showInspector: setPanel,
-      openMenu: (at) => setAsking({ kind: 'menu', at }),
-      askForStep: (at) => setAsking(locked ? undefined : { kind: 'add', at }),
-      moveStep: acts.moveStep,
-      connect: acts.connectTo,
+      showInspector: setInspectorOpen,
+      openMenu: (at) => setDialog({ kind: 'menu', at }),
+      askForStep: (at) => setDialog(locked ? undefined : { kind: 'add', at }),
+      moveStep: actions.moveStep,
+      connect: actions.connectTo,
       endRenaming: () => setRenaming(undefined),
     }),
-    [run, addStep, openInspector, acts, locked],
+    [run, addStep, openInspector, actions, locked],
   );
   // no card moves when the inspector opens: a short procedure leaves room for it, and a long one scrolls beside it
   const besideDiagram = (shelf ? PaletteWidth : 0) + (stepsAtFirst <= FewSteps ? InspectorWidth : 0);
   const diagramWidth = isNarrow() ? deskWidth : deskWidth - besideDiagram;
-  const connectFrom = useCallback((from: string, port: string) => setAsking({ kind: 'target', step: from, port }), []);
+  const connectFrom = useCallback((from: string, port: string) => setDialog({ kind: 'target', step: from, port }), []);
 
   return (
     <div className={`designer view-${view}`}>
@@ -226,8 +226,8 @@ export function Editor({
           <Icon name="arrowLeft" />
         </a>
         <div className="title">
-          <h1>{words(nameOf(workflow))}</h1>
-          <SaveWords save={save} />
+          <h1>{localise(nameOf(workflow))}</h1>
+          <SaveStatus save={save} />
         </div>
         <div className="tools" role="toolbar" aria-label={t('Công cụ', 'Tools')}>
           <Tool
@@ -244,7 +244,7 @@ export function Editor({
             onClick={session.redo}
             disabled={locked || !canRedo}
           />
-          <ViewSwitch view={view} choose={see} />
+          <ViewSwitch view={view} choose={switchView} />
           <button
             type="button"
             className="button small toggle-palette"
@@ -258,19 +258,19 @@ export function Editor({
             icon="search"
             label={t('Tìm bước', 'Find a step')}
             keys="Ctrl+F"
-            onClick={() => setAsking({ kind: 'find' })}
+            onClick={() => setDialog({ kind: 'find' })}
           />
           <Tool
             icon="ellipsis"
             label={t('Mọi lệnh', 'All commands')}
             keys="Ctrl+K"
-            onClick={() => setAsking({ kind: 'commands' })}
+            onClick={() => setDialog({ kind: 'commands' })}
           />
           <Tool
             icon="settings"
             label={t('Bảng thuộc tính', 'Properties')}
             keys="Ctrl+I"
-            onClick={() => setPanel(!panel)}
+            onClick={() => setInspectorOpen(!panel)}
             aria-pressed={panel}
           />
         </div>
@@ -303,13 +303,13 @@ export function Editor({
         </nav>
       </header>
       <Banners saving={saving} takeOver={takeOver} />
-      <Drafts id={id} saving={saving} kept={kept} done={forget} />
+      <DraftMerger id={id} saving={saving} localDraft={localDraft} done={forget} />
       <div className="desk" ref={desk}>
         {shelf && <Palette kinds={kinds} disabled={locked} add={addStep} />}
         <main className="stage" id="content">
           {view === 'canvas' ? (
             <Canvas
-              found={found}
+              problemIndex={problemIndex}
               width={diagramWidth}
               hasInspector={panel}
               renaming={renaming}
@@ -317,22 +317,22 @@ export function Editor({
               editor={diagramActions}
             />
           ) : (
-            <Outline found={found} open={openInspector} connect={connectFrom} />
+            <Outline problemIndex={problemIndex} open={openInspector} connect={connectFrom} />
           )}
           {activitiesOf(workflow).length === 1 && !locked && <FirstStep add={addStep} />}
-          <button type="button" className="add-step" disabled={locked} onClick={() => setAsking({ kind: 'add' })}>
+          <button type="button" className="add-step" disabled={locked} onClick={() => setDialog({ kind: 'add' })}>
             <Icon name="plus" />
             {t('Thêm bước', 'Add a step')}
           </button>
         </main>
         {panel && (
           <Inspector
-            found={found}
+            problemIndex={problemIndex}
             close={() => {
-              flushSync(() => setPanel(false));
-              stand();
+              flushSync(() => setInspectorOpen(false));
+              focusSelection();
             }}
-            leave={stand}
+            leave={focusSelection}
           />
         )}
       </div>
@@ -342,22 +342,25 @@ export function Editor({
             type="button"
             className="problems-bar"
             aria-expanded={problems}
-            onClick={() => setProblems(!problems)}
+            onClick={() => setProblemsOpen(!problems)}
           >
             <Icon name={problems ? 'chevronDown' : 'chevronUp'} size={16} />
-            <Icon name={!known ? 'refresh' : found.all.length === 0 ? 'circleCheck' : 'triangleAlert'} size={16} />
-            <span role="status">{known ? problemCount(found) : t('Đang kiểm tra…', 'Checking…')}</span>
+            <Icon
+              name={!known ? 'refresh' : problemIndex.all.length === 0 ? 'circleCheck' : 'triangleAlert'}
+              size={16}
+            />
+            <span role="status">{known ? problemCount(problemIndex) : t('Đang kiểm tra…', 'Checking…')}</span>
           </button>
           <div className="diagram-tools" ref={setFooter} />
         </div>
-        {problems && <ProblemList found={found} show={() => setPanel(true)} />}
+        {problems && <ProblemList problemIndex={problemIndex} show={() => setInspectorOpen(true)} />}
       </section>
       <p className="unseen" aria-live="polite">
-        {said}
+        {announcement}
       </p>
 
-      {asking !== undefined && (
-        <Questions asking={asking} setAsking={setAsking} commands={commands} acts={acts} addStep={addStep} />
+      {dialog !== undefined && (
+        <EditorDialogs dialog={dialog} setDialog={setDialog} commands={commands} actions={actions} addStep={addStep} />
       )}
     </div>
   );

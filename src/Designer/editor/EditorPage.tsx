@@ -1,50 +1,50 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { Draft } from '../api/definitions';
-import { loadSurroundings, openDraft, saveDraft } from '../api/definitions';
+import { loadCatalogue, openDraft, saveDraft } from '../api/definitions';
 import { renewToken } from '../api/http';
-import type { Surroundings } from '../api/vocabulary';
-import { same } from '../model/json';
-import { t } from '../words/say';
-import type { Autosave, Kept } from './autosave';
-import { autosave, keeperOf } from './autosave';
-import { SessionContext, SurroundingsContext } from './context';
+import type { Catalogue } from '../api/vocabulary';
+import { deepEqual } from '../model/json';
+import { t } from '../words/locale';
+import type { Autosave, LocalDraft } from './autosave';
+import { autosave, localDraftStoreOf } from './autosave';
+import { SessionContext, CatalogueContext } from './context';
 import { Editor } from './Editor';
 import type { Session } from './session';
 import { sessionOf } from './session';
-import { Failed, Loading } from './states';
+import { LoadFailure, Loading } from './states';
 
 interface Opened {
   readonly session: Session;
-  readonly surroundings: Surroundings;
+  readonly catalogue: Catalogue;
   readonly saving: Autosave;
-  readonly kept: Kept | undefined;
+  readonly localDraft: LocalDraft | undefined;
 }
 
 /** Opens a procedure: its draft, the step kinds, the vocabulary, and any unsent edits that this browser has kept. */
 export function EditorPage({ id }: { readonly id: string }) {
   const [opened, setOpened] = useState<Opened>();
-  const [fault, setFault] = useState<unknown>();
-  const [turn, setTurn] = useState(0);
+  const [failure, setFailure] = useState<unknown>();
+  const [attempt, setAttempt] = useState(0);
 
   useEffect(() => {
-    let gone = false;
+    let isCancelled = false;
     let saving: Autosave | undefined;
-    Promise.all([openDraft(id), loadSurroundings()]).then(
-      ([draft, surroundings]) => {
-        if (gone) return;
-        const next = begin(id, draft, surroundings);
+    Promise.all([openDraft(id), loadCatalogue()]).then(
+      ([draft, catalogue]) => {
+        if (isCancelled) return;
+        const next = startSession(id, draft, catalogue);
         saving = next.saving;
         setOpened(next);
       },
       (reason: unknown) => {
-        if (!gone) setFault(reason);
+        if (!isCancelled) setFailure(reason);
       },
     );
     return () => {
-      gone = true;
+      isCancelled = true;
       saving?.stop();
     };
-  }, [id, turn]);
+  }, [id, attempt]);
 
   // send the unsent edits when the connection is back, or after a new sign-in in another tab
   useEffect(() => {
@@ -54,7 +54,7 @@ export function EditorPage({ id }: { readonly id: string }) {
         opened.saving.flush(),
       );
     };
-    const seen = () => {
+    const onVisible = () => {
       if (
         document.visibilityState === 'visible' &&
         ['offline', 'signed-out'].includes(opened.session.state().save.kind)
@@ -62,37 +62,37 @@ export function EditorPage({ id }: { readonly id: string }) {
         send();
     };
     addEventListener('online', send);
-    document.addEventListener('visibilitychange', seen);
-    const leaving = (event: BeforeUnloadEvent) => {
+    document.addEventListener('visibilitychange', onVisible);
+    const warnIfUnsaved = (event: BeforeUnloadEvent) => {
       if (!['saved', 'offline', 'signed-out'].includes(opened.session.state().save.kind)) event.preventDefault();
     };
-    addEventListener('beforeunload', leaving);
+    addEventListener('beforeunload', warnIfUnsaved);
     return () => {
       removeEventListener('online', send);
-      document.removeEventListener('visibilitychange', seen);
-      removeEventListener('beforeunload', leaving);
+      document.removeEventListener('visibilitychange', onVisible);
+      removeEventListener('beforeunload', warnIfUnsaved);
     };
   }, [opened]);
 
-  const again = useCallback(() => {
-    setFault(undefined);
+  const reload = useCallback(() => {
+    setFailure(undefined);
     setOpened(undefined);
-    setTurn((before) => before + 1);
+    setAttempt((before) => before + 1);
   }, []);
-  if (fault !== undefined) return <Failed fault={fault} again={again} />;
+  if (failure !== undefined) return <LoadFailure failure={failure} reload={reload} />;
   if (opened === undefined) return <Loading what={t('Đang mở quy trình…', 'Opening the procedure…')} />;
   return (
-    <SurroundingsContext value={opened.surroundings}>
+    <CatalogueContext value={opened.catalogue}>
       <SessionContext value={opened.session}>
-        <Editor id={id} saving={opened.saving} kept={opened.kept} />
+        <Editor id={id} saving={opened.saving} localDraft={opened.localDraft} />
       </SessionContext>
-    </SurroundingsContext>
+    </CatalogueContext>
   );
 }
 
-function begin(id: string, draft: Draft, surroundings: Surroundings): Opened {
-  const keeper = keeperOf(id);
-  const kept = keeper.read();
+function startSession(id: string, draft: Draft, catalogue: Catalogue): Opened {
+  const localStore = localDraftStoreOf(id);
+  const localDraft = localStore.read();
   let saving: Autosave | undefined = undefined;
   const session = sessionOf(draft.workflow, { kind: 'saved', at: undefined }, (workflow) => saving?.changed(workflow), {
     undone: t('Đã hoàn tác', 'Undone'),
@@ -100,23 +100,23 @@ function begin(id: string, draft: Draft, surroundings: Surroundings): Opened {
   });
   const started = autosave({
     save: saveDraft,
-    keeper,
+    localStore,
     revision: draft.revision,
     opened: draft.workflow,
     onState: session.setSaveState,
     saved: (next) => session.adopt(next.workflow),
   });
   saving = started;
-  if (kept === undefined || same(kept.workflow, draft.workflow)) {
-    keeper.drop();
-    return { session, surroundings, saving: started, kept: undefined };
+  if (localDraft === undefined || deepEqual(localDraft.workflow, draft.workflow)) {
+    localStore.drop();
+    return { session, catalogue, saving: started, localDraft: undefined };
   }
-  if (kept.revision === draft.revision) {
+  if (localDraft.revision === draft.revision) {
     session.replace(
-      { ...kept.workflow, id: draft.workflow.id, version: draft.workflow.version },
+      { ...localDraft.workflow, id: draft.workflow.id, version: draft.workflow.version },
       t('Đã lấy lại các thay đổi chưa gửi của lần trước', 'Changes of the last time that were not sent are back'),
     );
-    return { session, surroundings, saving: started, kept: undefined };
+    return { session, catalogue, saving: started, localDraft: undefined };
   }
-  return { session, surroundings, saving: started, kept };
+  return { session, catalogue, saving: started, localDraft };
 }

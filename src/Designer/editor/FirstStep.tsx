@@ -3,7 +3,7 @@ import { patterns } from '../api/designer';
 import type { Edit } from '../model/edits';
 import type { Workflow } from '../model/workflow';
 import { nameOf, procedureOf, withProcedure } from '../model/workflow';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import { useSession } from './context';
 
 /** Takes the steps and settings of a pattern. The procedure keeps its names and its prefix. */
@@ -14,7 +14,7 @@ const fromPattern =
     return withProcedure({ ...workflow, root: pattern.root }, { ...procedureOf(pattern), prefix, en });
   };
 
-/** Suggests how to begin a drawing that has only its start. */
+/** Suggests how to begin a workflow that has only its start. */
 export function FirstStep({ add }: { readonly add: (type: string) => void }) {
   const session = useSession();
   const [offered, setOffered] = useState<readonly Workflow[]>([]);
@@ -35,7 +35,7 @@ export function FirstStep({ add }: { readonly add: (type: string) => void }) {
           className="button small"
           onClick={() => session.edit(fromPattern(pattern), t('Đã vẽ theo mẫu', 'The pattern is drawn'))}
         >
-          {words(nameOf(pattern))}
+          {localise(nameOf(pattern))}
         </button>
       ))}
     </section>

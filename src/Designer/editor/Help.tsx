@@ -1,4 +1,4 @@
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import type { Command } from './commands';
 import { Dialog } from './Dialog';
 

@@ -2,14 +2,14 @@ import { KindMime } from '../canvas/dropping';
 import { Icon } from '../icons/Icon';
 import { groupOf, groups, iconOf } from '../icons/kinds';
 import type { Kinds, StepKind } from '../model/kinds';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import type { Choice } from './Picker';
 
 /** The kinds that may be put into a procedure, in groups. */
 const paletteOf = (kinds: Kinds): readonly { readonly label: string; readonly kinds: readonly StepKind[] }[] =>
   groups
     .map((group) => ({
-      label: words(group.label),
+      label: localise(group.label),
       kinds: [...kinds.values()].filter((kind) => kind.isBrowsable && groupOf(kind) === group.id),
     }))
     .filter((group) => group.kinds.length > 0);
@@ -18,8 +18,8 @@ export const kindChoices = (kinds: Kinds): readonly Choice[] =>
   paletteOf(kinds).flatMap((group) =>
     group.kinds.map((kind) => ({
       id: kind.type,
-      label: words(kind.name),
-      detail: words(kind.description),
+      label: localise(kind.name),
+      detail: localise(kind.description),
       group: group.label,
       icon: iconOf(kind),
     })),
@@ -47,7 +47,7 @@ export function Palette({
                   type="button"
                   draggable={!disabled}
                   disabled={disabled}
-                  title={words(kind.description)}
+                  title={localise(kind.description)}
                   onClick={() => add(kind.type)}
                   onDragStart={(event) => {
                     event.dataTransfer.setData(KindMime, kind.type);
@@ -55,7 +55,7 @@ export function Palette({
                   }}
                 >
                   <Icon name={iconOf(kind)} />
-                  <span>{words(kind.name)}</span>
+                  <span>{localise(kind.name)}</span>
                 </button>
               </li>
             ))}

@@ -1,8 +1,8 @@
 import { useId, useMemo, useState } from 'react';
 import type { IconName } from '../icons/Icon';
 import { Icon } from '../icons/Icon';
-import { folded } from '../model/text';
-import { t } from '../words/say';
+import { foldAccents } from '../model/text';
+import { t } from '../words/locale';
 import { Dialog } from './Dialog';
 
 export interface Choice {
@@ -17,7 +17,7 @@ export interface Choice {
   readonly disabled?: boolean;
 }
 
-const MostShown = 80;
+const MaxShown = 80;
 
 /** Chooses one of many commands, steps, ports, fields or rules. The user types a part of the name; accents do not matter. */
 export function Picker({
@@ -46,16 +46,16 @@ export function Picker({
     () =>
       choices.map((choice) => ({
         choice,
-        label: folded(choice.label),
-        words: folded(
+        label: foldAccents(choice.label),
+        words: foldAccents(
           `${choice.label} ${choice.detail ?? ''} ${choice.group ?? ''} ${choice.id} ${choice.keywords ?? ''}`,
         ),
-        id: folded(choice.id),
+        id: foldAccents(choice.id),
       })),
     [choices],
   );
   const shown = useMemo(() => {
-    const parts = folded(typed).split(/\s+/).filter(Boolean);
+    const parts = foldAccents(typed).split(/\s+/).filter(Boolean);
     // exact matches come first, then matches in the name, then matches in the other words
     const whole = parts.join(' ');
     const rank = ({ label, id }: { readonly label: string; readonly id: string }): number =>
@@ -69,10 +69,10 @@ export function Picker({
     const found = all
       .filter(({ words }) => parts.every((part) => words.includes(part)))
       .toSorted((a, b) => rank(a) - rank(b))
-      .slice(0, MostShown)
+      .slice(0, MaxShown)
       .map(({ choice }) => choice);
     const own = free?.(typed);
-    return own === undefined || found.some((each) => each.id === own.id) ? found : [...found, own];
+    return own === undefined || found.some((choice) => choice.id === own.id) ? found : [...found, own];
   }, [all, typed, free]);
   const index = Math.min(at, shown.length - 1);
   const take = (choice: Choice | undefined) => {

@@ -2,22 +2,28 @@ import { Fragment } from 'react';
 import type { Problem } from '../api/designer';
 import { Icon } from '../icons/Icon';
 import { pathOf } from '../model/json';
-import { number, t, words } from '../words/say';
-import { stepName } from './acts';
+import { formatNumber, t, localise } from '../words/locale';
+import { stepName } from './editActions';
 import { useSession, useWorkflow } from './context';
 import { showEnglish, useEnglish } from './english';
-import type { Found } from './problems';
+import type { ProblemIndex } from './problems';
 import { byCheck } from './problems';
 
-const MostOfOneCheck = 3;
+const MaxPerCheck = 3;
 
 /** Lists the problems. Each one links to its step and field. */
-export function ProblemList({ found, show }: { readonly found: Found; readonly show: () => void }) {
+export function ProblemList({
+  problemIndex,
+  show,
+}: {
+  readonly problemIndex: ProblemIndex;
+  readonly show: () => void;
+}) {
   const session = useSession();
   const workflow = useWorkflow();
   const open = (problem: Problem) => {
     show();
-    session.choose(problem.node === null ? [] : [problem.node], pathOf(problem.path ?? 'name'));
+    session.select(problem.node === null ? [] : [problem.node], pathOf(problem.path ?? 'name'));
   };
   const row = (problem: Problem, index: number) => (
     <li key={index}>
@@ -28,7 +34,7 @@ export function ProblemList({ found, show }: { readonly found: Found; readonly s
         <span className="problem-step">
           {problem.node === null ? t('Quy trình', 'Procedure') : stepName(workflow, problem.node)}
         </span>
-        <span className="problem-text">{words(problem.text)}</span>
+        <span className="problem-text">{localise(problem.text)}</span>
       </button>
     </li>
   );
@@ -42,7 +48,7 @@ export function ProblemList({ found, show }: { readonly found: Found; readonly s
       </li>
     );
   const group = ([check, problems]: readonly [string, readonly Problem[]]) => {
-    const shown = problems.length > MostOfOneCheck ? 1 : problems.length;
+    const shown = problems.length > MaxPerCheck ? 1 : problems.length;
     const others = problems.slice(shown);
     return (
       <Fragment key={check}>
@@ -53,14 +59,14 @@ export function ProblemList({ found, show }: { readonly found: Found; readonly s
   };
   return (
     <>
-      {found.all.length === 0 && (
+      {problemIndex.all.length === 0 && (
         <p className="problems-none">
           <Icon name="circleCheck" />
           {t('Không có điểm nào cần xem.', 'Nothing to look at.')}
         </p>
       )}
-      <ul className="problems-list">{[...byCheck(found.all)].map(group)}</ul>
-      {found.untranslated > 0 && <Untranslated count={found.untranslated} />}
+      <ul className="problems-list">{[...byCheck(problemIndex.all)].map(group)}</ul>
+      {problemIndex.untranslated > 0 && <Untranslated count={problemIndex.untranslated} />}
     </>
   );
 }
@@ -72,8 +78,8 @@ function Untranslated({ count }: { readonly count: number }) {
     <p className="untranslated">
       <span>
         {t(
-          `Chưa có tiếng Anh: ${number(count)} chỗ. Người xem bản tiếng Anh thấy chữ tiếng Việt ở đó.`,
-          `Without English: ${number(count)}. Who reads English sees the Vietnamese words there.`,
+          `Chưa có tiếng Anh: ${formatNumber(count)} chỗ. Người xem bản tiếng Anh thấy chữ tiếng Việt ở đó.`,
+          `Without English: ${formatNumber(count)}. Who reads English sees the Vietnamese words there.`,
         )}
       </span>
       <button type="button" className="pick small" aria-pressed={english} onClick={() => showEnglish(!english)}>
@@ -83,12 +89,12 @@ function Untranslated({ count }: { readonly count: number }) {
   );
 }
 
-export const problemCount = (found: Found): string =>
-  found.all.length === 0
+export const problemCount = (problemIndex: ProblemIndex): string =>
+  problemIndex.all.length === 0
     ? t('Không có lỗi', 'No errors')
     : [
-        found.errors > 0 ? t(`${found.errors} phải sửa`, `${found.errors} to mend`) : '',
-        found.warnings > 0 ? t(`${found.warnings} nên xem`, `${found.warnings} to look at`) : '',
+        problemIndex.errors > 0 ? t(`${problemIndex.errors} phải sửa`, `${problemIndex.errors} to mend`) : '',
+        problemIndex.warnings > 0 ? t(`${problemIndex.warnings} nên xem`, `${problemIndex.warnings} to look at`) : '',
       ]
         .filter(Boolean)
         .join(', ');

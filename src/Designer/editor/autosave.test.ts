@@ -4,7 +4,7 @@ import { ApiFailure } from '../api/http';
 import { emptyWorkflow } from '../model/edits';
 import type { Workflow } from '../model/workflow';
 import type { SaveState } from './autosave';
-import { autosave, keeperOf } from './autosave';
+import { autosave, localDraftStoreOf } from './autosave';
 
 const named = (name: string): Workflow => ({ ...emptyWorkflow('thu', name, 'T') });
 
@@ -37,7 +37,7 @@ function server(): {
   return own;
 }
 
-describe('the draft saves itself', () => {
+describe('autosave', () => {
   beforeEach(() => {
     vi.useFakeTimers();
     localStorage.clear();
@@ -46,44 +46,44 @@ describe('the draft saves itself', () => {
 
   const begin = (host = server()) => {
     const states: SaveState[] = [];
-    const keeper = keeperOf('thu');
+    const localStore = localDraftStoreOf('thu');
     const saving = autosave({
       save: host.save,
-      keeper,
+      localStore,
       revision: '"1"',
       onState: (state) => states.push(state),
       saved: () => undefined,
     });
-    return { host, states, keeper, saving, last: () => states.at(-1)?.kind };
+    return { host, states, localStore, saving, last: () => states.at(-1)?.kind };
   };
 
-  it('once, a moment after the last of several edits', async () => {
-    const { host, saving, keeper, last } = begin();
+  it('saves once, shortly after the last of several edits', async () => {
+    const { host, saving, localStore, last } = begin();
     saving.changed(named('Một'));
     saving.changed(named('Một hai'));
-    expect(keeper.read()?.workflow.name).toBe('Một hai');
+    expect(localStore.read()?.workflow.name).toBe('Một hai');
     await vi.advanceTimersByTimeAsync(1_000);
     expect([host.saves, host.name, last()]).toEqual([1, 'Một hai', 'saved']);
-    expect(keeper.read()).toBeUndefined();
+    expect(localStore.read()).toBeUndefined();
   });
 
-  it('keeps edits on this machine while the connection is away, and sends them when it is back', async () => {
-    const { host, saving, keeper, last } = begin();
+  it('keeps edits locally while offline, and sends them after reconnecting', async () => {
+    const { host, saving, localStore, last } = begin();
     host.trouble = 'offline';
     saving.changed(named('Khi mất mạng'));
     await vi.advanceTimersByTimeAsync(1_000);
     expect(last()).toBe('offline');
     saving.changed(named('Vẫn sửa'));
     await vi.advanceTimersByTimeAsync(60_000);
-    expect(keeper.read()?.workflow.name).toBe('Vẫn sửa');
+    expect(localStore.read()?.workflow.name).toBe('Vẫn sửa');
     host.trouble = undefined;
     await saving.flush();
     expect([host.name, last()]).toEqual(['Vẫn sửa', 'saved']);
-    expect(keeper.read()).toBeUndefined();
+    expect(localStore.read()).toBeUndefined();
   });
 
-  it("does not take its own save, whose answer was lost, for somebody else's", async () => {
-    const { host, saving, keeper, states, last } = begin();
+  it('reports no conflict when the response to its own save was lost', async () => {
+    const { host, saving, localStore, states, last } = begin();
     host.trouble = 'answer-lost';
     saving.changed(named('Đã gửi'));
     await vi.advanceTimersByTimeAsync(1_000);
@@ -92,10 +92,10 @@ describe('the draft saves itself', () => {
     await vi.advanceTimersByTimeAsync(10_000);
     expect([host.name, host.saves, last()]).toEqual(['Sửa tiếp', 2, 'saved']);
     expect(states.some((state) => state.kind === 'stale')).toBe(false);
-    expect(keeper.read()).toBeUndefined();
+    expect(localStore.read()).toBeUndefined();
   });
 
-  it('says that the sign-in has expired and tries again by itself', async () => {
+  it('reports an expired session and retries automatically', async () => {
     const { host, saving, last } = begin();
     host.trouble = 'signed-out';
     saving.changed(named('Hết phiên'));
@@ -106,30 +106,30 @@ describe('the draft saves itself', () => {
     expect([host.name, last()]).toEqual(['Hết phiên', 'saved']);
   });
 
-  it('knows from what the edits began, also on the next day', async () => {
-    const { saving, keeper } = begin();
+  it('stores the merge base together with the unsaved edits', async () => {
+    const { saving, localStore } = begin();
     const opened = named('Như đã mở');
     saving.rebase('"1"', opened);
     saving.changed(named('Một'));
-    expect([saving.seen()?.stored.name, keeper.read()?.seen?.sent.name]).toEqual(['Như đã mở', 'Như đã mở']);
+    expect([saving.seen()?.stored.name, localStore.read()?.seen?.sent.name]).toEqual(['Như đã mở', 'Như đã mở']);
     await vi.advanceTimersByTimeAsync(1_000);
     saving.changed(named('Hai'));
-    expect([saving.seen()?.sent.name, keeper.read()?.seen?.stored.name, keeper.read()?.workflow.name]).toEqual([
+    expect([saving.seen()?.sent.name, localStore.read()?.seen?.stored.name, localStore.read()?.workflow.name]).toEqual([
       'Một',
       'Một',
       'Hai',
     ]);
   });
 
-  it('holds still when somebody else has saved, until one of the two is chosen', async () => {
-    const { host, saving, keeper, last } = begin();
+  it('stops saving after a conflict until it is resolved', async () => {
+    const { host, saving, localStore, last } = begin();
     host.revision = 7;
     saving.changed(named('Của tôi'));
     await vi.advanceTimersByTimeAsync(1_000);
     saving.changed(named('Của tôi, sửa tiếp'));
     await vi.advanceTimersByTimeAsync(60_000);
     expect([host.saves, last()]).toEqual([0, 'stale']);
-    expect(keeper.read()?.workflow.name).toBe('Của tôi, sửa tiếp');
+    expect(localStore.read()?.workflow.name).toBe('Của tôi, sửa tiếp');
     saving.rebase('"7"');
     await saving.flush();
     expect([host.name, last()]).toEqual(['Của tôi, sửa tiếp', 'saved']);

@@ -1,6 +1,6 @@
 import { ApiFailure } from '../api/http';
 import type { Draft } from '../api/definitions';
-import type { Seen } from '../model/mergeLines';
+import type { MergeBase } from '../model/mergeLines';
 import type { Workflow } from '../model/workflow';
 
 /** Whether the edits are saved. The top bar shows it. */
@@ -15,22 +15,22 @@ export type SaveState =
   | { readonly kind: 'refused'; readonly sentences: readonly string[] };
 
 /** Edits that have not reached the server: kept in this browser until they have. */
-export interface Kept {
+export interface LocalDraft {
   readonly workflow: Workflow;
   readonly revision: string | undefined;
   readonly at: string;
-  /** The draft on which the edits are based. */ readonly seen?: Seen | undefined;
+  /** The draft on which the edits are based. */ readonly seen?: MergeBase | undefined;
 }
 
-interface Keeper {
-  readonly read: () => Kept | undefined;
-  readonly write: (kept: Kept) => void;
-  /** Stores the draft on which the next edits are based. It is as large as the drawing, so it is stored only once for each save. */
-  readonly begin: (seen: Seen, revision: string | undefined) => void;
+interface LocalDraftStore {
+  readonly read: () => LocalDraft | undefined;
+  readonly write: (localDraft: LocalDraft) => void;
+  /** Stores the draft on which the next edits are based. It is as large as the workflow, so it is stored only once for each save. */
+  readonly begin: (seen: MergeBase, revision: string | undefined) => void;
   readonly drop: () => void;
 }
 
-export const keeperOf = (definitionId: string, storage: Storage = localStorage): Keeper => {
+export const localDraftStoreOf = (definitionId: string, storage: Storage = localStorage): LocalDraftStore => {
   const [key, begun] = [`draft:${definitionId}`, `draft:${definitionId}:begun`];
   const parsed = <T>(name: string): T | undefined => {
     try {
@@ -49,12 +49,15 @@ export const keeperOf = (definitionId: string, storage: Storage = localStorage):
   };
   return {
     read: () => {
-      const [kept, from] = [parsed<Kept>(key), parsed<{ readonly seen: Seen; readonly revision?: string }>(begun)];
-      return kept === undefined || from === undefined || from.revision !== kept.revision
-        ? kept
-        : { ...kept, seen: from.seen };
+      const [localDraft, from] = [
+        parsed<LocalDraft>(key),
+        parsed<{ readonly seen: MergeBase; readonly revision?: string }>(begun),
+      ];
+      return localDraft === undefined || from === undefined || from.revision !== localDraft.revision
+        ? localDraft
+        : { ...localDraft, seen: from.seen };
     },
-    write: (kept) => put(key, kept),
+    write: (localDraft) => put(key, localDraft),
     begin: (seen, revision) => put(begun, { seen, revision }),
     drop: () => {
       storage.removeItem(key);
@@ -68,15 +71,15 @@ export interface Autosave {
   /** Saves now, without the pause. Used before publishing, and when the connection is back. */
   readonly flush: () => Promise<boolean>;
   /** Bases the next save on the draft that the server has now. */
-  readonly rebase: (revision: string | undefined, drawing?: Workflow) => void;
+  readonly rebase: (revision: string | undefined, serverDraft?: Workflow) => void;
   /** The draft on which the unsaved edits are based. */
-  readonly seen: () => Seen | undefined;
+  readonly seen: () => MergeBase | undefined;
   readonly stop: () => void;
 }
 
-interface Saving {
+interface AutosaveOptions {
   readonly save: (draft: Draft) => Promise<Draft>;
-  readonly keeper: Keeper;
+  readonly localStore: LocalDraftStore;
   readonly revision: string | undefined;
   /** The draft as it was opened. */
   readonly opened?: Workflow;
@@ -92,15 +95,15 @@ const Retries = [2_000, 5_000, 10_000, 20_000];
 /** Saves the draft a moment after the last edit, one save at a time, each against the revision of the one before. */
 export function autosave({
   save,
-  keeper,
+  localStore,
   revision: first,
   opened,
   onState,
   saved,
   now = () => new Date(),
-}: Saving): Autosave {
+}: AutosaveOptions): Autosave {
   let revision = first;
-  let seen: Seen | undefined = opened === undefined ? undefined : { sent: opened, stored: opened };
+  let seen: MergeBase | undefined = opened === undefined ? undefined : { sent: opened, stored: opened };
   let begun = false;
   let pending: Workflow | undefined;
   /** This draft was sent without an answer, so it may be saved. It is sent again before newer edits, and the host recognises it. */
@@ -108,20 +111,20 @@ export function autosave({
   let timer: ReturnType<typeof setTimeout> | undefined;
   let running: Promise<boolean> | undefined;
   let failures = 0;
-  let held = false;
+  let isBlocked = false;
 
-  const keep = (workflow: Workflow): void => {
-    if (!begun && seen !== undefined) keeper.begin(seen, revision);
+  const storeLocally = (workflow: Workflow): void => {
+    if (!begun && seen !== undefined) localStore.begin(seen, revision);
     begun = true;
-    keeper.write({ workflow, revision, at: now().toISOString() });
+    localStore.write({ workflow, revision, at: now().toISOString() });
   };
 
-  const later = (pause: number): void => {
+  const scheduleSave = (pause: number): void => {
     clearTimeout(timer);
     timer = setTimeout(() => void flush(), pause);
   };
 
-  const once = async (): Promise<boolean> => {
+  const saveOnce = async (): Promise<boolean> => {
     const workflow = unanswered ?? pending;
     if (workflow === undefined) return true;
     if (unanswered === undefined) pending = undefined;
@@ -129,7 +132,7 @@ export function autosave({
     try {
       const draft = await save({ workflow, revision });
       failures = 0;
-      held = false;
+      isBlocked = false;
       unanswered = undefined;
       if (pending === workflow) pending = undefined;
       revision = draft.revision;
@@ -137,25 +140,25 @@ export function autosave({
       begun = false;
       saved(draft);
       if (pending === undefined) {
-        keeper.drop();
+        localStore.drop();
         onState({ kind: 'saved', at: now() });
       } else {
-        keep(pending);
+        storeLocally(pending);
       }
       return true;
-    } catch (fault) {
-      const failure = fault instanceof ApiFailure ? fault : new ApiFailure('broken', 'fault', []);
+    } catch (error) {
+      const failure = error instanceof ApiFailure ? error : new ApiFailure('broken', 'fault', []);
       pending ??= workflow;
       unanswered = failure.kind === 'offline' || failure.kind === 'broken' ? workflow : undefined;
-      keep(pending);
+      storeLocally(pending);
       switch (failure.kind) {
         case 'stale':
-          held = true;
+          isBlocked = true;
           onState({ kind: 'stale' });
           break;
         case 'no-right':
         case 'missing':
-          held = true;
+          isBlocked = true;
           onState({ kind: 'no-right' });
           break;
         case 'refused':
@@ -163,12 +166,12 @@ export function autosave({
           break;
         case 'signed-out':
           onState({ kind: 'signed-out' });
-          later(again());
+          scheduleSave(nextRetryDelay());
           break;
         case 'offline':
         case 'broken':
           onState({ kind: 'offline' });
-          later(again());
+          scheduleSave(nextRetryDelay());
           break;
         default:
           failure.kind satisfies never;
@@ -177,14 +180,14 @@ export function autosave({
     }
   };
 
-  const again = (): number => Retries[Math.min(failures++, Retries.length - 1)] ?? 20_000;
+  const nextRetryDelay = (): number => Retries[Math.min(failures++, Retries.length - 1)] ?? 20_000;
 
   async function flush(): Promise<boolean> {
     clearTimeout(timer);
-    if (held) return false;
+    if (isBlocked) return false;
     while (running !== undefined) await running;
     if (pending === undefined) return true;
-    running = once();
+    running = saveOnce();
     const done = await running;
     running = undefined;
     return done && pending !== undefined ? flush() : done;
@@ -193,18 +196,18 @@ export function autosave({
   return {
     changed: (workflow) => {
       pending = workflow;
-      keep(workflow);
-      if (held) return;
+      storeLocally(workflow);
+      if (isBlocked) return;
       if (failures === 0) {
         onState({ kind: 'waiting' });
-        later(Pause);
+        scheduleSave(Pause);
       }
     },
     flush,
-    rebase: (next, drawing) => {
+    rebase: (next, serverDraft) => {
       revision = next;
-      if (drawing !== undefined) seen = { sent: drawing, stored: drawing };
-      begun = held = false;
+      if (serverDraft !== undefined) seen = { sent: serverDraft, stored: serverDraft };
+      begun = isBlocked = false;
       failures = 0;
     },
     seen: () => seen,

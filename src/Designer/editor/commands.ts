@@ -1,5 +1,5 @@
 import type { IconName } from '../icons/Icon';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 
 /** An action for the keyboard, the command list (Ctrl+K) and the help sheet. */
 export interface Command {
@@ -56,9 +56,9 @@ export function commandFor(
   );
 }
 
-export const groupWords = {
+export const groupLabels = {
   steps: t('Bước', 'Steps'),
-  ways: t('Đường đi', 'Lines'),
+  connections: t('Đường đi', 'Lines'),
   view: t('Xem', 'View'),
   edit: t('Sửa', 'Edit'),
   procedure: t('Quy trình', 'Procedure'),

@@ -1,11 +1,11 @@
 import { createContext, useContext, useSyncExternalStore } from 'react';
-import type { Surroundings } from '../api/vocabulary';
+import type { Catalogue } from '../api/vocabulary';
 import type { Workflow } from '../model/workflow';
 import type { Session, State } from './session';
 import { workflowOf } from './session';
 
 export const SessionContext = createContext<Session | undefined>(undefined);
-export const SurroundingsContext = createContext<Surroundings | undefined>(undefined);
+export const CatalogueContext = createContext<Catalogue | undefined>(undefined);
 
 export function useSession(): Session {
   const session = useContext(SessionContext);
@@ -13,10 +13,10 @@ export function useSession(): Session {
   return session;
 }
 
-export function useSurroundings(): Surroundings {
-  const surroundings = useContext(SurroundingsContext);
-  if (surroundings === undefined) throw new Error('no surroundings');
-  return surroundings;
+export function useCatalogue(): Catalogue {
+  const catalogue = useContext(CatalogueContext);
+  if (catalogue === undefined) throw new Error('no surroundings');
+  return catalogue;
 }
 
 /** Selects a part of the state. The component renders again only when that part changes. */

@@ -6,29 +6,29 @@ export const PaletteWidth = 180;
 export const isNarrow = (): boolean => matchMedia('(max-width: 1000px)').matches;
 
 /** Finds a pane of the page. Each pane exists only once. */
-const part = (selector: string): HTMLElement | null => document.querySelector<HTMLElement>(`.designer ${selector}`);
+const findPane = (selector: string): HTMLElement | null => document.querySelector<HTMLElement>(`.designer ${selector}`);
 
-export const properties = (): HTMLElement | null => part('.inspector');
+export const inspectorPane = (): HTMLElement | null => findPane('.inspector');
 
 /** Puts the focus on the step in the outline, or else on the diagram. */
-export function standOn(step: string | undefined): void {
+export function focusStep(step: string | undefined): void {
   (
-    part(`[role=tree] [data-row="${CSS.escape(step ?? '')}"]`) ??
-    part('.canvas-focus') ??
-    part('[role=tree] [tabindex="0"]')
+    findPane(`[role=tree] [data-row="${CSS.escape(step ?? '')}"]`) ??
+    findPane('.canvas-focus') ??
+    findPane('[role=tree] [tabindex="0"]')
   )?.focus();
 }
 
 /** Returns false if the problems are not shown. */
-export function standOnProblems(): boolean {
-  if (part('.problems.open') === null) return false;
-  (part('.problems-list :is(button, summary)') ?? part('.problems-bar'))?.focus();
+export function focusProblems(): boolean {
+  if (findPane('.problems.open') === null) return false;
+  (findPane('.problems-list :is(button, summary)') ?? findPane('.problems-bar'))?.focus();
   return true;
 }
 
-/** Moves the focus in a circle: drawing, properties, problems. */
-export function standOnPane(by: 1 | -1, step: string | undefined): void {
-  const panes = [part('.stage'), properties(), part('.problems')].filter((pane) => pane !== null);
+/** Cycles the focus through the diagram, the inspector and the problems. */
+export function focusNextPane(by: 1 | -1, step: string | undefined): void {
+  const panes = [findPane('.stage'), inspectorPane(), findPane('.problems')].filter((pane) => pane !== null);
   const next =
     panes[
       (Math.max(
@@ -42,13 +42,13 @@ export function standOnPane(by: 1 | -1, step: string | undefined): void {
   if (next?.matches('.inspector') === true)
     next.querySelector<HTMLElement>('.inspector-body :is(input, textarea, select, button)')?.focus();
   else if (next?.matches('.problems') === true) {
-    if (!standOnProblems()) part('.problems-bar')?.focus();
-  } else standOn(step);
+    if (!focusProblems()) findPane('.problems-bar')?.focus();
+  } else focusStep(step);
 }
 
 /** A click on a card moves no focus by itself. Ctrl+C, Ctrl+V and Del would still go to the last field. */
-export function leaveProperties(): void {
+export function blurInspector(): void {
   const focused = document.activeElement;
-  if (focused instanceof HTMLElement && properties()?.contains(focused) === true) focused.blur();
+  if (focused instanceof HTMLElement && inspectorPane()?.contains(focused) === true) focused.blur();
   getSelection()?.removeAllRanges();
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Problem } from '../api/designer';
-import { foundOf } from './problems';
+import { indexProblems } from './problems';
 
 const problem = (check: string, severity: Problem['severity'], node: string | null = 'a'): Problem => ({
   check,
@@ -16,12 +16,17 @@ const problems = [
   problem('step-without-who', 'error'),
 ];
 
-it('counts words without English beside the findings, until English is asked for', () => {
-  const found = foundOf(problems);
-  expect(found.all.map((each) => each.check)).toEqual(['step-without-who', 'deadline-missing']);
-  expect([found.errors, found.warnings, found.untranslated, found.of.get('a')?.length]).toEqual([1, 1, 2, 2]);
-  const asked = foundOf(problems, true);
-  expect(asked.all.map((each) => each.check)).toEqual([
+it('counts missing translations separately, and lists them only when English is shown', () => {
+  const problemIndex = indexProblems(problems);
+  expect(problemIndex.all.map((problem) => problem.check)).toEqual(['step-without-who', 'deadline-missing']);
+  expect([
+    problemIndex.errors,
+    problemIndex.warnings,
+    problemIndex.untranslated,
+    problemIndex.of.get('a')?.length,
+  ]).toEqual([1, 1, 2, 2]);
+  const asked = indexProblems(problems, true);
+  expect(asked.all.map((problem) => problem.check)).toEqual([
     'step-without-who',
     'deadline-missing',
     'missing-english',
@@ -33,6 +38,6 @@ it('counts words without English beside the findings, until English is asked for
 it('reports a loop without an exit only when every outcome is connected', () => {
   const loop = problem('loop-without-exit', 'error');
   const free = problem('unconnected-outcome', 'error');
-  expect(foundOf([loop, free]).all).toEqual([free]);
-  expect(foundOf([loop]).all).toEqual([loop]);
+  expect(indexProblems([loop, free]).all).toEqual([free]);
+  expect(indexProblems([loop]).all).toEqual([loop]);
 });

@@ -1,7 +1,7 @@
 import type { Problem } from '../api/designer';
 
 /** The problems, also grouped by step for the cards, the outline and the inspector. */
-export interface Found {
+export interface ProblemIndex {
   readonly all: readonly Problem[];
   readonly of: ReadonlyMap<string | null, readonly Problem[]>;
   readonly errors: number;
@@ -14,7 +14,7 @@ const isUntranslated = (problem: Problem): boolean => problem.check === 'missing
 const rankOf = (problem: Problem): number => (problem.severity === 'error' ? 0 : isUntranslated(problem) ? 2 : 1);
 
 /** Sorts the problems, errors first. */
-export function foundOf(problems: readonly Problem[], english = false): Found {
+export function indexProblems(problems: readonly Problem[], english = false): ProblemIndex {
   // a step that may be done again looks like an endless loop until its other outcomes are connected
   const isUnfinished = problems.some((problem) => problem.check === 'unconnected-outcome');
   const all = problems
@@ -27,7 +27,7 @@ export function foundOf(problems: readonly Problem[], english = false): Found {
   return { all, of, errors, warnings: all.length - errors, untranslated: problems.filter(isUntranslated).length };
 }
 
-export const nothingFound: Found = foundOf([]);
+export const noProblems: ProblemIndex = indexProblems([]);
 
 export const worstOf = (problems: readonly Problem[]): 'error' | 'warning' | undefined =>
   problems.some((problem) => problem.severity === 'error') ? 'error' : problems.length > 0 ? 'warning' : undefined;
@@ -49,5 +49,5 @@ const needsFilling = ({ severity, check }: Problem): boolean =>
   severity === 'error' ? !evidentChecks.has(check ?? '') : check === 'unfinished-step';
 
 /** The problem that a step's card spells out. */
-export const errorToFillIn = (found: Found, step: string): Problem | undefined =>
-  found.of.get(step)?.find(needsFilling);
+export const errorToFillIn = (problemIndex: ProblemIndex, step: string): Problem | undefined =>
+  problemIndex.of.get(step)?.find(needsFilling);

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { emptyWorkflow } from '../model/edits';
-import { merged } from '../model/merge';
+import { mergeDrafts } from '../model/merge';
 import type { Workflow } from '../model/workflow';
 import { sessionOf, workflowOf } from './session';
 
-it("what another has drawn stays when one takes back one's own work", () => {
+it("undo reverts our own edit and keeps another user's merged change", () => {
   const first = emptyWorkflow('thu', 'Đầu', 'T');
   const sent: Workflow[] = [];
   const session = sessionOf(first, { kind: 'saved', at: undefined }, (workflow) => sent.push(workflow), {
@@ -17,7 +17,7 @@ it("what another has drawn stays when one takes back one's own work", () => {
   };
   session.edit((workflow) => ({ ...workflow, name: 'Của tôi' }));
   const theirs = { ...first, description: 'Của họ' };
-  const join = (workflow: Workflow) => merged({ sent: first, stored: first }, workflow, theirs).workflow;
+  const join = (workflow: Workflow) => mergeDrafts({ sent: first, stored: first }, workflow, theirs).workflow;
   session.join(join, [join(workflowOf(session.state()))], '');
   expect([now(), sent.at(-1)?.description]).toEqual([['Của tôi', 'Của họ'], 'Của họ']);
   session.undo();

@@ -4,7 +4,7 @@ import { procedureFollows } from '../model/follow';
 import type { History } from '../model/history';
 import { begin, edited, paused, redone, replaced, undone } from '../model/history';
 import type { Path } from '../model/json';
-import { same } from '../model/json';
+import { deepEqual } from '../model/json';
 import type { Workflow } from '../model/workflow';
 import { activityOf, connectionsOf, lineId } from '../model/workflow';
 import type { SaveState } from './autosave';
@@ -12,49 +12,49 @@ import type { SaveState } from './autosave';
 /** The state of one user's editor. */
 export interface State {
   readonly history: History<Workflow>;
-  /** The ids of the chosen steps, in the order of choosing. The inspector shows a step only if it is chosen alone. */
-  readonly chosen: readonly string[];
-  /** Counts the changes of the selection. Giving the chosen step a new id is not such a change. */
-  readonly choice: number;
+  /** The ids of the selected steps, in the order of choosing. The inspector shows a step only if it is chosen alone. */
+  readonly selection: readonly string[];
+  /** Counts the changes of the selection. Giving the selected step a new id is not such a change. */
+  readonly selectionVersion: number;
   readonly line: string | undefined;
   /** The field of a clicked problem, where the inspector opens. `turn` tells two clicks on the same problem apart. */
   readonly focus: { readonly path: Path; readonly turn: number } | undefined;
   readonly save: SaveState;
   /** Spoken by screen readers. */
-  readonly said: string;
-  /** The name of another person who holds the lock. The drawing is then read-only. */
-  readonly heldBy: string | undefined;
+  readonly announcement: string;
+  /** The name of another person who holds the lock. The workflow is then read-only. */
+  readonly lockedBy: string | undefined;
 }
 
 export interface Session {
   readonly state: () => State;
   readonly subscribe: (listener: () => void) => () => void;
-  /** Makes an edit as one step of undo. Edits of one `burst` (typing in a field) share a step. A screen reader announces `said`. */
-  readonly edit: (edit: Edit, said?: string, burst?: string) => void;
-  /** Completes the last edit, without a step of undo. */
+  /** Makes an edit as one undo step. Edits of one `undoGroup` (typing in a field) share a step. A screen reader reads the announcement. */
+  readonly edit: (edit: Edit, announcement?: string, undoGroup?: string) => void;
+  /** Completes the last edit, without an undo step. */
   readonly amend: (workflow: Workflow) => void;
   readonly undo: () => void;
   readonly redo: () => void;
   readonly pause: () => void;
-  readonly choose: (ids: readonly string[], focus?: Path) => void;
+  readonly select: (ids: readonly string[], focus?: Path) => void;
   /** Gives a step a new id and updates all references to it. The step stays chosen. */
   readonly rename: (from: string, to: string) => void;
-  readonly chooseLine: (line: string | undefined) => void;
-  readonly say: (said: string) => void;
+  readonly selectLine: (line: string | undefined) => void;
+  readonly announce: (announcement: string) => void;
   readonly setSaveState: (save: SaveState) => void;
-  readonly hold: (by: string | undefined) => void;
+  readonly setLockedBy: (by: string | undefined) => void;
   /** Takes over the id and version that the server gave the draft. This is not an edit. */
   readonly adopt: (from: Workflow) => void;
-  /** Replaces the whole drawing, for example by a restored version or another person's draft. Undo brings the old one back. */
-  readonly replace: (workflow: Workflow, said: string) => void;
+  /** Replaces the whole workflow, for example by a restored version or another person's draft. Undo brings the old one back. */
+  readonly replace: (workflow: Workflow, announcement: string) => void;
   /**
-   * Merges another person's changes into every step of undo, so undo takes back only our own work. Then it adds each drawing of `after` as
-   * a step. A chosen step stays chosen, even under a new id.
+   * Merges another person's changes into every undo step, so undo takes back only our own work. Then it adds each workflow of `after` as
+   * a step. A selected step stays chosen, even under a new id.
    */
   readonly join: (
     theirs: (workflow: Workflow) => Workflow,
     after: readonly Workflow[],
-    said: string,
+    announcement: string,
     renamed?: ReadonlyMap<string, string>,
   ) => void;
 }
@@ -65,17 +65,17 @@ export function sessionOf(
   workflow: Workflow,
   save: SaveState,
   changed: (workflow: Workflow) => void,
-  words: { readonly undone: string; readonly redone: string },
+  messages: { readonly undone: string; readonly redone: string },
 ): Session {
   let state: State = {
     history: begin(workflow),
-    chosen: [],
-    choice: 0,
+    selection: [],
+    selectionVersion: 0,
     line: undefined,
     focus: undefined,
     save,
-    said: '',
-    heldBy: undefined,
+    announcement: '',
+    lockedBy: undefined,
   };
   const listeners = new Set<() => void>();
 
@@ -85,24 +85,30 @@ export function sessionOf(
   };
 
   // a screen reader speaks when the words change
-  const aloud = (said: string): string => (said === state.said ? `${said}\u200B` : said);
+  const forceAnnouncement = (announcement: string): string =>
+    announcement === state.announcement ? `${announcement}\u200B` : announcement;
 
-  const become = (history: History<Workflow>, said: string, named: readonly string[] = state.chosen): void => {
+  const applyHistory = (
+    history: History<Workflow>,
+    announcement: string,
+    named: readonly string[] = state.selection,
+  ): void => {
     if (history === state.history) return;
     const changes = history.present !== state.history.present;
-    const chosen = named.every((id) => activityOf(history.present, id) !== undefined)
+    const selection = named.every((id) => activityOf(history.present, id) !== undefined)
       ? named
       : named.filter((id) => activityOf(history.present, id) !== undefined);
     const line =
-      state.line !== undefined && connectionsOf(history.present).some((each) => lineId(each) === state.line)
+      state.line !== undefined && connectionsOf(history.present).some((connection) => lineId(connection) === state.line)
         ? state.line
         : undefined;
     set({
       history,
-      chosen,
-      choice: chosen.length === state.chosen.length ? state.choice : state.choice + 1,
+      selection,
+      selectionVersion:
+        selection.length === state.selection.length ? state.selectionVersion : state.selectionVersion + 1,
       line,
-      ...(said === '' ? {} : { said: aloud(said) }),
+      ...(announcement === '' ? {} : { announcement: forceAnnouncement(announcement) }),
     });
     if (changes) changed(history.present);
   };
@@ -113,79 +119,85 @@ export function sessionOf(
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    edit: (edit, said = '', burst) => {
-      if (state.heldBy !== undefined) return;
-      become(edited(state.history, resultsFollow(procedureFollows(edit))(state.history.present), burst), said);
+    edit: (edit, announcement = '', undoGroup) => {
+      if (state.lockedBy !== undefined) return;
+      applyHistory(
+        edited(state.history, resultsFollow(procedureFollows(edit))(state.history.present), undoGroup),
+        announcement,
+      );
     },
     amend: (present) => {
-      if (state.heldBy === undefined && !same(present, state.history.present))
-        become({ ...state.history, present }, '');
+      if (state.lockedBy === undefined && !deepEqual(present, state.history.present))
+        applyHistory({ ...state.history, present }, '');
     },
     undo: () => {
-      if (state.heldBy === undefined) become(undone(state.history), words.undone);
+      if (state.lockedBy === undefined) applyHistory(undone(state.history), messages.undone);
     },
     redo: () => {
-      if (state.heldBy === undefined) become(redone(state.history), words.redone);
+      if (state.lockedBy === undefined) applyHistory(redone(state.history), messages.redone);
     },
     pause: () => {
       const history = paused(state.history);
       if (history !== state.history) set({ history });
     },
-    choose: (ids, path) => {
+    select: (ids, path) => {
       const focus = path === undefined ? undefined : { path, turn: (state.focus?.turn ?? 0) + 1 };
-      const unchanged = ids.length === state.chosen.length && ids.every((id, index) => state.chosen[index] === id);
+      const unchanged =
+        ids.length === state.selection.length && ids.every((id, index) => state.selection[index] === id);
       if (unchanged && focus === undefined && state.focus === undefined && state.line === undefined) return;
       set({
-        chosen: unchanged ? state.chosen : ids,
-        choice: unchanged ? state.choice : state.choice + 1,
+        selection: unchanged ? state.selection : ids,
+        selectionVersion: unchanged ? state.selectionVersion : state.selectionVersion + 1,
         line: undefined,
         focus,
         history: paused(state.history),
       });
     },
     rename: (from, to) => {
-      if (state.heldBy === undefined)
-        become(
+      if (state.lockedBy === undefined)
+        applyHistory(
           edited(state.history, resultsFollow(renameStep(from, to))(state.history.present)),
           '',
-          state.chosen.map((id) => (id === from ? to : id)),
+          state.selection.map((id) => (id === from ? to : id)),
         );
     },
-    chooseLine: (line) => {
+    selectLine: (line) => {
       if (line !== state.line)
         set({
           line,
-          ...(line === undefined || state.chosen.length === 0 ? {} : { chosen: [], choice: state.choice + 1 }),
+          ...(line === undefined || state.selection.length === 0
+            ? {}
+            : { selection: [], selectionVersion: state.selectionVersion + 1 }),
         });
     },
-    say: (said) => set({ said: aloud(said) }),
+    announce: (announcement) => set({ announcement: forceAnnouncement(announcement) }),
     setSaveState: (next) => set({ save: next }),
-    hold: (heldBy) => {
-      if (heldBy !== state.heldBy) set({ heldBy });
+    setLockedBy: (lockedBy) => {
+      if (lockedBy !== state.lockedBy) set({ lockedBy });
     },
     adopt: ({ id, version, isLatest, isPublished, createdAt }) => {
       const now = state.history.present;
       if (now.id === id && now.version === version && now.isPublished === isPublished && now.isLatest === isLatest)
         return;
-      const taken = {
+      const identity = {
         id,
         version,
         ...(isLatest === undefined ? {} : { isLatest }),
         ...(isPublished === undefined ? {} : { isPublished }),
         ...(createdAt === undefined ? {} : { createdAt }),
       };
-      set({ history: replaced(state.history, (each) => ({ ...each, ...taken })) });
+      set({ history: replaced(state.history, (snapshot) => ({ ...snapshot, ...identity })) });
     },
-    replace: (next, said) => become(edited(state.history, next), said),
-    join: (theirs, after, said, renamed = new Map()) => {
+    replace: (next, announcement) => applyHistory(edited(state.history, next), announcement),
+    join: (theirs, after, announcement, renamed = new Map()) => {
       const joined = after.reduce(
-        (history, next) => (same(next, history.present) ? history : edited(history, next)),
+        (history, next) => (deepEqual(next, history.present) ? history : edited(history, next)),
         replaced(state.history, theirs),
       );
-      become(
+      applyHistory(
         joined,
-        said,
-        state.chosen.map((id) => renamed.get(id) ?? id),
+        announcement,
+        state.selection.map((id) => renamed.get(id) ?? id),
       );
     },
   };

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { ApiFailure } from '../api/http';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 
 export const Loading = ({ what }: { readonly what: string }) => (
   <div className="state" role="status">
@@ -18,27 +18,27 @@ export const ErrorLine = ({ text }: { readonly text: string | undefined }) =>
   ) : null;
 
 /** Why something was not done, in one sentence. */
-export const sentenceOf = (reason: unknown): string => {
-  const failure = reason instanceof ApiFailure ? reason : undefined;
+export const errorMessageOf = (reason: unknown): string => {
+  const apiFailure = reason instanceof ApiFailure ? reason : undefined;
   return (
-    failure?.sentences[0] ??
-    (failure?.kind === 'offline'
+    apiFailure?.sentences[0] ??
+    (apiFailure?.kind === 'offline'
       ? t('Không kết nối được. Đề nghị thử lại.', 'No connection. Try again.')
       : t('Hệ thống gặp sự cố. Đề nghị thử lại sau ít phút.', 'Something went wrong. Try again in a few minutes.'))
   );
 };
 
 /** Explains why a page could not load, and offers what the user can do. */
-export function Failed({ fault, again }: { readonly fault: unknown; readonly again: () => void }) {
-  const failure = fault instanceof ApiFailure ? fault : new ApiFailure('broken', 'fault', []);
+export function LoadFailure({ failure, reload }: { readonly failure: unknown; readonly reload: () => void }) {
+  const apiFailure = failure instanceof ApiFailure ? failure : new ApiFailure('broken', 'fault', []);
   const here = encodeURIComponent(location.pathname + location.search);
   const [title, text, act] = ((): readonly [string, string, ReactNode] => {
     const retry = (
-      <button type="button" className="button" onClick={again}>
+      <button type="button" className="button" onClick={reload}>
         {t('Thử lại', 'Try again')}
       </button>
     );
-    switch (failure.kind) {
+    switch (apiFailure.kind) {
       case 'offline':
         return [
           t('Không kết nối được', 'No connection'),
@@ -83,12 +83,12 @@ export function Failed({ fault, again }: { readonly fault: unknown; readonly aga
       case 'broken':
         return [
           t('Hệ thống gặp sự cố', 'Something went wrong'),
-          failure.sentences[0] ??
+          apiFailure.sentences[0] ??
             t('Chưa tải được. Đề nghị thử lại sau ít phút.', 'It could not be loaded. Try again in a few minutes.'),
           retry,
         ];
       default:
-        return failure.kind satisfies never;
+        return apiFailure.kind satisfies never;
     }
   })();
   return (

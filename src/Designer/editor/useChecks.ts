@@ -2,56 +2,56 @@ import { useEffect, useMemo, useState } from 'react';
 import type { Problem } from '../api/designer';
 import { serverChecks } from '../api/designer';
 import { isLocal, problemsOf } from '../checks/all';
-import { useSurroundings, useWorkflow } from './context';
+import { useCatalogue, useWorkflow } from './context';
 import { useEnglish } from './english';
-import type { Found } from './problems';
-import { foundOf } from './problems';
-import { whenStill } from './still';
+import type { ProblemIndex } from './problems';
+import { indexProblems } from './problems';
+import { whenPointerUp } from './whenPointerUp';
 
 /** Runs the local checks when typing or dragging pauses, and asks the host for the rest. The host's problems stay until its next answer. */
-export function useChecks(): { readonly found: Found; readonly known: boolean } {
+export function useChecks(): { readonly problemIndex: ProblemIndex; readonly known: boolean } {
   const workflow = useWorkflow();
-  const { kinds } = useSurroundings();
+  const { kinds } = useCatalogue();
   const [answer, setAnswer] = useState<{ readonly of: unknown; readonly problems: readonly Problem[] }>({
     of: undefined,
     problems: [],
   });
   useEffect(() => {
-    let gone = false;
+    let isCancelled = false;
     const timer = setTimeout(() => {
       serverChecks(workflow).then(
         (problems) =>
-          whenStill(() => {
-            if (!gone) setAnswer({ of: workflow, problems });
+          whenPointerUp(() => {
+            if (!isCancelled) setAnswer({ of: workflow, problems });
           }),
         () => undefined,
       );
     }, 300);
     return () => {
-      gone = true;
+      isCancelled = true;
       clearTimeout(timer);
     };
   }, [workflow]);
   const [settled, setSettled] = useState(workflow);
   useEffect(() => {
-    let gone = false;
+    let isCancelled = false;
     const timer = setTimeout(
       () =>
-        whenStill(() => {
-          if (!gone) setSettled(workflow);
+        whenPointerUp(() => {
+          if (!isCancelled) setSettled(workflow);
         }),
       120,
     );
     return () => {
-      gone = true;
+      isCancelled = true;
       clearTimeout(timer);
     };
   }, [workflow]);
   const local = useMemo(() => problemsOf(settled, kinds), [settled, kinds]);
   const english = useEnglish();
-  const found = useMemo(() => {
+  const problemIndex = useMemo(() => {
     const fromHost = answer.problems.filter((problem) => !isLocal(problem.check));
-    return foundOf([...local, ...fromHost], english);
+    return indexProblems([...local, ...fromHost], english);
   }, [local, answer.problems, english]);
-  return { found, known: answer.of !== undefined };
+  return { problemIndex, known: answer.of !== undefined };
 }

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { graphOf, layout } from '../positions/layout';
 import { checksumOf, storedChecksumOf } from '../model/arranged';
-import { useSession, useSessionState, useSurroundings, useWorkflow } from './context';
+import { useSession, useSessionState, useCatalogue, useWorkflow } from './context';
 import { workflowOf } from './session';
 
 /** Milliseconds without an edit. */
@@ -10,7 +10,7 @@ const Pause = 200;
 /** Renews the positions in the file after each change of its graph, until somebody moves a step in another tool. */
 export function useLayout(): void {
   const session = useSession();
-  const surroundings = useSurroundings();
+  const catalogue = useCatalogue();
   const workflow = useWorkflow();
   const isEdited = useSessionState((state) => state.history.past.length > 0);
   const [opened] = useState(workflow);
@@ -21,17 +21,17 @@ export function useLayout(): void {
     const wasMovedElsewhere = stored === storedChecksumOf(opened) && stored !== checksumOf(opened);
     if (!isEdited || stored === undefined || wasMovedElsewhere) return undefined;
     const update = async (): Promise<void> => {
-      laidOut.current ??= { graph: JSON.stringify(graphOf(opened, surroundings)), checksum: checksumOf(opened) };
-      const graph = graphOf(workflow, surroundings);
-      const asked = JSON.stringify(graph);
-      if (asked === laidOut.current.graph && checksumOf(workflow) === laidOut.current.checksum) return;
+      laidOut.current ??= { graph: JSON.stringify(graphOf(opened, catalogue)), checksum: checksumOf(opened) };
+      const graph = graphOf(workflow, catalogue);
+      const graphJson = JSON.stringify(graph);
+      if (graphJson === laidOut.current.graph && checksumOf(workflow) === laidOut.current.checksum) return;
       const arranged = (await layout(graph))(workflow);
       if (workflowOf(session.state()) !== workflow) return;
-      laidOut.current = { graph: asked, checksum: checksumOf(arranged) };
+      laidOut.current = { graph: graphJson, checksum: checksumOf(arranged) };
       session.amend(arranged);
     };
     // if the layout fails, for example offline, the cards stay where the edit put them
     const timer = setTimeout(() => void update().catch(console.warn), Pause);
     return () => clearTimeout(timer);
-  }, [workflow, isEdited, opened, session, surroundings]);
+  }, [workflow, isEdited, opened, session, catalogue]);
 }

@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react';
 import { Icon } from '../icons/Icon';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 
 const views = [
   { id: 'canvas', icon: 'workflow', name: t('Sơ đồ', 'Diagram') },

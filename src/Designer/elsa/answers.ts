@@ -3,12 +3,12 @@ import { isList, isObject, objectOf, objectsOf, stringOf } from '../model/json';
 import { kebab, text } from '../model/text';
 import type { Text } from '../model/text';
 import type { Workflow } from '../model/workflow';
-import type { Nearest } from './nearest';
-import { said, shortType } from './reading';
+import type { StepMapping } from './stepMapping';
+import { readInput, shortType } from './reading';
 
 /** A condition that only asks what somebody has answered: `getVariable("Decision") == "approved"`. */
-interface Asked {
-  readonly giver: string;
+interface AnswerComparison {
+  readonly sourceStep: string;
   readonly value: string;
   readonly isNot: boolean;
 }
@@ -19,62 +19,63 @@ interface Asked {
  */
 interface Answers {
   /** Adds the outcomes that later steps ask for. */
-  readonly given: (activity: JsonObject, nearest: Nearest) => Nearest;
+  readonly given: (activity: JsonObject, mapping: StepMapping) => StepMapping;
   /** Turns scripts into conditions, once the steps have their ids. Returns undefined if the scripts do more than compare answers. */
   readonly asked: (
     activity: JsonObject,
-    nearest: Nearest,
-  ) => { readonly nearest: Nearest; readonly own: (ids: ReadonlyMap<string, string>) => JsonObject } | undefined;
+    mapping: StepMapping,
+  ) => { readonly mapping: StepMapping; readonly own: (ids: ReadonlyMap<string, string>) => JsonObject } | undefined;
 }
 
-const comparison =
+const ComparisonScript =
   /^(?:return\s+)?\(?\s*(?:getVariable\(\s*["'](\w+)["']\s*\)|get(\w+)\(\)|variables\.(\w+))\s*(!==?|===?)\s*["']([^"']+)["']\s*\)?;?$/;
 const yes = /^(approved?|accept(ed)?|yes|ok|agreed?)$/i;
 const no = /^(reject(ed)?|refused?|declined?|denied|no)$/i;
-const words = (value: string): Text =>
+const outcomeLabel = (value: string): Text =>
   yes.test(value) ? text('Đồng ý', 'Agreed') : no.test(value) ? text('Không đồng ý', 'Not agreed') : text(value, value);
 
 export function answersIn(file: Workflow): Answers {
   const names = new Map(
-    [...objectsOf(file['variables']), ...objectsOf(file.root['variables'])].map((each) => [
-      stringOf(each['id']),
-      stringOf(each['name']),
+    [...objectsOf(file['variables']), ...objectsOf(file.root['variables'])].map((variable) => [
+      stringOf(variable['id']),
+      stringOf(variable['name']),
     ]),
   );
   const all = activitiesIn(file.root);
-  const givers = new Map(
+  const stepsByVariable = new Map(
     all
-      .filter((each) => shortType(each) === 'RunTask')
-      .map((each) => [
-        names.get(stringOf(objectOf(objectOf(each['result'])['memoryReference'])['id'])) ?? '',
-        stringOf(each['id']),
+      .filter((activity) => shortType(activity) === 'RunTask')
+      .map((activity) => [
+        names.get(stringOf(objectOf(objectOf(activity['result'])['memoryReference'])['id'])) ?? '',
+        stringOf(activity['id']),
       ]),
   );
-  givers.delete('');
-  const read = (script: string): Asked | undefined => {
-    const [, first, second, third, sign, value = ''] = comparison.exec(script.trim()) ?? [];
-    const giver = givers.get(first ?? second ?? third ?? '');
-    return giver === undefined || kebab(value) === ''
+  stepsByVariable.delete('');
+  const read = (script: string): AnswerComparison | undefined => {
+    const [, first, second, third, sign, value = ''] = ComparisonScript.exec(script.trim()) ?? [];
+    const sourceStep = stepsByVariable.get(first ?? second ?? third ?? '');
+    return sourceStep === undefined || kebab(value) === ''
       ? undefined
-      : { giver, value, isNot: sign?.startsWith('!') === true };
+      : { sourceStep, value, isNot: sign?.startsWith('!') === true };
   };
-  const scripts = (each: JsonObject): readonly string[] => [
-    said(each, 'condition')?.words ?? '',
-    ...objectsOf(each['cases']).map((branch) => stringOf(objectOf(branch['condition'])['value'])),
+  const scripts = (activity: JsonObject): readonly string[] => [
+    readInput(activity, 'condition')?.words ?? '',
+    ...objectsOf(activity['cases']).map((branch) => stringOf(objectOf(branch['condition'])['value'])),
   ];
   const values = new Map<string, readonly string[]>();
   for (const asked of all.flatMap(scripts).map(read))
-    if (asked !== undefined) values.set(asked.giver, [...new Set([...(values.get(asked.giver) ?? []), asked.value])]);
+    if (asked !== undefined)
+      values.set(asked.sourceStep, [...new Set([...(values.get(asked.sourceStep) ?? []), asked.value])]);
 
-  const condition = ({ giver, value, isNot }: Asked, ids: ReadonlyMap<string, string>): JsonObject => ({
+  const condition = ({ sourceStep, value, isNot }: AnswerComparison, ids: ReadonlyMap<string, string>): JsonObject => ({
     type: 'Condition',
-    value: { field: `${ids.get(giver) ?? giver}.outcome`, op: isNot ? 'is-not' : 'is', value: kebab(value) },
+    value: { field: `${ids.get(sourceStep) ?? sourceStep}.outcome`, op: isNot ? 'is-not' : 'is', value: kebab(value) },
   });
-  const followed = (nearest: Nearest, script: string): Nearest => {
-    const { open: _, ...others } = nearest;
+  const followed = (mapping: StepMapping, script: string): StepMapping => {
+    const { open: _, ...others } = mapping;
     return {
       ...others,
-      did: text(
+      originalBehaviour: text(
         `Trong tệp: so kết quả của một bước trước bằng mã “${script}”. Ở đây điều kiện xem kết quả của bước đó.`,
         `In the file: a script compares the answer of an earlier step, “${script}”. Here the condition looks at its outcome.`,
       ),
@@ -82,10 +83,10 @@ export function answersIn(file: Workflow): Answers {
   };
 
   return {
-    given: (activity, nearest) => {
+    given: (activity, mapping) => {
       const own = values.get(stringOf(activity['id'])) ?? [];
-      if (own.length === 0 || nearest.type !== 'Procedures.Task' || nearest.own['outcomes'] !== undefined)
-        return nearest;
+      if (own.length === 0 || mapping.type !== 'Procedures.Task' || mapping.own['outcomes'] !== undefined)
+        return mapping;
       const [only = ''] = own;
       const other =
         own.length > 1
@@ -97,31 +98,38 @@ export function answersIn(file: Workflow): Answers {
               },
             ];
       return {
-        ...nearest,
-        own: { ...nearest.own, outcomes: [...own.map((value) => ({ id: kebab(value), ...words(value) })), ...other] },
+        ...mapping,
+        own: {
+          ...mapping.own,
+          outcomes: [...own.map((value) => ({ id: kebab(value), ...outcomeLabel(value) })), ...other],
+        },
       };
     },
-    asked: (activity, nearest) => {
-      if (nearest.type === 'Elsa.FlowDecision') {
-        const script = said(activity, 'condition');
+    asked: (activity, mapping) => {
+      if (mapping.type === 'Elsa.FlowDecision') {
+        const script = readInput(activity, 'condition');
         const found = script?.isScript === true ? read(script.words) : undefined;
         return found === undefined || script === undefined
           ? undefined
           : {
-              nearest: followed(nearest, script.words),
+              mapping: followed(mapping, script.words),
               own: (ids) => ({ condition: { typeName: 'Boolean', expression: condition(found, ids) } }),
             };
       }
       const cases = objectsOf(activity['cases']);
-      const found = cases.map((each) => read(stringOf(objectOf(each['condition'])['value'])));
-      if (nearest.type !== 'Elsa.FlowSwitch' || cases.length === 0 || found.some((each) => each === undefined))
+      const found = cases.map((switchCase) => read(stringOf(objectOf(switchCase['condition'])['value'])));
+      if (
+        mapping.type !== 'Elsa.FlowSwitch' ||
+        cases.length === 0 ||
+        found.some((comparison) => comparison === undefined)
+      )
         return undefined;
       return {
-        nearest: followed(nearest, scripts(activity).filter(Boolean).join('; ')),
+        mapping: followed(mapping, scripts(activity).filter(Boolean).join('; ')),
         own: (ids) => ({
-          cases: cases.map((each, index) => ({
-            label: stringOf(each['label']),
-            condition: condition(found[index] as Asked, ids),
+          cases: cases.map((switchCase, index) => ({
+            label: stringOf(switchCase['label']),
+            condition: condition(found[index] as AnswerComparison, ids),
           })),
         }),
       };
@@ -129,7 +137,7 @@ export function answersIn(file: Workflow): Answers {
   };
 }
 
-/** Every activity of a drawing, however deep it is nested. */
+/** Every activity of a workflow, however deep it is nested. */
 function activitiesIn(value: Json | undefined): readonly JsonObject[] {
   if (isList(value)) return value.flatMap(activitiesIn);
   if (!isObject(value)) return [];

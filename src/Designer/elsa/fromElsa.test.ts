@@ -6,9 +6,9 @@ import { objectOf, valueAt } from '../model/json';
 import { kindsOf } from '../model/kinds';
 import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, notesOf, positionOf } from '../model/workflow';
-import { span } from './durations';
-import { taken, withoutIdle } from './fromElsa';
-import { plain } from './nearest';
+import { parseDuration } from './durations';
+import { convertFile, withoutIdle } from './fromElsa';
+import { toPlainText } from './stepMapping';
 
 const kinds = kindsOf(
   JSON.parse(
@@ -40,21 +40,21 @@ const drawn = (
     version: 1,
     root: { id: 'r', type: 'Elsa.Flowchart', activities, connections, ...root },
   }) as unknown as Workflow;
-const take = (file: Workflow) => taken(file, kinds, '2026-01-05T08:00:00Z');
+const take = (file: Workflow) => convertFile(file, kinds, '2026-01-05T08:00:00Z');
 const lines = (workflow: Workflow) =>
   connectionsOf(workflow)
-    .map((each) => `${each.source.activity}:${each.source.port ?? ''}>${each.target.activity}`)
+    .map((connection) => `${connection.source.activity}:${connection.source.port ?? ''}>${connection.target.activity}`)
     .sort();
 const the = (workflow: Workflow, id: string): Activity => activityOf(workflow, id) as Activity;
 
 describe('a procedure drawn with Elsa', () => {
-  it('becomes the nearest steps here, each with a note, with what is to be decided, and with what stood in the file', () => {
+  it('maps each step to the closest kind, with a note, the open decisions and the original content', () => {
     const mail = step('SendEmail', 'bao-tin', {
       to: literal('["an@example.test"]'),
       subject: literal('Có đơn mới'),
       body: { expression: { type: 'Liquid', value: '<p>Đơn của {{ Variables.Ten }}</p><p>Xin xem</p>' } },
     });
-    const { workflow, became } = take(
+    const { workflow, convertedSteps } = take(
       drawn(
         [
           step('Start', 'mo'),
@@ -73,7 +73,7 @@ describe('a procedure drawn with Elsa', () => {
         ],
       ),
     );
-    expect(became.map((each) => [each.step, each.type, each.how])).toEqual([
+    expect(convertedSteps.map((converted) => [converted.step, converted.type, converted.how])).toEqual([
       ['mo', 'Elsa.Start', 'same'],
       ['bao-tin', 'Procedures.Notice', 'open'],
       ['cho', 'Procedures.Wait', 'nearest'],
@@ -100,8 +100,8 @@ describe('a procedure drawn with Elsa', () => {
     ]);
   });
 
-  it('leaves a place open where a script decided, and keeps the rest of the file', () => {
-    const { workflow, became } = take(
+  it('leaves scripted conditions empty, and keeps the rest of the file', () => {
+    const { workflow, convertedSteps } = take(
       drawn(
         [
           step('Start', 'mo'),
@@ -120,14 +120,17 @@ describe('a procedure drawn with Elsa', () => {
     );
     expect(the(workflow, 'lon-hon')['condition']).toBeUndefined();
     expect(the(workflow, 'hang')['cases']).toEqual([{ label: 'Vang' }]);
-    expect(became.filter((each) => each.how === 'open').map((each) => each.step)).toEqual(['lon-hon', 'hang']);
+    expect(convertedSteps.filter((converted) => converted.how === 'open').map((converted) => converted.step)).toEqual([
+      'lon-hon',
+      'hang',
+    ]);
     expect(notesOf(the(workflow, 'lon-hon'))[0]?.text).toContain('variables.Amount > 1000');
     expect(JSON.stringify(workflow.root)).not.toContain('"type":"JavaScript"');
     expect(lines(workflow)).toHaveLength(5);
   });
 
-  it('follows the answers of people where a script did no more than compare them', () => {
-    const { workflow, became } = take({
+  it('converts a script that only compares an answer into a condition', () => {
+    const { workflow, convertedSteps } = take({
       ...drawn(
         [
           { ...step('RunTask', 'duyet'), result: { typeName: 'Object', memoryReference: { id: 'v1' } } },
@@ -147,7 +150,7 @@ describe('a procedure drawn with Elsa', () => {
       type: 'Condition',
       value: { field: 'duyet.outcome', op: 'is', value: 'approved' },
     });
-    expect(became.map((each) => each.how)).toEqual(['open', 'nearest', 'same', 'same']);
+    expect(convertedSteps.map((converted) => converted.how)).toEqual(['open', 'nearest', 'same', 'same']);
     expect(lines(workflow)).toEqual([
       'bat-dau:Done>duyet',
       'duoc-khong:False>thoi',
@@ -157,7 +160,7 @@ describe('a procedure drawn with Elsa', () => {
     ]);
   });
 
-  it('draws what stood inside branches, loops and sequences', () => {
+  it('flattens branches, loops and sequences', () => {
     const { workflow } = take(
       drawn(
         [
@@ -185,7 +188,7 @@ describe('a procedure drawn with Elsa', () => {
     ]);
   });
 
-  it('draws a fork where one way led to several steps, and a join where they meet', () => {
+  it('adds a fork where one port led to several steps, and a join where they meet', () => {
     const { workflow } = take(
       drawn(
         [step('Start', 'mo'), step('RunTask', 'a'), step('RunTask', 'b'), step('RunTask', 'c')],
@@ -203,7 +206,7 @@ describe('a procedure drawn with Elsa', () => {
     ]);
   });
 
-  it('begins where the file began: at a call, at its start, or at the first step', () => {
+  it('starts at the trigger, or else before the first step', () => {
     const call = take(
       drawn(
         [
@@ -217,14 +220,14 @@ describe('a procedure drawn with Elsa', () => {
       ),
     ).workflow;
     expect(the(call, 'nhan-don').type).toBe('Elsa.Start');
-    expect(activitiesOf(take(drawn([step('RunTask', 'a')])).workflow).map((each) => each.type)).toEqual([
+    expect(activitiesOf(take(drawn([step('RunTask', 'a')])).workflow).map((step) => step.type)).toEqual([
       'Procedures.Task',
       'Elsa.Start',
       'Elsa.Finish',
     ]);
   });
 
-  it('stands as it stood: what ran from left to right runs downwards, and no card lies on another', () => {
+  it('turns a left-to-right layout into a top-down one without overlaps', () => {
     const { workflow } = take(
       drawn(
         [
@@ -251,7 +254,7 @@ describe('a procedure drawn with Elsa', () => {
     ).toBe(true);
   });
 
-  it('gives way to names where programs had made up ids, and reads the flat lines of old', () => {
+  it('replaces generated ids with names, and reads the old flat connection format', () => {
     const { workflow } = take(
       drawn(
         [
@@ -264,22 +267,22 @@ describe('a procedure drawn with Elsa', () => {
     expect(lines(workflow)).toEqual(['bat-dau:Done>duyet-don', 'duyet-don:done>ket-thuc']);
   });
 
-  it('loses the steps of machines alone when that is wished, without a gap', () => {
-    const { workflow, became } = take(
+  it('removes technical steps on request, and reconnects their neighbours', () => {
+    const { workflow, convertedSteps } = take(
       drawn(
         [step('Start', 'mo'), step('SetVariable', 'b'), step('SetOutput', 'c'), step('Finish', 'het')],
         [line('mo', 'b'), line('b', 'c'), line('c', 'het')],
       ),
     );
-    expect(lines(withoutIdle(workflow, became))).toEqual(['mo:Done>het']);
+    expect(lines(withoutIdle(workflow, convertedSteps))).toEqual(['mo:Done>het']);
   });
 });
 
-it('a drawing of ours stays as it is, but for a step that does not run here', () => {
+it('converts only the unsupported steps of one of our own workflows', () => {
   const admission = JSON.parse(
     readFileSync(join(import.meta.dirname, '../../../workflows/admission/workflow.json'), 'utf8'),
   ) as Workflow;
-  expect(take(admission)).toEqual({ workflow: admission, became: [], also: [] });
+  expect(take(admission)).toEqual({ workflow: admission, convertedSteps: [], remarks: [] });
   const added = {
     ...admission,
     root: {
@@ -290,7 +293,7 @@ it('a drawing of ours stays as it is, but for a step that does not run here', ()
       ],
     },
   };
-  expect(take(added).became.map((each) => each.step)).toEqual(['them']);
+  expect(take(added).convertedSteps.map((converted) => converted.step)).toEqual(['them']);
   expect(objectOf(the(take(added).workflow, 'them')['mail'])['text']).toEqual({ vi: 'Chào' });
 });
 
@@ -301,13 +304,13 @@ it.each([
   ['P1W', '7 ngày'],
   ['PT5M', '5 phút'],
 ])('%s is %s', (written, words) => {
-  expect(span(written)?.words.vi).toBe(words);
+  expect(parseDuration(written)?.words.vi).toBe(words);
 });
-it('knows no length in other words', () => {
-  expect([span('tomorrow'), span('P'), span('')]).toEqual([undefined, undefined, undefined]);
+it('rejects text that is not a duration', () => {
+  expect([parseDuration('tomorrow'), parseDuration('P'), parseDuration('')]).toEqual([undefined, undefined, undefined]);
 });
-it('takes the words out of HTML', () => {
-  expect(plain('<style>p{}</style><h1>Chào</h1> <b>anh</b>&nbsp;&amp; chị<br>{% if x %}mai{% endif %}')).toBe(
+it('extracts plain text from HTML', () => {
+  expect(toPlainText('<style>p{}</style><h1>Chào</h1> <b>anh</b>&nbsp;&amp; chị<br>{% if x %}mai{% endif %}')).toBe(
     'Chào\nanh & chị\nmai',
   );
 });

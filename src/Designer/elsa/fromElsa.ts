@@ -3,61 +3,61 @@ import type { JsonObject } from '../model/json';
 import { isObject, listOf, objectOf, objectsOf, stringOf } from '../model/json';
 import type { Kinds } from '../model/kinds';
 import type { Text } from '../model/text';
-import { free, kebab, text } from '../model/text';
+import { uniqueId, kebab, text } from '../model/text';
 import type { Activity, Point, Workflow } from '../model/workflow';
 import { activitiesOf, connectionsOf, portOf, positionOf, procedureOf } from '../model/workflow';
-import { words } from '../words/say';
+import { localise } from '../words/locale';
 import { answersIn } from './answers';
-import type { Nearest } from './nearest';
-import { joining, nearestOf } from './nearest';
-import { Across, Down, placed, runsAcross } from './places';
-import { asToday, shortType, waysOf, withoutScripts } from './reading';
-import type { Became } from './steps';
-import { becameOf, isAutomatic, isChosen, nameFor, stepFrom } from './steps';
-import type { Added } from './tokens';
-import { drawnOut } from './tokens';
-import type { Leaving, Line, Piece, Placed } from './unfold';
-import { unfolding } from './unfold';
+import type { StepMapping } from './stepMapping';
+import { joinMode, mapActivity } from './stepMapping';
+import { ColumnWidth, RowHeight, computePositions, runsAcross } from './positions';
+import { toCurrentFormat, shortType, readConnections, withoutScripts } from './reading';
+import type { ConvertedStep } from './steps';
+import { convertedStepOf, hasGeneratedName, isReadableId, nameFor, stepFrom } from './steps';
+import type { Added } from './forksAndJoins';
+import { addForksAndJoins } from './forksAndJoins';
+import type { Exit, Line, Piece, Placed } from './flatten';
+import { createFlattener } from './flatten';
 
-export interface FromElsa {
+export interface ConversionResult {
   readonly workflow: Workflow;
-  readonly became: readonly Became[];
-  readonly also: readonly Text[];
+  readonly convertedSteps: readonly ConvertedStep[];
+  readonly remarks: readonly Text[];
 }
 
-/** A drawing that this product has not made. */
+/** A workflow that this product has not made. */
 export const isForeign = (workflow: Workflow): boolean => !isObject(objectOf(workflow.customProperties)['procedure']);
 
-/** Prepares a file for import. In a drawing of ours, it converts only the steps that were added with Elsa's tools and cannot run here. */
-export const taken = (file: Workflow, kinds: Kinds, at: string): FromElsa =>
+/** Prepares a file for import. In a workflow of ours, it converts only the steps that were added with Elsa's tools and cannot run here. */
+export const convertFile = (file: Workflow, kinds: Kinds, at: string): ConversionResult =>
   isForeign(file) ? fromElsa(file, kinds, at) : withSteps(file, kinds, at);
 
-function withSteps(file: Workflow, kinds: Kinds, at: string): FromElsa {
-  const became: Became[] = [];
-  const ports = new Map<string, Nearest['port']>();
+function withSteps(file: Workflow, kinds: Kinds, at: string): ConversionResult {
+  const convertedSteps: ConvertedStep[] = [];
+  const ports = new Map<string, StepMapping['port']>();
   const activities = activitiesOf(file).map((activity) => {
     if (kinds.has(activity.type) && withoutScripts(activity).scripts.length === 0) return activity;
-    const ways = connectionsOf(file)
+    const exits = connectionsOf(file)
       .filter((line) => line.source.activity === activity.id)
       .map(portOf);
-    const nearest = nearestOf(activity, activity.type, ways.length === 0 ? ['Done'] : ways, kinds);
-    const name = nameFor(activity, nearest, kinds);
-    const step = stepFrom(activity, nearest, {
+    const mapping = mapActivity(activity, activity.type, exits.length === 0 ? ['Done'] : exits, kinds);
+    const name = nameFor(activity, mapping, kinds);
+    const step = stepFrom(activity, mapping, {
       id: activity.id,
       called: activity.name ?? pascal(activity.id),
       name,
       at,
     });
-    ports.set(step.id, nearest.port);
-    became.push(becameOf(step, name, nearest));
+    ports.set(step.id, mapping.port);
+    convertedSteps.push(convertedStepOf(step, name, mapping));
     return step;
   });
-  if (became.length === 0) return { workflow: file, became, also: [] };
+  if (convertedSteps.length === 0) return { workflow: file, convertedSteps, remarks: [] };
   const connections = connectionsOf(file).map((line) => {
     const port = ports.get(line.source.activity);
     return port === undefined ? line : { ...line, source: { ...line.source, port: port(portOf(line)) } };
   });
-  return { workflow: { ...file, root: { ...file.root, activities, connections } }, became, also: [] };
+  return { workflow: { ...file, root: { ...file.root, activities, connections } }, convertedSteps, remarks: [] };
 }
 
 const pascal = (id: string): string =>
@@ -70,24 +70,24 @@ const pascal = (id: string): string =>
  * Converts a procedure that was drawn with Elsa. Every step becomes a step that runs here. It keeps its original content, and gets a note
  * on what it was and what is left to decide. A person must replace the scripts. Lines and positions stay.
  */
-function fromElsa(file: Workflow, kinds: Kinds, at: string): FromElsa {
-  const today = asToday(file) as unknown as Workflow;
-  const root = ended(today.root);
-  const became: Became[] = [];
+function fromElsa(file: Workflow, kinds: Kinds, at: string): ConversionResult {
+  const normalised = toCurrentFormat(file) as unknown as Workflow;
+  const root = withFinishSteps(normalised.root);
+  const convertedSteps: ConvertedStep[] = [];
   const [ids, names] = [new Set<string>(), new Set<string>()];
 
-  const answers = answersIn(today);
+  const answers = answersIn(normalised);
   const followed = new Map<string, (ids: ReadonlyMap<string, string>) => JsonObject>();
   const newIds = new Map<string, string>();
-  const make = (activity: JsonObject, first: Nearest): Activity => {
+  const make = (activity: JsonObject, first: StepMapping): Activity => {
     const asked = answers.asked(activity, first);
-    const nearest = answers.given(activity, asked?.nearest ?? first);
-    const name = nameFor(activity, nearest, kinds);
+    const mapping = answers.given(activity, asked?.mapping ?? first);
+    const name = nameFor(activity, mapping, kinds);
     const given = stringOf(activity['id']);
-    const id = free(isChosen(given) ? given : kebab(name) || 'buoc', ids);
+    const id = uniqueId(isReadableId(given) ? given : kebab(name) || 'buoc', ids);
     ids.add(id);
-    const called = free(
-      /^[A-Za-z]\w*$/.test(stringOf(activity['name'])) && !isAutomatic(activity)
+    const called = uniqueId(
+      /^[A-Za-z]\w*$/.test(stringOf(activity['name'])) && !hasGeneratedName(activity)
         ? stringOf(activity['name'])
         : pascal(id),
       names,
@@ -95,17 +95,17 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): FromElsa {
     names.add(called);
     newIds.set(given, id);
     if (asked !== undefined) followed.set(id, asked.own);
-    const step = stepFrom(activity, nearest, { id, called, name, at });
-    if (given !== '') became.push(becameOf(step, name, nearest));
+    const step = stepFrom(activity, mapping, { id, called, name, at });
+    if (given !== '') convertedSteps.push(convertedStepOf(step, name, mapping));
     return step;
   };
 
-  const { chart, chain } = unfolding(kinds, make);
+  const { chart, chain } = createFlattener(kinds, make);
   const drawn = root.type === 'Elsa.Sequence' ? ofChain(chain(objectsOf(root.activities), true)) : chart(root, true);
   const here = laidOut(root, drawn.pieces).map((step): Activity => ({ ...step, ...followed.get(step.id)?.(newIds) }));
   const added: Text[] = [];
   const between = (type: string, label: Text, own: JsonObject = {}): Activity =>
-    make({ metadata: { displayText: words(label) } }, { type, own, port: (port) => port });
+    make({ metadata: { displayText: localise(label) } }, { type, own, port: (port) => port });
   const types = new Map(
     [...drawn.pieces.values()]
       .flatMap((piece) => piece.steps)
@@ -119,53 +119,53 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): FromElsa {
     );
   const runsForEachBranch = merging('Cascade');
   const takesFirstBranch = merging('Race');
-  const flow = drawnOut(
+  const flow = addForksAndJoins(
     drawn.lines,
     types,
-    (kind, step, ways) => {
+    (kind, step, exits) => {
       if (kind === 'join') {
         added.push(text('thêm bước gộp ở chỗ các nhánh song song gặp nhau', 'a join where parallel branches meet'));
         return takesFirstBranch.has(step)
-          ? between('Elsa.FlowJoin', text('Nhánh đến trước', 'The first branch'), joining('WaitAny'))
-          : between('Elsa.FlowJoin', text('Chờ các nhánh', 'Wait for the branches'), joining('WaitAllActive'));
+          ? between('Elsa.FlowJoin', text('Nhánh đến trước', 'The first branch'), joinMode('WaitAny'))
+          : between('Elsa.FlowJoin', text('Chờ các nhánh', 'Wait for the branches'), joinMode('WaitAllActive'));
       }
       added.push(text('thêm bước tách ở chỗ một lối dẫn đến nhiều bước', 'a fork where one way led to several steps'));
       const fork = between('Elsa.FlowFork', text('Làm song song', 'Side by side'), {
-        branches: { typeName: null, expression: { type: 'Object', value: JSON.stringify(ways) } },
+        branches: { typeName: null, expression: { type: 'Object', value: JSON.stringify(exits) } },
       });
       const labels = Object.fromEntries(
-        ways.map((way) => [way, { vi: became.find((each) => each.step === way)?.name ?? way }]),
+        exits.map((exit) => [exit, { vi: convertedSteps.find((converted) => converted.step === exit)?.name ?? exit }]),
       );
       return { ...fork, metadata: { ...fork.metadata, ports: labels } };
     },
     (step) => !runsForEachBranch.has(step),
   );
 
-  const sketch = new Sketch([...here], [...flow.lines]);
-  for (const each of flow.added) sketch.between(each);
+  const builder = new FlowchartBuilder([...here], [...flow.lines]);
+  for (const addition of flow.added) builder.between(addition);
   if (drawn.first !== undefined && types.get(drawn.first) !== 'Elsa.Start') {
-    sketch.begin(between('Elsa.Start', text('Bắt đầu', 'Start')), drawn.first);
+    builder.begin(between('Elsa.Start', text('Bắt đầu', 'Start')), drawn.first);
     added.push(text('thêm chỗ bắt đầu', 'a start'));
   }
   if (drawn.exits.length > 0) {
-    const parallel = sketch.steps.some((each) => each.type === 'Elsa.FlowFork');
-    sketch.end(
+    const parallel = builder.steps.some((step) => step.type === 'Elsa.FlowFork');
+    builder.end(
       parallel ? between('Elsa.End', text('Hết việc', 'Done')) : between('Elsa.Finish', text('Kết thúc', 'End')),
       drawn.exits,
     );
     added.push(text('thêm chỗ kết thúc', 'an end'));
   }
-  const values = ['variables', 'inputs', 'outputs'].reduce((sum, list) => sum + listOf(today[list]).length, 0);
+  const values = ['variables', 'inputs', 'outputs'].reduce((sum, list) => sum + listOf(normalised[list]).length, 0);
   return {
-    workflow: resultsFollow(() => sketch.on(today))(today),
-    became,
-    also: [
+    workflow: resultsFollow(() => builder.on(normalised))(normalised),
+    convertedSteps,
+    remarks: [
       ...(added.length === 0
         ? []
         : [
             text(
-              `Đã ${[...new Set(added.map((each) => each.vi))].join('; ')}.`,
-              `Added: ${[...new Set(added.map((each) => each.en ?? ''))].join('; ')}.`,
+              `Đã ${[...new Set(added.map((addition) => addition.vi))].join('; ')}.`,
+              `Added: ${[...new Set(added.map((addition) => addition.en ?? ''))].join('; ')}.`,
             ),
           ]),
       ...(values === 0
@@ -180,20 +180,20 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): FromElsa {
   };
 }
 
-/** Elsa's End stops everything. In a drawing without parallel branches, it becomes a Finish, which closes the case. */
-function ended(root: Workflow['root']): Workflow['root'] {
-  const ways = waysOf(root);
+/** Elsa's End stops everything. In a workflow without parallel branches, it becomes a Finish, which closes the case. */
+function withFinishSteps(root: Workflow['root']): Workflow['root'] {
+  const exits = readConnections(root);
   const parallel =
-    objectsOf(root.activities).some((each) => ['FlowFork', 'Fork', 'Parallel'].includes(shortType(each))) ||
-    new Set(ways.map((way) => `${way.from}:${way.port}`)).size < ways.length;
+    objectsOf(root.activities).some((step) => ['FlowFork', 'Fork', 'Parallel'].includes(shortType(step))) ||
+    new Set(exits.map((exit) => `${exit.from}:${exit.port}`)).size < exits.length;
   return parallel
     ? root
     : {
         ...root,
-        activities: (root.activities ?? []).map((each) =>
-          each.type === 'Elsa.End'
-            ? { ...each, type: 'Elsa.Finish', name: (each.name ?? '').replace(/^End(?=\d*$)/, 'Finish') }
-            : each,
+        activities: (root.activities ?? []).map((step) =>
+          step.type === 'Elsa.End'
+            ? { ...step, type: 'Elsa.Finish', name: (step.name ?? '').replace(/^End(?=\d*$)/, 'Finish') }
+            : step,
         ),
       };
 }
@@ -205,9 +205,9 @@ const ofChain = (piece: Piece) => ({
   exits: piece.exits,
 });
 
-/** Gives the steps their positions. A drawing without any positions gets them when it is saved. */
+/** Gives the steps their positions. A workflow without any positions gets them when it is saved. */
 function laidOut(root: Workflow['root'], pieces: ReadonlyMap<string, Piece>): readonly Activity[] {
-  const of = new Map(objectsOf(root.activities).map((each) => [stringOf(each['id']), each as unknown as Activity]));
+  const of = new Map(objectsOf(root.activities).map((step) => [stringOf(step['id']), step as unknown as Activity]));
   const all = [...pieces];
   const known = all.some(
     ([id]) =>
@@ -219,8 +219,10 @@ function laidOut(root: Workflow['root'], pieces: ReadonlyMap<string, Piece>): re
     const step = of.get(id);
     return step === undefined ? { x: 0, y: 0 } : positionOf(step);
   };
-  const across = runsAcross(waysOf(root as JsonObject).map((way) => [where(way.from), where(way.to)] as const));
-  const places = placed(
+  const across = runsAcross(
+    readConnections(root as JsonObject).map((exit) => [where(exit.from), where(exit.to)] as const),
+  );
+  const places = computePositions(
     all.map(([id, piece]) => ({ at: where(id), columns: piece.columns, rows: Math.max(1, piece.rows) })),
     across,
   );
@@ -228,64 +230,64 @@ function laidOut(root: Workflow['root'], pieces: ReadonlyMap<string, Piece>): re
 }
 
 const at = ({ activity, column, row }: Placed, { x, y }: Point): Activity =>
-  stood(activity, { x: x + column * Across, y: y + row * Down });
-const stood = (activity: Activity, position: Point): Activity => ({
+  withPosition(activity, { x: x + column * ColumnWidth, y: y + row * RowHeight });
+const withPosition = (activity: Activity, position: Point): Activity => ({
   ...activity,
   metadata: { ...activity.metadata, designer: { position: { ...position }, size: { width: 0, height: 0 } } },
 });
-const hasPlace = (activity: Activity): boolean => isObject(objectOf(activity.metadata)['designer']);
+const hasPosition = (activity: Activity): boolean => isObject(objectOf(activity.metadata)['designer']);
 
-/** The new drawing while steps are inserted into it. Lower steps move down to make room. */
-class Sketch {
+/** The new workflow while steps are inserted into it. Lower steps move down to make room. */
+class FlowchartBuilder {
   constructor(
     public steps: Activity[],
     private lines: Line[],
   ) {}
 
   between({ activity, after, before }: Added): void {
-    const beside = this.steps.find((each) => each.id === (after ?? before));
-    if (beside === undefined) return;
-    const { x, y } = positionOf(beside);
-    this.put(activity, { x, y: after === undefined ? y : y + Down });
+    const neighbour = this.steps.find((step) => step.id === (after ?? before));
+    if (neighbour === undefined) return;
+    const { x, y } = positionOf(neighbour);
+    this.put(activity, { x, y: after === undefined ? y : y + RowHeight });
   }
 
   begin(start: Activity, first: string): void {
-    const { x, y } = positionOf(this.steps.find((each) => each.id === first) ?? start);
+    const { x, y } = positionOf(this.steps.find((step) => step.id === first) ?? start);
     this.put(start, { x, y });
     this.lines = [{ step: start.id, port: 'Done', to: first }, ...this.lines];
   }
 
-  end(end: Activity, exits: readonly Leaving[]): void {
+  end(end: Activity, exits: readonly Exit[]): void {
     const last = this.steps.reduce(
-      (low, each) => (positionOf(each).y >= positionOf(low).y ? each : low),
+      (low, step) => (positionOf(step).y >= positionOf(low).y ? step : low),
       this.steps[0] ?? end,
     );
-    this.put(end, { x: positionOf(last).x, y: positionOf(last).y + Down });
+    this.put(end, { x: positionOf(last).x, y: positionOf(last).y + RowHeight });
     this.lines = [...this.lines, ...exits.map((exit) => ({ ...exit, to: end.id }))];
   }
 
   /** Puts a step in a row of its own. Steps in that row or below it move down one row. */
   private put(activity: Activity, place: Point): void {
-    if (!this.steps.some(hasPlace)) {
+    if (!this.steps.some(hasPosition)) {
       this.steps.push(activity);
       return;
     }
     this.steps = [
-      ...this.steps.map((each) => {
-        const { x, y } = positionOf(each);
-        return y >= place.y ? stood(each, { x, y: y + Down }) : each;
+      ...this.steps.map((step) => {
+        const { x, y } = positionOf(step);
+        return y >= place.y ? withPosition(step, { x, y: y + RowHeight }) : step;
       }),
-      stood(activity, place),
+      withPosition(activity, place),
     ];
   }
 
-  /** Writes the drawing into the file, with the start at the origin. */
+  /** Writes the workflow into the file, with the start at the origin. */
   on(file: Workflow): Workflow {
-    const start = this.steps.find((each) => each.type === 'Elsa.Start');
+    const start = this.steps.find((step) => step.type === 'Elsa.Start');
     const from = start === undefined ? { x: 0, y: 0 } : positionOf(start);
-    const activities = this.steps.map((each) => {
-      const { x, y } = positionOf(each);
-      return hasPlace(each) ? stood(each, { x: x - from.x, y: y - from.y }) : each;
+    const activities = this.steps.map((step) => {
+      const { x, y } = positionOf(step);
+      return hasPosition(step) ? withPosition(step, { x: x - from.x, y: y - from.y }) : step;
     });
     const empty = emptyWorkflow(
       file.definitionId,
@@ -297,13 +299,13 @@ class Sketch {
         .join('')
         .slice(0, 4),
     );
-    const { $schema: _, ...today } = file;
+    const { $schema: _, ...normalised } = file;
     const connections = this.lines.map((line) => ({
       source: { activity: line.step, port: line.port },
       target: { activity: line.to, port: 'In' },
     }));
     return {
-      ...today,
+      ...normalised,
       version: typeof file.version === 'number' ? file.version : 1,
       toolVersion: '3.8.0.0',
       customProperties: { ...objectOf(file.customProperties), procedure: procedureOf(empty) },
@@ -323,7 +325,7 @@ class Sketch {
 }
 
 /** Removes the steps that do nothing here, and joins the lines before and after them. */
-export const withoutIdle = (workflow: Workflow, became: readonly Became[]): Workflow =>
-  became
-    .filter((each) => each.how === 'idle')
+export const withoutIdle = (workflow: Workflow, convertedSteps: readonly ConvertedStep[]): Workflow =>
+  convertedSteps
+    .filter((converted) => converted.how === 'idle')
     .reduce((drawing, { step }) => remove(new Set([step]))(drawing), workflow);

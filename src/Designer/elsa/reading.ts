@@ -2,36 +2,36 @@ import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, listOf, objectOf, objectsOf, stringOf } from '../model/json';
 
 /** The expression types that work here. Every other type is a script, and scripts are never run. */
-const understood = new Set(['Literal', 'Object', 'Condition']);
+const supportedExpressions = new Set(['Literal', 'Object', 'Condition']);
 
 /** Converts a file to Elsa's current format: lists without `$values`, lines with their ends, names in camelCase. */
-export function asToday(file: JsonObject): JsonObject {
-  const named = file['root'] === undefined && isObject(file['Root']) ? (lowered(file) as JsonObject) : file;
-  return unlisted(named) as JsonObject;
+export function toCurrentFormat(file: JsonObject): JsonObject {
+  const named = file['root'] === undefined && isObject(file['Root']) ? (camelCased(file) as JsonObject) : file;
+  return unwrapLists(named) as JsonObject;
 }
 
-const lowered = (value: Json): Json =>
+const camelCased = (value: Json): Json =>
   isList(value)
-    ? value.map(lowered)
+    ? value.map(camelCased)
     : !isObject(value)
       ? value
       : Object.fromEntries(
           Object.entries(value).map(([name, inner]) => [
             name.charAt(0).toLowerCase() + name.slice(1),
-            inner === undefined ? inner : lowered(inner),
+            inner === undefined ? inner : camelCased(inner),
           ]),
         );
 
-const unlisted = (value: Json): Json => {
-  if (isList(value)) return value.map(unlisted);
+const unwrapLists = (value: Json): Json => {
+  if (isList(value)) return value.map(unwrapLists);
   if (!isObject(value)) return value;
-  if (isList(value['$values'])) return value['$values'].map(unlisted);
+  if (isList(value['$values'])) return value['$values'].map(unwrapLists);
   return Object.fromEntries(
-    Object.entries(value).map(([name, inner]) => [name, inner === undefined ? inner : unlisted(inner)]),
+    Object.entries(value).map(([name, inner]) => [name, inner === undefined ? inner : unwrapLists(inner)]),
   );
 };
 
-interface Way {
+interface ElsaConnection {
   readonly from: string;
   readonly port: string;
   readonly to: string;
@@ -39,7 +39,7 @@ interface Way {
 }
 
 /** The lines of a flowchart. It also reads Elsa's old flat format. */
-export const waysOf = (flowchart: JsonObject): readonly Way[] =>
+export const readConnections = (flowchart: JsonObject): readonly ElsaConnection[] =>
   objectsOf(flowchart['connections']).flatMap((line) => {
     const flat = typeof line['source'] === 'string';
     const from = stringOf(flat ? line['source'] : objectOf(line['source'])['activity']);
@@ -54,13 +54,13 @@ export const shortType = (activity: JsonObject): string =>
   (stringOf(activity['type']).split(/[,<`]/)[0] ?? '').split('.').at(-1) ?? '';
 
 /** The value of an input: plain text, or a script that computes the text. */
-interface Said {
+interface InputValue {
   readonly words: string;
   readonly isScript: boolean;
 }
 
 /** The first of these inputs that has a value. */
-export function said(activity: JsonObject, ...names: readonly string[]): Said | undefined {
+export function readInput(activity: JsonObject, ...names: readonly string[]): InputValue | undefined {
   for (const name of names) {
     const value = activity[name];
     const expression = isObject(value) ? value['expression'] : undefined;
@@ -82,15 +82,15 @@ export function said(activity: JsonObject, ...names: readonly string[]): Said | 
     // a Liquid template without placeholders is plain text
     return {
       words: found,
-      isScript: type === 'Liquid' ? /\{[{%]/.test(found) : !understood.has(stringOf(type) || 'Literal'),
+      isScript: type === 'Liquid' ? /\{[{%]/.test(found) : !supportedExpressions.has(stringOf(type) || 'Literal'),
     };
   }
   return undefined;
 }
 
 /** Reads the values of an input that holds a list, or a single text. */
-export function saidItems(activity: JsonObject, name: string): readonly Json[] {
-  const value = said(activity, name);
+export function readItems(activity: JsonObject, name: string): readonly Json[] {
+  const value = readInput(activity, name);
   if (value === undefined || value.isScript) return [];
   try {
     return listOf(JSON.parse(value.words) as Json);
@@ -99,8 +99,8 @@ export function saidItems(activity: JsonObject, name: string): readonly Json[] {
   }
 }
 
-export const saidEach = (activity: JsonObject, name: string): readonly string[] =>
-  saidItems(activity, name).map((each) => (typeof each === 'string' ? each : JSON.stringify(each)));
+export const readStrings = (activity: JsonObject, name: string): readonly string[] =>
+  readItems(activity, name).map((item) => (typeof item === 'string' ? item : JSON.stringify(item)));
 
 /** Removes the scripts from a step of ours. The properties that held them stay empty. */
 export function withoutScripts(activity: JsonObject): {
@@ -108,9 +108,9 @@ export function withoutScripts(activity: JsonObject): {
   readonly scripts: readonly string[];
 } {
   const scripts: string[] = [];
-  const isScript = (type: Json | undefined): boolean => typeof type === 'string' && !understood.has(type);
+  const isScript = (type: Json | undefined): boolean => typeof type === 'string' && !supportedExpressions.has(type);
   const clean = (value: Json): Json | undefined => {
-    if (isList(value)) return value.map(clean).filter((each) => each !== undefined);
+    if (isList(value)) return value.map(clean).filter((item) => item !== undefined);
     if (!isObject(value)) return value;
     const expression = isObject(value['expression'])
       ? value['expression']

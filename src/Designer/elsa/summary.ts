@@ -1,21 +1,21 @@
 import type { Kinds } from '../model/kinds';
-import { t, words } from '../words/say';
-import type { Became } from './steps';
+import { t, localise } from '../words/locale';
+import type { ConvertedStep } from './steps';
 
 /** Steps that were converted in the same way. They share one line of the summary. */
-interface Lot {
+interface StepGroup {
   readonly names: readonly string[];
-  readonly now: string;
+  readonly kindName: string;
   /** What is left to decide, or else what differs from the file. */
   readonly open: string;
 }
 interface Part {
-  readonly how: Became['how'];
+  readonly how: ConvertedStep['how'];
   readonly title: string;
-  readonly lots: readonly Lot[];
+  readonly groups: readonly StepGroup[];
 }
 
-const titles: readonly (readonly [Became['how'], (count: number) => string])[] = [
+const titles: readonly (readonly [ConvertedStep['how'], (count: number) => string])[] = [
   ['open', (count) => t(`${count} bước cần quyết định thêm`, `${count} steps need a decision`)],
   ['nearest', (count) => t(`${count} bước thay bằng loại gần nhất`, `${count} steps became the nearest kind`)],
   [
@@ -30,16 +30,17 @@ const titles: readonly (readonly [Became['how'], (count: number) => string])[] =
 ];
 
 /** Sums up what became of the steps of a file. The open decisions come first. */
-export const summaryOf = (became: readonly Became[], kinds: Kinds): readonly Part[] =>
+export const summaryOf = (convertedSteps: readonly ConvertedStep[], kinds: Kinds): readonly Part[] =>
   titles.flatMap(([how, title]) => {
-    const own = became.filter((each) => each.how === how);
-    const lots = new Map<string, Lot>();
-    for (const each of own) {
-      const now = how === 'same' || how === 'idle' ? '' : words(kinds.get(each.type)?.name ?? { vi: each.type });
-      const remark = how === 'nearest' ? each.did : each.open;
-      const open = remark === undefined ? '' : words(remark);
-      const lot = lots.get(`${now}|${open}`);
-      lots.set(`${now}|${open}`, { now, open, names: [...(lot?.names ?? []), each.name] });
+    const own = convertedSteps.filter((converted) => converted.how === how);
+    const groups = new Map<string, StepGroup>();
+    for (const converted of own) {
+      const kindName =
+        how === 'same' || how === 'idle' ? '' : localise(kinds.get(converted.type)?.name ?? { vi: converted.type });
+      const remark = how === 'nearest' ? converted.originalBehaviour : converted.open;
+      const open = remark === undefined ? '' : localise(remark);
+      const group = groups.get(`${kindName}|${open}`);
+      groups.set(`${kindName}|${open}`, { kindName, open, names: [...(group?.names ?? []), converted.name] });
     }
-    return own.length === 0 ? [] : [{ how, title: title(own.length), lots: [...lots.values()] }];
+    return own.length === 0 ? [] : [{ how, title: title(own.length), groups: [...groups.values()] }];
   });

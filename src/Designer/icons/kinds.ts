@@ -4,12 +4,12 @@ import type { IconName } from './Icon';
 import { iconNamed } from './Icon';
 
 /** The groups of the palette. */
-type Group = 'common' | 'people' | 'system' | 'ways' | 'bounds';
+type Group = 'common' | 'people' | 'system' | 'branches' | 'bounds';
 export const groups: readonly { readonly id: Group; readonly label: Text }[] = [
   { id: 'common', label: { vi: 'Hay dùng', en: 'Common' } },
   { id: 'people', label: { vi: 'Người làm', en: 'People' } },
   { id: 'system', label: { vi: 'Tự động', en: 'Automatic' } },
-  { id: 'ways', label: { vi: 'Rẽ và gặp', en: 'Branches' } },
+  { id: 'branches', label: { vi: 'Rẽ và gặp', en: 'Branches' } },
   { id: 'bounds', label: { vi: 'Bắt đầu, kết thúc', en: 'Start and end' } },
 ];
 
@@ -28,7 +28,7 @@ export function groupOf(kind: StepKind): Group {
   if (common.includes(kind.type)) return 'common';
   if (kind.isHuman) return 'people';
   if (kind.isStart || kind.isTerminal) return 'bounds';
-  return kind.type.startsWith('Elsa.') ? 'ways' : 'system';
+  return kind.type.startsWith('Elsa.') ? 'branches' : 'system';
 }
 
 /** Control steps only direct the case, and nobody works on them. They get small cards. */

@@ -2,13 +2,13 @@ import type { Json } from '../model/json';
 import { isObject, stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { procedureOf } from '../model/workflow';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { SelectField } from './fields';
-import type { Edits } from './frame';
-import { useFrame } from './frame';
-import { StepField } from './picks';
+import type { Edits } from './context';
+import { useInspector } from './context';
+import { StepField } from './pickers';
 
-/** Edits how secret a step or a whole procedure is: for good, or until a step is done (`{is, until, then}`). */
+/** Edits the confidentiality of a step or a procedure: permanent, or until a step is done (`{is, until, then}`). */
 export function ClassField({
   label,
   help,
@@ -20,7 +20,7 @@ export function ClassField({
   readonly edits: Edits;
   readonly options: readonly Option[];
 }) {
-  const { workflow, step } = useFrame();
+  const { workflow, step } = useInspector();
   const ofCase = step === undefined ? '' : stringOf(procedureOf(workflow)['class']);
   const changes = isObject(edits.value) ? edits.value : undefined;
   const is = changes === undefined ? edits.value : changes['is'];

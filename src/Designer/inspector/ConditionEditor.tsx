@@ -1,21 +1,21 @@
 import { Icon } from '../icons/Icon';
 import { fieldType } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
-import { isList, isObject, listOf, same, stringOf } from '../model/json';
+import { isList, isObject, listOf, deepEqual, stringOf } from '../model/json';
 import { isRows, rowFieldsOf } from '../words/paths';
-import { t, words } from '../words/say';
-import { conditionWords, operatorWords } from '../words/sentences';
+import { t, localise } from '../words/locale';
+import { describeCondition, operatorLabels } from '../words/sentences';
 import { optionsAt } from '../words/values';
 import { AddButton } from './buttons';
 import { Field } from './fields';
 import { DateOrder } from './DateOrder';
-import type { Edits, Frame } from './frame';
-import { useFrame } from './frame';
+import type { Edits, InspectorScope } from './context';
+import { useInspector } from './context';
 import { Literal, Several } from './Literal';
-import { PathButton } from './picks';
-import { addAbove } from './reach';
+import { PathButton } from './pickers';
+import { addAbove } from './keyboard';
 import { Term } from './TermEditor';
-import { Among, InRow } from './Within';
+import { WithOptions, InRow } from './Within';
 
 /** A condition is one row, rows joined by all or any, a negation, or a question about the rows of a list. */
 type Form = 'all' | 'any' | 'not' | 'each' | 'some' | 'row';
@@ -25,7 +25,7 @@ const formOf = (condition: Json | undefined): Form => {
   return (['all', 'any', 'not', 'each', 'some'] as const).find((form) => form in condition) ?? 'row';
 };
 
-export const freshRow: JsonObject = { field: '', op: 'is', value: '' };
+export const emptyCondition: JsonObject = { field: '', op: 'is', value: '' };
 
 /** Edits a condition as rows of field, operator and value. It shows the condition as a sentence below. */
 export function ConditionField({
@@ -37,17 +37,22 @@ export function ConditionField({
   readonly label: string;
   readonly help?: string | undefined;
   readonly edits: Edits;
-  readonly rows?: Frame['fields'] | undefined;
+  readonly rows?: InspectorScope['fields'] | undefined;
 }) {
-  const { locked, paths, vocabulary } = useFrame();
+  const { locked, paths, vocabulary } = useInspector();
   const { value } = edits;
   // a new branch has no row yet, and shows an empty one
-  const shown = same(value, { all: [] }) ? { ...edits, value: freshRow } : edits;
+  const shown = deepEqual(value, { all: [] }) ? { ...edits, value: emptyCondition } : edits;
   return (
     <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy }) =>
         !isObject(value) ? (
-          <AddButton id={id} disabled={locked} aria-describedby={describedBy} onClick={() => edits.change(freshRow)}>
+          <AddButton
+            id={id}
+            disabled={locked}
+            aria-describedby={describedBy}
+            onClick={() => edits.change(emptyCondition)}
+          >
             {t('Đặt điều kiện', 'Set a condition')}
           </AddButton>
         ) : (
@@ -55,7 +60,7 @@ export function ConditionField({
             <Condition edits={shown} remove={() => edits.change(undefined)} rows={rows} />
             <p className="in-words">
               {t('Nghĩa là: ', 'That is: ')}
-              {conditionWords(value, { paths, vocabulary })}
+              {describeCondition(value, { paths, vocabulary })}
             </p>
           </div>
         )
@@ -71,20 +76,20 @@ function Condition({
 }: {
   readonly edits: Edits;
   readonly remove: () => void;
-  readonly rows?: Frame['fields'] | undefined;
+  readonly rows?: InspectorScope['fields'] | undefined;
 }) {
-  const { locked } = useFrame();
-  const condition: JsonObject = isObject(edits.value) ? edits.value : freshRow;
+  const { locked } = useInspector();
+  const condition: JsonObject = isObject(edits.value) ? edits.value : emptyCondition;
   const form = formOf(condition);
 
-  const become = (next: Form): void => {
+  const changeForm = (next: Form): void => {
     const parts =
       form === 'all' || form === 'any'
         ? listOf(condition[form])
         : form === 'row'
           ? [condition]
-          : [condition['not'] ?? condition['that'] ?? freshRow];
-    const first = parts[0] ?? freshRow;
+          : [condition['not'] ?? condition['that'] ?? emptyCondition];
+    const first = parts[0] ?? emptyCondition;
     switch (next) {
       case 'all':
       case 'any':
@@ -98,7 +103,7 @@ function Condition({
         edits.change({ [next]: form === 'each' || form === 'some' ? (condition[form] ?? '') : '', that: first });
         break;
       case 'row':
-        edits.change(isObject(first) && formOf(first) === 'row' ? first : freshRow);
+        edits.change(isObject(first) && formOf(first) === 'row' ? first : emptyCondition);
         break;
       default:
         next satisfies never;
@@ -111,7 +116,7 @@ function Condition({
         aria-label={t('Dạng điều kiện', 'Form of the condition')}
         value={form}
         disabled={locked}
-        onChange={(event) => become(event.target.value as Form)}
+        onChange={(event) => changeForm(event.target.value as Form)}
       >
         <option value="row">{t('Một dòng', 'One row')}</option>
         <option value="all">{t('Mọi dòng đều đúng', 'Every row holds')}</option>
@@ -138,9 +143,9 @@ function Condition({
       return (
         <div className="condition">
           {head}
-          <Among options={[]}>
+          <WithOptions options={[]}>
             <Row edits={edits} condition={condition} rows={rows} />
-          </Among>
+          </WithOptions>
         </div>
       );
     case 'not':
@@ -151,7 +156,7 @@ function Condition({
             edits={{
               value: condition['not'],
               path: `${edits.path}.not`,
-              change: (value, burst) => edits.change({ not: value ?? freshRow }, burst),
+              change: (value, undoGroup) => edits.change({ not: value ?? emptyCondition }, undoGroup),
             }}
             remove={remove}
             rows={rows}
@@ -175,7 +180,7 @@ function Condition({
               edits={{
                 value: condition['that'],
                 path: `${edits.path}.that`,
-                change: (value, burst) => edits.change({ ...condition, that: value ?? freshRow }, burst),
+                change: (value, undoGroup) => edits.change({ ...condition, that: value ?? emptyCondition }, undoGroup),
               }}
               remove={remove}
               rows={rowFields(list, rows)}
@@ -187,7 +192,7 @@ function Condition({
     case 'all':
     case 'any': {
       const parts = listOf(condition[form]);
-      const put = (next: readonly Json[], burst?: string) => edits.change({ [form]: next }, burst);
+      const put = (next: readonly Json[], undoGroup?: string) => edits.change({ [form]: next }, undoGroup);
       return (
         <div className="condition">
           {head}
@@ -198,8 +203,8 @@ function Condition({
                   edits={{
                     value: part,
                     path: `${edits.path}.${form}[${index}]`,
-                    change: (value, burst) =>
-                      put(value === undefined ? parts.toSpliced(index, 1) : parts.with(index, value), burst),
+                    change: (value, undoGroup) =>
+                      put(value === undefined ? parts.toSpliced(index, 1) : parts.with(index, value), undoGroup),
                   }}
                   remove={() => put(parts.toSpliced(index, 1))}
                   rows={rows}
@@ -208,7 +213,7 @@ function Condition({
             ))}
           </ul>
           {!locked && (
-            <AddButton onClick={(event) => addAbove(event.currentTarget, () => put([...parts, freshRow]))}>
+            <AddButton onClick={(event) => addAbove(event.currentTarget, () => put([...parts, emptyCondition]))}>
               {t('Thêm dòng', 'Add a row')}
             </AddButton>
           )}
@@ -221,8 +226,8 @@ function Condition({
 }
 
 /** Inside a question about a list, the first entry is `@` and the list's path. `Row` looks up the columns by it. */
-function rowFields(list: string, outer: Frame['fields'] | undefined): Frame['fields'] {
-  return [{ id: list === '' ? '' : `@${list}` }, ...(outer ?? [])].filter((each) => each['id'] !== '');
+function rowFields(list: string, outer: InspectorScope['fields'] | undefined): InspectorScope['fields'] {
+  return [{ id: list === '' ? '' : `@${list}` }, ...(outer ?? [])].filter((column) => column['id'] !== '');
 }
 
 const ordering = ['at-least', 'at-most', 'more-than', 'less-than'];
@@ -235,11 +240,11 @@ function Row({
 }: {
   readonly edits: Edits;
   readonly condition: JsonObject;
-  readonly rows?: Frame['fields'] | undefined;
+  readonly rows?: InspectorScope['fields'] | undefined;
 }) {
-  const { paths, vocabulary, locked } = useFrame();
+  const { paths, vocabulary, locked } = useInspector();
   const list = rows
-    ?.map((each) => stringOf(each['id']))
+    ?.map((column) => stringOf(column['id']))
     .find((id) => id.startsWith('@'))
     ?.slice(1);
   const inRow = rowFieldsOf(paths, list ?? '');
@@ -254,7 +259,7 @@ function Row({
   const put = (property: string): Edits => ({
     value: condition[property],
     path: `${edits.path}.${property}`,
-    change: (next, burst) => edits.change({ ...condition, [property]: next ?? '' }, burst),
+    change: (next, undoGroup) => edits.change({ ...condition, [property]: next ?? '' }, undoGroup),
   });
   const setOperator = (next: string) => {
     const many = next === 'in' || next === 'not-in';
@@ -280,15 +285,15 @@ function Row({
   const operators =
     vocabulary.operators.length > 0
       ? vocabulary.operators
-      : Object.entries(operatorWords).map(([id, [vi, en]]) => ({ id, label: { vi, en } }));
+      : Object.entries(operatorLabels).map(([id, [vi, en]]) => ({ id, label: { vi, en } }));
   const options = optionsAt(field, { paths, vocabulary });
   const hasNoOrder =
     ['boolean', 'registerId', 'file', 'longText'].includes(fieldType(known?.type).value) ||
     (known?.options.length ?? 0) > 0;
   const fitting = operators.filter(({ id }) => id === op || !(hasNoOrder && ordering.includes(id)));
   // a length is rarely compared with one exact number
-  const setField = (next: Json = '', burst?: string) =>
-    edits.change({ ...condition, field: next, op: isLength(next) && !isLength(field) ? 'more-than' : op }, burst);
+  const setField = (next: Json = '', undoGroup?: string) =>
+    edits.change({ ...condition, field: next, op: isLength(next) && !isLength(field) ? 'more-than' : op }, undoGroup);
   const computed = isObject(value);
   return (
     <div className="condition-row">
@@ -300,9 +305,9 @@ function Row({
         disabled={locked}
         onChange={(event) => setOperator(event.target.value)}
       >
-        {fitting.map((each) => (
-          <option key={each.id} value={each.id}>
-            {words(each.label)}
+        {fitting.map((operator) => (
+          <option key={operator.id} value={operator.id}>
+            {localise(operator.label)}
           </option>
         ))}
       </select>
@@ -314,7 +319,7 @@ function Row({
               edits={{
                 ...put('value'),
                 value: 'field' in value ? (value['field'] ?? '') : value,
-                change: (next, burst) =>
+                change: (next, undoGroup) =>
                   edits.change(
                     {
                       ...condition,
@@ -325,7 +330,7 @@ function Row({
                             ? (next['value'] ?? '')
                             : (next ?? ''),
                     },
-                    burst,
+                    undoGroup,
                   ),
               }}
               rows={columns}
@@ -333,14 +338,14 @@ function Row({
           ) : op === 'in' || op === 'not-in' ? (
             <Several label={t('Giá trị', 'Value')} edits={put('value')} options={options} />
           ) : (
-            <Among options={options}>
+            <WithOptions options={options}>
               <Literal
                 label={t('Giá trị', 'Value')}
                 edits={put('value')}
                 type={isLength(field) ? 'number' : known?.type}
                 options={known?.options ?? []}
               />
-            </Among>
+            </WithOptions>
           )}
           {!locked && (
             <button

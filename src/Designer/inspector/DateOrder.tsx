@@ -4,13 +4,13 @@ import type { Json } from '../model/json';
 import { listOf, objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import { textOf } from '../model/text';
 import { activityOf } from '../model/workflow';
-import { t, words } from '../words/say';
-import { useFrame } from './frame';
+import { t, localise } from '../words/locale';
+import { useInspector } from './context';
 
 /** Two dates of one form, typed in the wrong order, give a negative number of days. This offers to refuse them. */
 export function DateOrder({ term }: { readonly term: Json | undefined }) {
   const session = useSession();
-  const { workflow, locked } = useFrame();
+  const { workflow, locked } = useInspector();
   const [from = '', to = ''] = stringsOf(objectOf(term)['daysBetween']);
   const [step = ''] = to.split('.');
   const fields = objectsOf(activityOf(workflow, step)?.['fields']);
@@ -18,7 +18,7 @@ export function DateOrder({ term }: { readonly term: Json | undefined }) {
   if (locked || first === undefined || last === undefined || first === last || listOf(last['notBefore']).length > 0)
     return null;
 
-  const [firstName, lastName] = [first, last].map((field) => words(textOf(field)));
+  const [firstName, lastName] = [first, last].map((field) => localise(textOf(field)));
   const limit = withProperty(step, ['fields', fields.indexOf(last), 'notBefore'], [stringOf(first['id'])]);
   return (
     <p className="caution">

@@ -5,35 +5,35 @@ import { isLongText, isShortText } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, objectsOf } from '../model/json';
 import { ScheduleEditor } from '../reminders/ScheduleEditor';
-import { conditionWords } from '../words/sentences';
-import { t } from '../words/say';
+import { describeCondition } from '../words/sentences';
+import { t } from '../words/locale';
 import { ConditionField } from './ConditionEditor';
 import { CheckField, SelectField } from './fields';
-import type { Edits } from './frame';
-import { at, useFrame } from './frame';
+import type { Edits } from './context';
+import { at, useInspector } from './context';
 import { LengthField, OtherLengths, usualOf, withUsual } from './LengthEditor';
 import { ListEditor } from './ListEditor';
-import { RuleField } from './picks';
-import { RealDates } from './RealDates';
+import { RuleField } from './pickers';
+import { ExampleDates } from './ExampleDates';
 import { More } from './Section';
 import { fieldsOfType } from './suggestions';
 import { TermField } from './TermEditor';
 
-const ways = {
+const modes = {
   lasts: t('Số ngày tự đặt, tính từ một ngày', 'A length of our own, counted from a day'),
   rule: t('Theo quy định, tính từ một ngày', 'By a rule, counted from a day'),
   due: t('Đến một ngày đã định', 'Until a fixed day'),
 } as const;
-type Way = keyof typeof ways;
-const wayOf = (deadline: JsonObject): Way =>
+type Mode = keyof typeof modes;
+const modeOf = (deadline: JsonObject): Mode =>
   deadline['lasts'] !== undefined ? 'lasts' : deadline['due'] !== undefined ? 'due' : 'rule';
 
 /** The defaults of every new deadline. */
-const usual: JsonObject = { statutory: false, ladder: 'ladder.internal' };
+const defaults: JsonObject = { statutory: false, ladder: 'ladder.internal' };
 
 /** The first values for each way of setting a deadline. A typed length starts from the one that it replaces. */
-const begun = (way: Way, replaced?: JsonObject): JsonObject => {
-  switch (way) {
+const initialDeadline = (mode: Mode, replaced?: JsonObject): JsonObject => {
+  switch (mode) {
     case 'lasts':
       return { lasts: replaced ?? { amount: 5, unit: 'working-days' } };
     case 'rule':
@@ -41,34 +41,34 @@ const begun = (way: Way, replaced?: JsonObject): JsonObject => {
     case 'due':
       return { due: 'today' };
     default:
-      return way satisfies never;
+      return mode satisfies never;
   }
 };
 
 function lengthOf(id: Json | undefined, { rules, today }: Vocabulary): JsonObject | undefined {
-  const rule = rules.find((each) => each.id === id);
+  const rule = rules.find((candidate) => candidate.id === id);
   const length = rule && inForce(rule, today)?.length;
   return length ? { amount: length.amount, unit: length.unit } : undefined;
 }
 
 /** Edits how long a step may take, from when it is counted, and who is reminded. It shows real dates as an example. */
 export function DeadlineEditor({ edits }: { readonly edits: Edits }) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   const value = isObject(edits.value) ? edits.value : undefined;
   const length: Edits = {
     value: usualOf(value?.['lasts']),
     path: value === undefined ? edits.path : `${edits.path}.lasts`,
-    change: (next, burst) => {
+    change: (next, undoGroup) => {
       if (!isObject(next)) return;
       if (value === undefined) {
-        if (next['amount'] !== undefined) edits.change({ lasts: next, ...usual }, burst);
-      } else edits.change({ ...value, lasts: withUsual(value['lasts'], next) }, burst);
+        if (next['amount'] !== undefined) edits.change({ lasts: next, ...defaults }, undoGroup);
+      } else edits.change({ ...value, lasts: withUsual(value['lasts'], next) }, undoGroup);
     },
   };
   return (
     <>
       {/* This field stays mounted when its first digit creates the deadline, so the user loses no digit. */}
-      {(value === undefined || wayOf(value) === 'lasts') && (
+      {(value === undefined || modeOf(value) === 'lasts') && (
         <LengthField label={t('Phải xong trong', 'Has to be done within')} edits={length} />
       )}
       {value === undefined ? (
@@ -76,23 +76,23 @@ export function DeadlineEditor({ edits }: { readonly edits: Edits }) {
           type="button"
           className="add"
           disabled={locked}
-          onClick={() => edits.change({ ...begun('rule'), ...usual })}
+          onClick={() => edits.change({ ...initialDeadline('rule'), ...defaults })}
         >
           <Icon name="plus" size={16} />
           {t('Theo quy định hoặc đến một ngày', 'By a rule, or until a day')}
         </button>
       ) : (
-        <Drawn edits={edits} value={value} />
+        <DeadlineSettings edits={edits} value={value} />
       )}
     </>
   );
 }
 
 /** Edits an existing deadline: how it is set, and everything except its length. */
-function Drawn({ edits, value }: { readonly edits: Edits; readonly value: JsonObject }) {
-  const { locked, fields, vocabulary } = useFrame();
+function DeadlineSettings({ edits, value }: { readonly edits: Edits; readonly value: JsonObject }) {
+  const { locked, fields, vocabulary } = useInspector();
   const own: Edits<JsonObject> = { value, path: edits.path, change: edits.change };
-  const way = wayOf(value);
+  const mode = modeOf(value);
   return (
     <>
       <div className="f">
@@ -100,23 +100,23 @@ function Drawn({ edits, value }: { readonly edits: Edits; readonly value: JsonOb
         <div className="row">
           <select
             aria-label={t('Cách đặt thời hạn', 'Kind of deadline')}
-            value={way}
+            value={mode}
             disabled={locked}
             onChange={(event) => {
-              const next = (Object.keys(ways) as Way[]).find((each) => each === event.target.value);
+              const next = (Object.keys(modes) as Mode[]).find((candidate) => candidate === event.target.value);
               const { rule, from, due, lasts, ...others } = value;
               void due;
               void lasts;
               if (next !== undefined)
                 edits.change({
-                  ...begun(next, lengthOf(rule, vocabulary)),
+                  ...initialDeadline(next, lengthOf(rule, vocabulary)),
                   ...(next === 'due' || from === undefined ? {} : { from }),
                   ...others,
                 });
             }}
           >
-            {Object.entries(ways).map(([each, name]) => (
-              <option key={each} value={each}>
+            {Object.entries(modes).map(([modeId, name]) => (
+              <option key={modeId} value={modeId}>
                 {name}
               </option>
             ))}
@@ -133,27 +133,30 @@ function Drawn({ edits, value }: { readonly edits: Edits; readonly value: JsonOb
           )}
         </div>
       </div>
-      {way === 'rule' && (
+      {mode === 'rule' && (
         <RuleField label={t('Thời gian', 'How long')} edits={at(own, 'rule')} kinds={['duration', 'deadline']} />
       )}
-      {way === 'due' ? (
+      {mode === 'due' ? (
         <TermField type="date" label={t('Ngày đến hạn', 'Due day')} edits={at(own, 'due')} allowEmpty={false} />
       ) : (
         <TermField
           type="date"
           label={t('Tính từ', 'Counted from')}
           help={t('Để trống: từ ngày bước mở.', 'Empty: from the day the step opened.')}
-          edits={{ ...at(own, 'from'), change: (next, burst) => own.change({ ...value, from: next ?? null }, burst) }}
+          edits={{
+            ...at(own, 'from'),
+            change: (next, undoGroup) => own.change({ ...value, from: next ?? null }, undoGroup),
+          }}
         />
       )}
       <ScheduleEditor edits={own} />
-      <RealDates deadline={value} />
+      <ExampleDates deadline={value} />
       <More
         title={t('Thêm cho thời hạn này', 'More of this deadline')}
         settings={[isList(value['lasts']), value['when'], value['statutory'], value['breachReason']]}
       >
-        {way === 'lasts' && <OtherLengths edits={at(own, 'lasts')} />}
-        {way !== 'due' && <OtherStarts own={own} />}
+        {mode === 'lasts' && <OtherLengths edits={at(own, 'lasts')} />}
+        {mode !== 'due' && <OtherStarts own={own} />}
         <CheckField
           label={t('Thời hạn pháp định', 'Statutory')}
           help={t(
@@ -175,7 +178,7 @@ function Drawn({ edits, value }: { readonly edits: Edits; readonly value: JsonOb
 
 /** Edits the days from which the deadline is counted in special cases. */
 function OtherStarts({ own }: { readonly own: Edits<JsonObject> }) {
-  const { paths, vocabulary } = useFrame();
+  const { paths, vocabulary } = useInspector();
   const value = own.value ?? {};
   return (
     <div className="f">
@@ -184,9 +187,9 @@ function OtherStarts({ own }: { readonly own: Edits<JsonObject> }) {
         value={objectsOf(value['when'])}
         path={`${own.path}.when`}
         name={t('Các trường hợp', 'Cases')}
-        change={(next, burst) => at(own, 'when').change(next.length === 0 ? undefined : next, burst)}
-        summary={(each) => conditionWords(each['when'], { paths, vocabulary })}
-        fresh={() => ({ when: { field: '', op: 'is', value: '' }, from: 'today' })}
+        change={(next, undoGroup) => at(own, 'when').change(next.length === 0 ? undefined : next, undoGroup)}
+        summary={(alternative) => describeCondition(alternative['when'], { paths, vocabulary })}
+        initial={() => ({ when: { field: '', op: 'is', value: '' }, from: 'today' })}
         addLabel={t('Thêm trường hợp', 'Add a case')}
         body={(item) => (
           <>

@@ -1,12 +1,12 @@
 import { objectOf } from '../model/json';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { SelectField, TextField } from './fields';
-import type { Edits } from './frame';
-import { at, useFrame } from './frame';
+import type { Edits } from './context';
+import { at, useInspector } from './context';
 
 /** The figure that the cases of a procedure feed, and the outcomes by which it counts them. */
 export function FeedEditor({ edits }: { readonly edits: Edits }) {
-  const { vocabulary } = useFrame();
+  const { vocabulary } = useInspector();
   const feed = { ...edits, value: objectOf(edits.value) };
   const figure = at(feed, 'figure');
   const choose: Edits['change'] = (chosen) => edits.change(chosen === undefined ? undefined : { figure: chosen });

@@ -4,14 +4,14 @@ import { Picker } from '../editor/Picker';
 import { objectsOf } from '../model/json';
 import { activitiesOf } from '../model/workflow';
 import { distinctNames } from '../words/marks';
-import { t } from '../words/say';
-import { useFrame } from './frame';
+import { t } from '../words/locale';
+import { useInspector } from './context';
 
 export const insertField = t('Chèn trường', 'Insert a field');
 
 /** The list of a case's fields, for papers, emails, reminders and conditions. No two lines read the same. */
 export function FieldPicker({ choices, ...picker }: Omit<ComponentProps<typeof Picker>, 'placeholder'>) {
-  const { workflow } = useFrame();
+  const { workflow } = useInspector();
   const names = distinctNames(choices.map(({ id, label, group = '' }) => ({ path: id, label, group })));
   // what the author has put on the forms comes before the many built-in values
   const drawn = new Set(

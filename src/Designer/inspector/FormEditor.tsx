@@ -1,24 +1,24 @@
 import { useState } from 'react';
 import { useSession } from '../editor/context';
 import { fieldType, isDate, isNumber, isShortText } from '../model/fieldTypes';
-import { mayName } from '../model/follow';
+import { canBeCaseTitle } from '../model/follow';
 import type { Json, JsonObject } from '../model/json';
 import { listOf, objectOf, objectsOf, stringOf } from '../model/json';
-import { isSpokenOf } from '../model/spoken';
-import { camel, free, kebab, text, textOf } from '../model/text';
+import { isReferenced } from '../model/references';
+import { camel, uniqueId, kebab, text, textOf } from '../model/text';
 import { procedureOf, withProcedure } from '../model/workflow';
 import { labelFor } from '../words/describe';
-import { pathWords, stepGroup } from '../words/paths';
-import { t, words } from '../words/say';
+import { describePath, stepGroup } from '../words/paths';
+import { t, localise } from '../words/locale';
 import { isFixedRows } from '../words/sentences';
 import { ConditionField } from './ConditionEditor';
 import { AreaField, CheckField, NumberField, SelectField, TextField, TextObject, TextPair } from './fields';
-import type { Edits } from './frame';
-import { at, useFrame, withProperty } from './frame';
+import type { Edits } from './context';
+import { at, useInspector, withProperty } from './context';
 import { ListEditor } from './ListEditor';
 import { PartField } from './PartField';
 import { OfferedKinds } from './OfferedKinds';
-import { addAbove } from './reach';
+import { addAbove } from './keyboard';
 import { ScoresEditor } from './ScoresEditor';
 import { More } from './Section';
 import { fieldOptions } from './suggestions';
@@ -60,7 +60,17 @@ const caseSources = [
   { id: 'case.alike', label: { vi: 'Hồ sơ khác đang chờ ở cùng bước', en: 'Other cases that wait at the same step' } },
 ];
 
-const folded = ['key', 'help', 'notBefore', 'notAfter', 'prefill', 'requiredWhen', 'shownWhen', 'readOnly', 'private'];
+const advancedSettings = [
+  'key',
+  'help',
+  'notBefore',
+  'notAfter',
+  'prefill',
+  'requiredWhen',
+  'shownWhen',
+  'readOnly',
+  'private',
+];
 
 const shortcuts = [
   { label: t('Ngày', 'Date'), preset: { type: 'date', future: true } },
@@ -77,16 +87,16 @@ export function FormEditor({
   readonly name: string;
   readonly inside?: boolean;
 }) {
-  const { vocabulary, paths } = useFrame();
+  const { vocabulary, paths } = useInspector();
   const value = objectsOf(edits.value);
   const types = vocabulary.fieldTypes.filter((type) => !inside || type.id !== 'repeat');
   return (
     <ListEditor
       value={value}
-      change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)}
+      change={(next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup)}
       path={edits.path}
       name={name}
-      summary={(field) => words(textOf(field)) || pathWords(stringOf(field['id']), paths)}
+      summary={(field) => localise(textOf(field)) || describePath(stringOf(field['id']), paths)}
       detail={(field) =>
         [
           labelFor(vocabulary.fieldTypes, stringOf(field['type'])),
@@ -97,8 +107,8 @@ export function FormEditor({
           .filter(Boolean)
           .join(' · ')
       }
-      fresh={() => ({
-        id: free('truong', new Set(value.map((field) => stringOf(field['id'])))),
+      initial={() => ({
+        id: uniqueId('truong', new Set(value.map((field) => stringOf(field['id'])))),
         type: 'text',
         vi: '',
         required: true,
@@ -106,11 +116,11 @@ export function FormEditor({
       shortcuts={inside ? [] : shortcuts}
       addLabel={inside ? t('Thêm cột', 'Add a column') : t('Thêm trường', 'Add a field')}
       body={(item, field) => (
-        <One
+        <FieldSettings
           edits={item}
           field={field}
           types={types}
-          taken={new Set(value.filter((each) => each !== field).map((each) => stringOf(each['id'])))}
+          taken={new Set(value.filter((sibling) => sibling !== field).map((sibling) => stringOf(sibling['id'])))}
           {...(inside ? { columns: value } : {})}
         />
       )}
@@ -118,7 +128,7 @@ export function FormEditor({
   );
 }
 
-function One({
+function FieldSettings({
   edits,
   field,
   types,
@@ -133,9 +143,9 @@ function One({
 }) {
   const type = stringOf(field['type']);
   const traits = fieldType(type);
-  const frame = useFrame();
-  const { workflow, paths, vocabulary } = frame;
-  const options = fieldOptions(field, frame);
+  const inspector = useInspector();
+  const { workflow, paths, vocabulary } = inspector;
+  const options = fieldOptions(field, inspector);
   const id = stringOf(field['id']);
   // the sources are the rows of a named step, or of the step that sent the case here
   const repeats = [...paths.values()].filter(
@@ -161,29 +171,30 @@ function One({
   ];
   const columnSources = [...paths.values()]
     .filter(({ type, label, group }) => isShortText(type) && label.includes(' › ') && group !== stepGroup)
-    .map(({ path }) => ({ id: path, label: text(t('Cột: ', 'Column: ') + pathWords(path, paths)) }));
+    .map(({ path }) => ({ id: path, label: text(t('Cột: ', 'Column: ') + describePath(path, paths)) }));
   const ruleSources = vocabulary.rules
     .filter((rule) => ['grades', 'bands', 'list'].includes(rule.kind))
     .map((rule) => ({
       id: `rule:${rule.id}`,
-      label: { vi: t(`Quy định: ${words(rule.label)}`, `Rule: ${words(rule.label)}`) },
+      label: { vi: t(`Quy định: ${localise(rule.label)}`, `Rule: ${localise(rule.label)}`) },
     }));
   const rows: Edits = {
     value: objectOf(field['example'])['rows'],
     path: `${edits.path}.example`,
-    change: (count, burst) => at(edits, 'example').change(count === undefined ? undefined : { rows: count }, burst),
+    change: (count, undoGroup) =>
+      at(edits, 'example').change(count === undefined ? undefined : { rows: count }, undoGroup),
   };
   // the id follows the typed name until something refers to the field
   const follows =
-    (/^truong(-\d+)?$/.test(id) || id === free(camel(stringOf(field['vi'])), taken)) && !isSpokenOf(workflow, id);
+    (/^truong(-\d+)?$/.test(id) || id === uniqueId(camel(stringOf(field['vi'])), taken)) && !isReferenced(workflow, id);
   const named: Edits<JsonObject> = {
     ...edits,
-    change: (next, burst) =>
+    change: (next, undoGroup) =>
       edits.change(
         follows && next !== undefined && next['vi'] !== field['vi'] && camel(stringOf(next['vi'])) !== ''
-          ? { ...next, id: free(camel(stringOf(next['vi'])), taken) }
+          ? { ...next, id: uniqueId(camel(stringOf(next['vi'])), taken) }
           : next,
-        burst,
+        undoGroup,
       ),
   };
   const choice = traits.options === 'drawn';
@@ -247,8 +258,11 @@ function One({
         </div>
       )}
       {type === 'scores' && <ScoresEditor edits={edits} />}
-      <More title={t('Thêm cho trường này', 'More of this field')} settings={folded.map((name) => field[name])}>
-        {columns.length === 0 && <NamesCase field={field} path={edits.path} />}
+      <More
+        title={t('Thêm cho trường này', 'More of this field')}
+        settings={advancedSettings.map((name) => field[name])}
+      >
+        {columns.length === 0 && <CaseTitleField field={field} path={edits.path} />}
         <CheckField
           label={t('Điều chính: hiện đầu tiên cho người quyết định', 'Key: shown first to who decides')}
           edits={at(edits, 'key')}
@@ -317,13 +331,13 @@ function One({
   );
 }
 
-/** Whether the words of this field name the case, in lists and mails. */
-function NamesCase({ field, path }: { readonly field: JsonObject; readonly path: string }) {
+/** Whether this field is the case title in lists and emails. */
+function CaseTitleField({ field, path }: { readonly field: JsonObject; readonly path: string }) {
   const session = useSession();
-  const { workflow, step } = useFrame();
+  const { workflow, step } = useInspector();
   const title = `${step}.${stringOf(field['id'])}`;
   const chosen = procedureOf(workflow)['title'] === title;
-  if (step === undefined || !(chosen || mayName(field))) return null;
+  if (step === undefined || !(chosen || canBeCaseTitle(field))) return null;
   return (
     <CheckField
       label={t('Hồ sơ mang tên theo trường này', 'The case is called by it')}
@@ -342,7 +356,7 @@ function NamesCase({ field, path }: { readonly field: JsonObject; readonly path:
 
 /** Takes all choices at once, one in each line, while there are none. It applies them during typing, so nothing moves when the user clicks elsewhere. */
 function QuickOptions({ edits }: { readonly edits: Edits }) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   const [typed, setTyped] = useState<string>();
   if (locked || (typed === undefined && listOf(edits.value).length > 0)) return null;
   const take = (lines: string) => {
@@ -353,7 +367,7 @@ function QuickOptions({ edits }: { readonly edits: Edits }) {
       .map((line) => line.trim())
       .filter(Boolean)
       .map((vi) => {
-        const id = free(kebab(vi), taken);
+        const id = uniqueId(kebab(vi), taken);
         taken.add(id);
         return { id, vi };
       });
@@ -369,22 +383,22 @@ function QuickOptions({ edits }: { readonly edits: Edits }) {
 
 function Options({ edits }: { readonly edits: Edits }) {
   const value = objectsOf(edits.value);
-  const { workflow } = useFrame();
+  const { workflow } = useInspector();
   const taken = (option: JsonObject) =>
-    new Set(value.filter((each) => each !== option).map((each) => stringOf(each['id'])));
+    new Set(value.filter((sibling) => sibling !== option).map((sibling) => stringOf(sibling['id'])));
   const named = (item: Edits<JsonObject>, option: JsonObject): Edits<JsonObject> => {
     const id = stringOf(option['id']);
     const follows =
-      (/^lua-chon(-\d+)?$/.test(id) || id === free(kebab(stringOf(option['vi'])), taken(option))) &&
-      !isSpokenOf(workflow, id);
+      (/^lua-chon(-\d+)?$/.test(id) || id === uniqueId(kebab(stringOf(option['vi'])), taken(option))) &&
+      !isReferenced(workflow, id);
     return {
       ...item,
-      change: (next, burst) =>
+      change: (next, undoGroup) =>
         item.change(
           follows && next !== undefined && kebab(stringOf(next['vi'])) !== '' && next['vi'] !== option['vi']
-            ? { ...next, id: free(kebab(stringOf(next['vi'])), taken(option)) }
+            ? { ...next, id: uniqueId(kebab(stringOf(next['vi'])), taken(option)) }
             : next,
-          burst,
+          undoGroup,
         ),
     };
   };
@@ -393,11 +407,11 @@ function Options({ edits }: { readonly edits: Edits }) {
       <span className="label">{t('Các lựa chọn', 'Choices')}</span>
       <ListEditor
         value={value}
-        change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)}
+        change={(next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup)}
         path={edits.path}
         name={t('Các lựa chọn', 'Choices')}
-        summary={(option) => words(textOf(option))}
-        fresh={() => ({ id: free('lua-chon', new Set(value.map((each) => stringOf(each['id'])))), vi: '' })}
+        summary={(option) => localise(textOf(option))}
+        initial={() => ({ id: uniqueId('lua-chon', new Set(value.map((sibling) => stringOf(sibling['id'])))), vi: '' })}
         addLabel={t('Thêm lựa chọn', 'Add a choice')}
         body={(item, option) => (
           <>
@@ -429,9 +443,10 @@ function Bounds({
   readonly first: string;
   readonly columns: readonly JsonObject[];
 }) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   const terms = listOf(edits.value);
-  const put = (next: readonly Json[], burst?: string) => edits.change(next.length === 0 ? undefined : next, burst);
+  const put = (next: readonly Json[], undoGroup?: string) =>
+    edits.change(next.length === 0 ? undefined : next, undoGroup);
   return (
     <div className="f" data-path={edits.path}>
       <span className="label">{label}</span>
@@ -443,8 +458,8 @@ function Bounds({
           edits={{
             value: term,
             path: `${edits.path}[${index}]`,
-            change: (next, burst) =>
-              put(next === undefined ? terms.toSpliced(index, 1) : terms.with(index, next), burst),
+            change: (next, undoGroup) =>
+              put(next === undefined ? terms.toSpliced(index, 1) : terms.with(index, next), undoGroup),
           }}
         />
       ))}

@@ -4,10 +4,10 @@ import { isList, stringOf } from '../model/json';
 import type { Input, Option, StepKind } from '../model/kinds';
 import { textIn, textOf, withBothIn } from '../model/text';
 import { activityOf } from '../model/workflow';
-import { helpOf, joinWords } from '../words/describe';
-import { pathWords } from '../words/paths';
-import { t, words } from '../words/say';
-import { Asked } from './Asked';
+import { helpOf, describeJoin } from '../words/describe';
+import { describePath } from '../words/paths';
+import { t, localise } from '../words/locale';
+import { SubjectScope } from './SubjectScope';
 import { BranchesEditor, CasesEditor } from './branches';
 import { ClassField } from './ClassField';
 import { ConditionField } from './ConditionEditor';
@@ -15,9 +15,9 @@ import { DeadlineEditor } from './DeadlineEditor';
 import type { Control } from './fields';
 import { AreaField, CheckField, ManyField, NumberField, SelectField, SplitText, TextField, TextObject } from './fields';
 import { FormEditor } from './FormEditor';
-import type { Edits } from './frame';
-import { useFrame } from './frame';
-import { GivenEditor } from './GivenEditor';
+import type { Edits } from './context';
+import { useInspector } from './context';
+import { PrefillEditor } from './PrefillEditor';
 import { MailEditor } from './MergeText';
 import { NamedField } from './NamedField';
 import { ObjectEditor, ObjectsEditor } from './ObjectEditor';
@@ -33,13 +33,13 @@ import {
   StepDossierEditor,
 } from './others';
 import { OutcomesEditor } from './OutcomesEditor';
-import { PathField, RuleField, StepField } from './picks';
-import { RealDates } from './RealDates';
+import { PathField, RuleField, StepField } from './pickers';
+import { ExampleDates } from './ExampleDates';
 import { fieldsOfType, notedRecordOf, suggestionsFor } from './suggestions';
 import { TermField } from './TermEditor';
-import { WhoEditor, WhoOrNobody } from './WhoEditor';
+import { AssigneeEditor, OptionalAssigneeEditor } from './AssigneeEditor';
 
-export const isWords = (input: Input): boolean => input.property === 'neutral' || input.property === 'question';
+export const isBilingualText = (input: Input): boolean => input.property === 'neutral' || input.property === 'question';
 
 /** The options, plus the posts and bodies that the office has added. The proposer and the decider of the competence table are left out. */
 const optionsOf = (input: Input, vocabulary: Vocabulary): readonly Option[] =>
@@ -56,38 +56,38 @@ const optionsOf = (input: Input, vocabulary: Vocabulary): readonly Option[] =>
 /** Rows of a shared sheet are sorted by their letters. */
 const sortsLast: Option = { id: 'zzz', label: { vi: 'Cuối phiếu', en: 'Last on the sheet' } };
 
-interface Edited {
+interface InputEditorProps {
   readonly input: Input;
   readonly kind: StepKind | undefined;
   readonly edits: Edits;
 }
 
-export function InputEditor(edited: Edited) {
-  const isTableColumn = /^table\.columns\[\d+\]\.(of|typed)$/.test(edited.edits.path);
-  const asks = isTableColumn ? 'subCase' : edited.input.asks;
+export function InputEditor(props: InputEditorProps) {
+  const isTableColumn = /^table\.columns\[\d+\]\.(of|typed)$/.test(props.edits.path);
+  const asks = isTableColumn ? 'subCase' : props.input.asks;
   return asks === undefined ? (
-    <EditorOf {...edited} />
+    <EditorOf {...props} />
   ) : (
-    <Asked of={asks}>
-      <EditorOf {...edited} />
-    </Asked>
+    <SubjectScope of={asks}>
+      <EditorOf {...props} />
+    </SubjectScope>
   );
 }
 
-function EditorOf({ input, kind, edits }: Edited) {
-  const frame = useFrame();
-  const { vocabulary, fields, paths } = frame;
-  const suggestions = suggestionsFor(edits.path, frame);
-  const label = words(input.label);
+function EditorOf({ input, kind, edits }: InputEditorProps) {
+  const inspector = useInspector();
+  const { vocabulary, fields, paths } = inspector;
+  const suggestions = suggestionsFor(edits.path, inspector);
+  const label = localise(input.label);
   const help = helpOf(input) || undefined;
   const human = kind?.isHuman === true;
   const draw = (inner: Input, own: Edits) => <InputEditor input={inner} kind={kind} edits={own} />;
   switch (input.editor) {
     case 'who':
       return kind?.unattended === undefined || edits.path !== 'who' ? (
-        <WhoEditor edits={edits} name={label} />
+        <AssigneeEditor edits={edits} name={label} />
       ) : (
-        <WhoOrNobody edits={edits} name={label} alone={words(kind.unattended)} />
+        <OptionalAssigneeEditor edits={edits} name={label} alone={localise(kind.unattended)} />
       );
     case 'form':
       return <FormEditor edits={edits} name={label} />;
@@ -123,7 +123,7 @@ function EditorOf({ input, kind, edits }: Edited) {
             options={edits.path === 'together.order' ? [sortsLast] : []}
           />
           {input.property === 'until' && edits.value !== undefined && edits.value !== null && (
-            <RealDates deadline={{ due: edits.value }} />
+            <ExampleDates deadline={{ due: edits.value }} />
           )}
         </>
       );
@@ -161,7 +161,7 @@ function EditorOf({ input, kind, edits }: Edited) {
     case 'procedure':
       return <SelectField label={label} help={help} edits={edits} options={vocabulary.published ?? []} />;
     case 'given':
-      return <GivenEditor label={label} help={help} edits={edits} />;
+      return <PrefillEditor label={label} help={help} edits={edits} />;
     case 'fields':
       return (
         <ManyField
@@ -170,7 +170,7 @@ function EditorOf({ input, kind, edits }: Edited) {
           edits={edits}
           options={fields.map((field) => ({
             id: stringOf(field['id']),
-            label: words(textOf(field)) || pathWords(stringOf(field['id']), paths),
+            label: localise(textOf(field)) || describePath(stringOf(field['id']), paths),
           }))}
         />
       );
@@ -198,7 +198,7 @@ function EditorOf({ input, kind, edits }: Edited) {
           edits={{ ...edits, value: edits.value ?? input.defaultValue }}
           options={
             input.property === 'mode' && input.options.length === 0
-              ? ['WaitAllActive', 'WaitAll', 'WaitAny'].map((id) => ({ id, label: { vi: joinWords(id) } }))
+              ? ['WaitAllActive', 'WaitAll', 'WaitAny'].map((id) => ({ id, label: { vi: describeJoin(id) } }))
               : optionsOf(input, vocabulary)
           }
           empty={t('Không đặt', 'Not set')}
@@ -211,7 +211,7 @@ function EditorOf({ input, kind, edits }: Edited) {
           label={label}
           help={help}
           edits={edits}
-          extra={input.options.map((option) => ({ id: option.id, label: words(option.label) }))}
+          extra={input.options.map((option) => ({ id: option.id, label: localise(option.label) }))}
         />
       );
     // for another procedure, the user may choose several steps or their outcomes
@@ -224,7 +224,8 @@ function EditorOf({ input, kind, edits }: Edited) {
           help={help}
           edits={{
             ...edits,
-            change: (value, burst) => edits.change(isList(value) && value.length === 1 ? value[0] : value, burst),
+            change: (value, undoGroup) =>
+              edits.change(isList(value) && value.length === 1 ? value[0] : value, undoGroup),
           }}
           many
           outcomes
@@ -233,13 +234,13 @@ function EditorOf({ input, kind, edits }: Edited) {
       );
     case 'text':
       if (input.property === 'eventDate') return <EventDate label={label} help={help} edits={edits} />;
-      if (isWords(input)) return <TextObject label={label} help={help} edits={edits} />;
+      if (isBilingualText(input)) return <TextObject label={label} help={help} edits={edits} />;
       if (suggestions !== undefined)
         return <NamedField label={label} help={help} edits={edits} options={suggestions} />;
       return <TextField label={label} help={help} edits={edits} />;
     case 'json':
-      if (edits.path === 'noted.values') return <RecordValues record={notedRecordOf(frame)} edits={edits} />;
-      if (isWords(input)) return <TextObject label={label} help={help} edits={edits} />;
+      if (edits.path === 'noted.values') return <RecordValues record={notedRecordOf(inspector)} edits={edits} />;
+      if (isBilingualText(input)) return <TextObject label={label} help={help} edits={edits} />;
       return <JsonEditor edits={edits} label={label} help={help} />;
     default:
       return input.editor satisfies never;
@@ -247,7 +248,7 @@ function EditorOf({ input, kind, edits }: Edited) {
 }
 
 function Instructions({ label, help, edits }: Control) {
-  const { workflow, step = '', changeStep } = useFrame();
+  const { workflow, step = '', changeStep } = useInspector();
   const { en } = textIn(activityOf(workflow, step) ?? {}, edits.path);
   return (
     <SplitText
@@ -256,13 +257,13 @@ function Instructions({ label, help, edits }: Control) {
       property={edits.path}
       control={AreaField}
       value={{ vi: stringOf(edits.value), en }}
-      change={(next, burst) => changeStep((before) => withBothIn(before, edits.path, next), burst)}
+      change={(next, undoGroup) => changeStep((before) => withBothIn(before, edits.path, next), undoGroup)}
     />
   );
 }
 
 function EventDate({ label, help, edits }: Control) {
-  const { fields } = useFrame();
+  const { fields } = useInspector();
   return (
     <SelectField
       label={label}

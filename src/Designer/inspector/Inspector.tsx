@@ -1,44 +1,44 @@
 import type { KeyboardEvent } from 'react';
 import { useEffect, useMemo, useRef } from 'react';
-import { useSession, useSessionState, useSurroundings, useWorkflow } from '../editor/context';
+import { useSession, useSessionState, useCatalogue, useWorkflow } from '../editor/context';
 import { showEnglish, useEnglish } from '../editor/english';
-import type { Found } from '../editor/problems';
+import type { ProblemIndex } from '../editor/problems';
 import { Icon } from '../icons/Icon';
 import { withActivity } from '../model/edits';
 import type { Path } from '../model/json';
-import { objectsOf, stringOf, written } from '../model/json';
+import { objectsOf, stringOf, formatPath } from '../model/json';
 import { activityOf, procedureOf } from '../model/workflow';
-import { pathsFor } from '../words/drawingPaths';
+import { pathsFor } from '../words/workflowPaths';
 import { withPaths } from '../words/paths';
-import { t } from '../words/say';
-import type { Frame } from './frame';
-import { FrameContext } from './frame';
+import { t } from '../words/locale';
+import type { InspectorScope } from './context';
+import { InspectorContext } from './context';
 import './inspector.css';
 import { ProcedureInspector } from './ProcedureInspector';
-import { addRow, keepFocus, neighbour, outwards } from './reach';
+import { addRow, keepFocus, neighbour, closeSection } from './keyboard';
 import { relatedPaths } from '../words/relatedPaths';
-import { useDrawn } from './drawn';
+import { usePublishedWorkflows } from './publishedWorkflows';
 import { StepInspector } from './StepInspector';
 
-/** Shows the properties of the chosen step, or of the procedure. Escape goes one level out, and finally back to the drawing. */
+/** Shows the properties of the selected step, or of the procedure. Escape goes one level out, and finally back to the diagram. */
 export function Inspector({
-  found,
+  problemIndex,
   close,
   leave,
 }: {
-  readonly found: Found;
+  readonly problemIndex: ProblemIndex;
   readonly close: () => void;
   readonly leave: () => void;
 }) {
   const session = useSession();
-  const { kinds, vocabulary } = useSurroundings();
+  const { kinds, vocabulary } = useCatalogue();
   const workflow = useWorkflow();
-  const chosen = useSessionState((state) => state.chosen);
-  const choice = useSessionState((state) => state.choice);
+  const selection = useSessionState((state) => state.selection);
+  const selectionVersion = useSessionState((state) => state.selectionVersion);
   const focus = useSessionState((state) => state.focus);
-  const locked = useSessionState((state) => state.heldBy) !== undefined;
+  const locked = useSessionState((state) => state.lockedBy) !== undefined;
   const english = useEnglish();
-  const id = chosen.length === 1 ? chosen[0] : undefined;
+  const id = selection.length === 1 ? selection[0] : undefined;
   const activity = id === undefined ? undefined : activityOf(workflow, id);
   const panel = useRef<HTMLElement>(null);
 
@@ -48,7 +48,7 @@ export function Inspector({
 
   useEffect(() => (panel.current === null ? undefined : keepFocus(panel.current, leave)), [leave]);
 
-  const keyed = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     const { target, currentTarget } = event;
     if (event.defaultPrevented || !(target instanceof Element) || !currentTarget.contains(target)) return;
     const next =
@@ -56,7 +56,7 @@ export function Inspector({
         ? neighbour(target, currentTarget, event.key === 'ArrowDown' ? 1 : -1)
         : undefined;
     if (event.key === 'Escape') {
-      if (!outwards(target, currentTarget)) leave();
+      if (!closeSection(target, currentTarget)) leave();
     } else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       if (!addRow(target, currentTarget)) return;
     } else if (next !== undefined) next.focus();
@@ -66,14 +66,16 @@ export function Inspector({
   };
 
   const related = procedureOf(workflow)['related'];
-  const { found: drawings, isLoading } = useDrawn(objectsOf(related).map((each) => stringOf(each['procedure'])));
+  const { found: relatedWorkflows, isLoading } = usePublishedWorkflows(
+    objectsOf(related).map((relation) => stringOf(relation['procedure'])),
+  );
   const ofRelated = useMemo(
-    () => objectsOf(related).flatMap((each) => relatedPaths(each, drawings, { kinds, vocabulary })),
-    [related, drawings, kinds, vocabulary],
+    () => objectsOf(related).flatMap((relation) => relatedPaths(relation, relatedWorkflows, { kinds, vocabulary })),
+    [related, relatedWorkflows, kinds, vocabulary],
   );
 
-  const frame = useMemo(
-    (): Frame => ({
+  const inspector = useMemo(
+    (): InspectorScope => ({
       workflow,
       step: activity?.id,
       kinds,
@@ -82,23 +84,23 @@ export function Inspector({
       fields: objectsOf(activity?.['fields']),
       english,
       locked,
-      problems: found.of.get(activity?.id ?? null) ?? [],
-      changeStep: (change, burst) => {
-        if (activity !== undefined) session.edit(withActivity(activity.id, change), '', burst);
+      problems: problemIndex.of.get(activity?.id ?? null) ?? [],
+      changeStep: (change, undoGroup) => {
+        if (activity !== undefined) session.edit(withActivity(activity.id, change), '', undoGroup);
       },
     }),
-    [workflow, activity, kinds, vocabulary, english, locked, found, session, ofRelated],
+    [workflow, activity, kinds, vocabulary, english, locked, problemIndex, session, ofRelated],
   );
 
   return (
-    <FrameContext value={frame}>
+    <InspectorContext value={inspector}>
       <aside
         className="inspector"
         ref={panel}
         aria-busy={isLoading}
         aria-label={t('Thuộc tính', 'Properties')}
         onBlur={() => session.pause()}
-        onKeyDown={keyed}
+        onKeyDown={onKeyDown}
       >
         <div className="inspector-top">
           <label className="english">
@@ -114,20 +116,25 @@ export function Inspector({
             <Icon name="x" />
           </button>
         </div>
-        {chosen.length > 1 ? (
+        {selection.length > 1 ? (
           <div className="inspector-body">
-            <h2>{t(`${chosen.length} bước đang chọn`, `${chosen.length} steps chosen`)}</h2>
+            <h2>{t(`${selection.length} bước đang chọn`, `${selection.length} steps chosen`)}</h2>
             <p className="hint">
               {t('Ctrl+C để chép sang quy trình khác; Del để xóa.', 'Ctrl+C copies to another procedure; Del removes.')}
             </p>
           </div>
         ) : activity === undefined ? (
-          <ProcedureInspector found={found} />
+          <ProcedureInspector problemIndex={problemIndex} />
         ) : (
-          <StepInspector key={choice} activity={activity} kind={kinds.get(activity.type)} found={found} />
+          <StepInspector
+            key={selectionVersion}
+            activity={activity}
+            kind={kinds.get(activity.type)}
+            problemIndex={problemIndex}
+          />
         )}
       </aside>
-    </FrameContext>
+    </InspectorContext>
   );
 }
 
@@ -136,10 +143,14 @@ function goTo(panel: HTMLElement | null, path: Path): void {
   if (panel === null) return;
   const tryNow = (left: number): void => {
     for (let length = path.length; length > 0; length--) {
-      const owner = panel.querySelector<HTMLElement>(`[data-path="${CSS.escape(written(path.slice(0, length)))}"]`);
+      const owner = panel.querySelector<HTMLElement>(`[data-path="${CSS.escape(formatPath(path.slice(0, length)))}"]`);
       if (owner === null) continue;
-      for (let each: HTMLElement | null = owner; each !== null && each !== panel; each = each.parentElement)
-        if (each instanceof HTMLDetailsElement) each.open = true;
+      for (
+        let ancestor: HTMLElement | null = owner;
+        ancestor !== null && ancestor !== panel;
+        ancestor = ancestor.parentElement
+      )
+        if (ancestor instanceof HTMLDetailsElement) ancestor.open = true;
       const closed = owner.matches('li')
         ? owner.querySelector<HTMLElement>(':scope > .item-head > .item-open[aria-expanded=false]')
         : null;
@@ -159,6 +170,6 @@ function goTo(panel: HTMLElement | null, path: Path): void {
     }
   };
   // focus at once if the field is already there, so a user who types after Enter loses no letter
-  if (panel.querySelector(`[data-path="${CSS.escape(written(path))}"]`) !== null) tryNow(path.length);
+  if (panel.querySelector(`[data-path="${CSS.escape(formatPath(path))}"]`) !== null) tryNow(path.length);
   else requestAnimationFrame(() => tryNow(path.length));
 }

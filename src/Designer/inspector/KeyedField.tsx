@@ -6,13 +6,13 @@ import type { Json } from '../model/json';
 import { objectOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { labelFor } from '../words/describe';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { AddButton } from './buttons';
 import { Field } from './fields';
-import type { Edits } from './frame';
-import { asObject, at, useFrame } from './frame';
-import { asTyped } from './picks';
-import { enter } from './reach';
+import type { Edits } from './context';
+import { asObject, at, useInspector } from './context';
+import { asTyped } from './pickers';
+import { revealAndFocus } from './keyboard';
 
 interface KeyedFieldProps {
   readonly label: string;
@@ -22,7 +22,7 @@ interface KeyedFieldProps {
   readonly keys: readonly Option[];
   readonly addLabel?: string;
   /** The value of a key that was just chosen. */
-  readonly fresh?: Json;
+  readonly initial?: Json;
   readonly children: (entry: Edits, name: string, key: string) => ReactNode;
 }
 
@@ -33,10 +33,10 @@ export function KeyedField({
   edits,
   keys,
   addLabel = t('Chọn trường', 'Choose a field'),
-  fresh = '',
+  initial = '',
   children,
 }: KeyedFieldProps) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   const [isPicking, setPicking] = useState(false);
   const list = useId();
   const entries = asObject(edits);
@@ -45,13 +45,13 @@ export function KeyedField({
   const offered = [...new Set(keys.map(({ id }) => id))].filter((key) => !chosen.includes(key));
   const add = (key: string) => {
     flushSync(() => {
-      if (!chosen.includes(key)) at(entries, key).change(fresh);
+      if (!chosen.includes(key)) at(entries, key).change(initial);
       setPicking(false);
     });
     const control = document
       .getElementById(list)
       ?.lastElementChild?.querySelector<HTMLElement>('select, input, button');
-    if (control != null) enter(control);
+    if (control != null) revealAndFocus(control);
   };
   return (
     <Field label={label} help={help} path={edits.path}>

@@ -1,12 +1,12 @@
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, objectsOf, stringOf } from '../model/json';
-import { lengthWords, unitWords } from '../words/describe';
-import { conditionWords } from '../words/sentences';
-import { t, words } from '../words/say';
+import { describeDuration, unitLabels } from '../words/describe';
+import { describeCondition } from '../words/sentences';
+import { t, localise } from '../words/locale';
 import { ConditionField } from './ConditionEditor';
 import { Field } from './fields';
-import type { Edits } from './frame';
-import { at, useFrame } from './frame';
+import type { Edits } from './context';
+import { at, useInspector } from './context';
 import { ListEditor } from './ListEditor';
 
 /** Edits a number and its unit, such as "15 ngày làm việc". If the number is deleted, the unit stays. */
@@ -19,7 +19,7 @@ export function LengthField({
   readonly help?: string;
   readonly edits: Edits;
 }) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   const value: JsonObject = isObject(edits.value) ? edits.value : {};
   const { amount, ...others } = value;
   const unit = stringOf(value['unit']) || 'working-days';
@@ -52,9 +52,9 @@ export function LengthField({
             disabled={locked}
             onChange={(event) => edits.change({ ...value, unit: event.target.value })}
           >
-            {Object.entries(unitWords).map(([each, name]) => (
-              <option key={each} value={each}>
-                {words(name)}
+            {Object.entries(unitLabels).map(([unitId, name]) => (
+              <option key={unitId} value={unitId}>
+                {localise(name)}
               </option>
             ))}
           </select>
@@ -70,7 +70,7 @@ const allOf = (lasts: Json | undefined): readonly JsonObject[] =>
 
 /** A deadline may have one usual length, and other lengths with a condition. */
 export const usualOf = (lasts: Json | undefined): JsonObject | undefined => allOf(lasts).find(isUsual);
-const othersOf = (lasts: Json | undefined): readonly JsonObject[] => allOf(lasts).filter((each) => !isUsual(each));
+const othersOf = (lasts: Json | undefined): readonly JsonObject[] => allOf(lasts).filter((length) => !isUsual(length));
 
 /** Lengths with a condition come first, because they are tested first. A usual length without others is stored without a list. */
 const lastsOf = (usual: JsonObject | undefined, others: readonly JsonObject[]): Json =>
@@ -79,7 +79,7 @@ export const withUsual = (lasts: Json | undefined, usual: JsonObject): Json => l
 
 /** Edits the lengths that replace the usual one under a condition. */
 export function OtherLengths({ edits }: { readonly edits: Edits }) {
-  const { paths, vocabulary } = useFrame();
+  const { paths, vocabulary } = useInspector();
   const usual = usualOf(edits.value);
   return (
     <>
@@ -89,10 +89,10 @@ export function OtherLengths({ edits }: { readonly edits: Edits }) {
           value={othersOf(edits.value)}
           path={edits.path}
           name={t('Thời gian khác', 'Other lengths')}
-          change={(next, burst) => edits.change(lastsOf(usual, next), burst)}
-          summary={(each) => lengthWords(each)}
-          detail={(each) => conditionWords(each['when'], { paths, vocabulary })}
-          fresh={() => ({ amount: 5, unit: 'working-days', when: { field: '', op: 'is', value: '' } })}
+          change={(next, undoGroup) => edits.change(lastsOf(usual, next), undoGroup)}
+          summary={(length) => describeDuration(length)}
+          detail={(length) => describeCondition(length['when'], { paths, vocabulary })}
+          initial={() => ({ amount: 5, unit: 'working-days', when: { field: '', op: 'is', value: '' } })}
           addLabel={t('Thêm thời gian khác', 'Add another length')}
           body={(item) => (
             <>
@@ -100,8 +100,8 @@ export function OtherLengths({ edits }: { readonly edits: Edits }) {
                 label={t('Thời gian', 'How long')}
                 edits={{
                   ...item,
-                  change: (next, burst) => {
-                    if (isObject(next)) item.change(next, burst);
+                  change: (next, undoGroup) => {
+                    if (isObject(next)) item.change(next, undoGroup);
                   },
                 }}
               />

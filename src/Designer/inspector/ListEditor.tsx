@@ -5,12 +5,12 @@ import { useSession } from '../editor/context';
 import { Icon } from '../icons/Icon';
 import type { JsonObject } from '../model/json';
 import { moved } from '../model/json';
-import { mergedWords } from '../words/paths';
-import { t, words } from '../words/say';
+import { withFieldNames } from '../words/paths';
+import { t, localise } from '../words/locale';
 import { AddButton } from './buttons';
-import type { Edits } from './frame';
-import { useFrame } from './frame';
-import { addAbove } from './reach';
+import type { Edits } from './context';
+import { useInspector } from './context';
+import { addAbove } from './keyboard';
 
 /**
  * Edits an ordered list. The user moves a row by its handle, its buttons or Alt+arrows.
@@ -23,7 +23,7 @@ export function ListEditor({
   name,
   summary,
   detail,
-  fresh,
+  initial,
   addLabel,
   empty,
   body,
@@ -32,12 +32,12 @@ export function ListEditor({
   shortcuts = [],
 }: {
   readonly value: readonly JsonObject[];
-  readonly change: (value: readonly JsonObject[], burst?: string) => void;
+  readonly change: (value: readonly JsonObject[], undoGroup?: string) => void;
   readonly path: string;
   readonly name: string;
   readonly summary: (item: JsonObject, index: number) => string;
   readonly detail?: (item: JsonObject) => string;
-  readonly fresh?: () => JsonObject;
+  readonly initial?: () => JsonObject;
   readonly addLabel?: string;
   readonly empty?: string;
   readonly body: (edits: Edits<JsonObject>, item: JsonObject, index: number) => ReactNode;
@@ -48,14 +48,14 @@ export function ListEditor({
   /** Further buttons, each of which adds a row with some properties set. */
   readonly shortcuts?: readonly { readonly label: string; readonly preset: JsonObject }[];
 }) {
-  const { locked, problems, paths, vocabulary } = useFrame();
+  const { locked, problems, paths, vocabulary } = useInspector();
   const session = useSession();
   const [open, setOpen] = useState<ReadonlySet<number>>(new Set(startsOpen ? [0] : []));
   const [drag, setDrag] = useState<number>();
   const [over, setOver] = useState<number>();
   const list = useRef<HTMLOListElement>(null);
   const addButton = useRef<HTMLButtonElement>(null);
-  const still = locked || fixed;
+  const isReadOnly = locked || fixed;
 
   const toggle = (index: number, to: boolean) =>
     setOpen((before) => {
@@ -67,13 +67,13 @@ export function ListEditor({
   const labelOf = (index: number) => {
     const item = value[index];
     return (
-      (item === undefined ? '' : mergedWords(summary(item, index), paths, vocabulary)) ||
+      (item === undefined ? '' : withFieldNames(summary(item, index), paths, vocabulary)) ||
       t('(chưa có tên)', '(no name yet)')
     );
   };
   const head = (index: number) =>
     list.current?.querySelectorAll<HTMLElement>(':scope > li > .item-head > .item-open')[index];
-  const place = (from: number, to: number) => {
+  const moveRow = (from: number, to: number) => {
     if (to < 0 || to >= value.length || from === to) return;
     flushSync(() => {
       change(moved(value, from, to));
@@ -93,40 +93,44 @@ export function ListEditor({
       );
     });
     head(to)?.focus();
-    session.say(
+    session.announce(
       t(
         `Đã đưa “${labelOf(from)}” đến vị trí ${to + 1} trên ${value.length}`,
         `Moved “${labelOf(from)}” to ${to + 1} of ${value.length}`,
       ),
     );
   };
-  const take = (index: number) => {
+  const removeRow = (index: number) => {
     flushSync(() => {
       change(value.toSpliced(index, 1));
       setOpen(
         (before) =>
-          new Set([...before].filter((each) => each !== index).map((each) => (each > index ? each - 1 : each))),
+          new Set(
+            [...before]
+              .filter((openIndex) => openIndex !== index)
+              .map((openIndex) => (openIndex > index ? openIndex - 1 : openIndex)),
+          ),
       );
     });
     (
       head(Math.min(index, value.length - 2)) ??
       list.current?.parentElement?.querySelector<HTMLElement>(':scope > .add')
     )?.focus();
-    session.say(
+    session.announce(
       t(`Đã bỏ “${labelOf(index)}”, còn ${value.length - 1}`, `Removed “${labelOf(index)}”, ${value.length - 1} left`),
     );
   };
   const add = (preset: JsonObject) => {
     if (addButton.current === null) return;
     addAbove(addButton.current, () => {
-      change([...value, { ...fresh?.(), ...preset }]);
+      change([...value, { ...initial?.(), ...preset }]);
       setOpen(new Set([value.length]));
     });
     if (shortcuts.length > 0) addButton.current.scrollIntoView({ block: 'nearest' });
-    session.say(t(`${name}: đã thêm dòng ${value.length + 1}`, `${name}: added row ${value.length + 1}`));
+    session.announce(t(`${name}: đã thêm dòng ${value.length + 1}`, `${name}: added row ${value.length + 1}`));
   };
   const drop = (to: number) => {
-    if (drag !== undefined) place(drag, to);
+    if (drag !== undefined) moveRow(drag, to);
     setDrag(undefined);
     setOver(undefined);
   };
@@ -136,21 +140,21 @@ export function ListEditor({
       {value.length === 0 && empty !== undefined && <p className="hint">{empty}</p>}
       <ol ref={list} aria-label={name}>
         {value.map((item, index) => {
-          const own = `${path}[${index}]`;
-          const bad = problems.filter(
+          const rowPath = `${path}[${index}]`;
+          const rowProblems = problems.filter(
             (problem) =>
-              problem.path === own ||
-              problem.path?.startsWith(`${own}.`) === true ||
-              problem.path?.startsWith(`${own}[`) === true,
+              problem.path === rowPath ||
+              problem.path?.startsWith(`${rowPath}.`) === true ||
+              problem.path?.startsWith(`${rowPath}[`) === true,
           );
-          const hard = bad.some((problem) => problem.severity === 'error');
+          const hasError = rowProblems.some((problem) => problem.severity === 'error');
           const shown = open.has(index);
           const label = labelOf(index);
           return (
             <li
               key={index}
-              data-path={own}
-              className={`${hard ? 'wrong' : ''} ${drag === index ? 'dragged' : ''} ${over === index && drag !== index ? 'over' : ''}`}
+              data-path={rowPath}
+              className={`${hasError ? 'wrong' : ''} ${drag === index ? 'dragged' : ''} ${over === index && drag !== index ? 'over' : ''}`}
               onDragOver={(event) => {
                 if (drag !== undefined) {
                   event.preventDefault();
@@ -163,7 +167,7 @@ export function ListEditor({
               }}
             >
               <div className="item-head">
-                {!still && (
+                {!isReadOnly && (
                   <span
                     className="grip"
                     draggable
@@ -188,15 +192,15 @@ export function ListEditor({
                   aria-expanded={shown}
                   onClick={() => toggle(index, !shown)}
                   title={
-                    still
+                    isReadOnly
                       ? undefined
                       : t('Alt + mũi tên: đổi thứ tự; Del: bỏ', 'Alt + arrows: change the order; Del: remove')
                   }
                   onKeyDown={(event) => {
-                    if (still) return;
+                    if (isReadOnly) return;
                     if (event.altKey && (event.key === 'ArrowUp' || event.key === 'ArrowDown'))
-                      place(index, index + (event.key === 'ArrowUp' ? -1 : 1));
-                    else if (event.key === 'Delete') take(index);
+                      moveRow(index, index + (event.key === 'ArrowUp' ? -1 : 1));
+                    else if (event.key === 'Delete') removeRow(index);
                     else return;
                     event.preventDefault();
                     event.stopPropagation();
@@ -207,23 +211,23 @@ export function ListEditor({
                     <span>{label}</span>
                     {detail !== undefined && detail(item) && <small>{detail(item)}</small>}
                   </span>
-                  {bad.length > 0 && (
+                  {rowProblems.length > 0 && (
                     <span
-                      className={`item-bad ${hard ? '' : 'soft-bad'}`}
-                      title={bad.map((problem) => words(problem.text)).join('\n')}
+                      className={`item-bad ${hasError ? '' : 'soft-bad'}`}
+                      title={rowProblems.map((problem) => localise(problem.text)).join('\n')}
                     >
                       <Icon name="triangleAlert" size={15} />
                       <span className="unseen">{t('có điểm cần xem', 'needs a look')}</span>
                     </span>
                   )}
                 </button>
-                {!still && shown && (
+                {!isReadOnly && shown && (
                   <span className="item-acts">
                     <button
                       type="button"
                       className="quiet"
                       disabled={index === 0}
-                      onClick={() => place(index, index - 1)}
+                      onClick={() => moveRow(index, index - 1)}
                       aria-label={t(`Đưa “${label}” lên`, `Move “${label}” up`)}
                     >
                       <Icon name="chevronUp" size={16} />
@@ -232,19 +236,19 @@ export function ListEditor({
                       type="button"
                       className="quiet"
                       disabled={index === value.length - 1}
-                      onClick={() => place(index, index + 1)}
+                      onClick={() => moveRow(index, index + 1)}
                       aria-label={t(`Đưa “${label}” xuống`, `Move “${label}” down`)}
                     >
                       <Icon name="chevronDown" size={16} />
                     </button>
                   </span>
                 )}
-                {!still && (
+                {!isReadOnly && (
                   <button
                     type="button"
                     className="quiet"
                     aria-label={t(`Bỏ “${label}”`, `Remove “${label}”`)}
-                    onClick={() => take(index)}
+                    onClick={() => removeRow(index)}
                   >
                     <Icon name="trash" size={16} />
                   </button>
@@ -252,21 +256,21 @@ export function ListEditor({
               </div>
               {shown && (
                 <div className="item-body">
-                  {bad
-                    .filter((problem) => problem.path === own)
+                  {rowProblems
+                    .filter((problem) => problem.path === rowPath)
                     .map((problem, number) => (
                       <p key={number} className="error">
-                        {words(problem.text)}
+                        {localise(problem.text)}
                       </p>
                     ))}
                   {body(
                     {
                       value: item,
-                      path: own,
-                      change: (next, burst) =>
+                      path: rowPath,
+                      change: (next, undoGroup) =>
                         change(
                           next === undefined ? value.toSpliced(index, 1) : value.with(index, next),
-                          burst === undefined ? undefined : `${index}.${burst}`,
+                          undoGroup === undefined ? undefined : `${index}.${undoGroup}`,
                         ),
                     },
                     item,
@@ -278,13 +282,13 @@ export function ListEditor({
           );
         })}
       </ol>
-      {!still && fresh !== undefined && (
+      {!isReadOnly && initial !== undefined && (
         <button type="button" className="add" ref={addButton} onClick={() => add({})}>
           <Icon name="plus" size={16} />
           {addLabel ?? t('Thêm', 'Add')}
         </button>
       )}
-      {!still &&
+      {!isReadOnly &&
         shortcuts.map(({ label, preset }) => (
           <AddButton key={label} onClick={() => add(preset)}>
             {label}

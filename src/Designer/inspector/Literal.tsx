@@ -4,10 +4,10 @@ import type { Json } from '../model/json';
 import { isList, isObject, listOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { labelFor } from '../words/describe';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import { withNamesFor } from '../words/values';
-import type { Edits } from './frame';
-import { useFrame } from './frame';
+import type { Edits } from './context';
+import { useInspector } from './context';
 import { NamedInput } from './NamedField';
 
 function shapeOf(type: string | undefined, value: Json | undefined): 'boolean' | 'date' | 'number' | 'text' {
@@ -29,10 +29,10 @@ export function Literal({
   readonly type?: string | undefined;
   readonly options?: readonly Option[];
 }) {
-  const frame = useFrame();
-  const { locked, options: suggested = [] } = frame;
+  const inspector = useInspector();
+  const { locked, options: suggested = [] } = inspector;
   const { value } = edits;
-  const named = withNamesFor(value, suggested, frame);
+  const named = withNamesFor(value, suggested, inspector);
   const [isTyping, setTyping] = useState(false);
   if (options.length > 0) {
     return (
@@ -45,7 +45,7 @@ export function Literal({
         <option value="">{t('Chọn…', 'Choose…')}</option>
         {options.map((option) => (
           <option key={option.id} value={option.id}>
-            {words(option.label)}
+            {localise(option.label)}
           </option>
         ))}
         {stringOf(value) !== '' && !options.some((option) => option.id === value) && (
@@ -136,12 +136,12 @@ export function Several({
   readonly edits: Edits;
   readonly options: readonly Option[];
 }) {
-  const frame = useFrame();
-  const { locked } = frame;
+  const inspector = useInspector();
+  const { locked } = inspector;
   // a comma that was just typed stays, although nothing follows it yet
   const [typed, setTyped] = useState<string>();
   const chosen = listOf(edits.value);
-  const named = withNamesFor(chosen, options, frame);
+  const named = withNamesFor(chosen, options, inspector);
   const others = stringsOf(chosen).filter((id) => !named.some((option) => option.id === id));
   if (options.length === 0) {
     return (
@@ -156,7 +156,7 @@ export function Several({
           edits.change(
             event.target.value
               .split(',')
-              .map((each) => each.trim())
+              .map((item) => item.trim())
               .filter(Boolean),
             'several',
           );
@@ -174,10 +174,10 @@ export function Several({
             disabled={locked}
             checked={chosen.includes(option.id)}
             onChange={(event) =>
-              edits.change(event.target.checked ? [...chosen, option.id] : chosen.filter((each) => each !== option.id))
+              edits.change(event.target.checked ? [...chosen, option.id] : chosen.filter((id) => id !== option.id))
             }
           />
-          <span>{words(option.label)}</span>
+          <span>{localise(option.label)}</span>
         </label>
       ))}
     </div>

@@ -6,20 +6,20 @@ import { fitsInSentence } from '../model/fieldTypes';
 import { stringOf } from '../model/json';
 import { textOf } from '../model/text';
 import { marksOf } from '../papers/wording';
-import { ruleWords } from '../words/describe';
+import { describeRule } from '../words/describe';
 import { marksFor, shownText, storedText } from '../words/marks';
 import type { Paths } from '../words/paths';
-import { mergeFieldWords, rowFieldsOf } from '../words/paths';
-import { t, words } from '../words/say';
+import { describeMergeField, rowFieldsOf } from '../words/paths';
+import { t, localise } from '../words/locale';
 import { AddButton } from './buttons';
 import { FieldPicker, insertField } from './FieldPicker';
 import type { Control } from './fields';
 import { Field, TextObject } from './fields';
-import type { Edits, Frame } from './frame';
-import { asObject, at, useFrame } from './frame';
-import { pathChoices } from './picks';
+import type { Edits, InspectorScope } from './context';
+import { asObject, at, useInspector } from './context';
+import { pathChoices } from './pickers';
 
-/** A text with merge fields, which stand in it by name. A field or a rule value is inserted at the caret. */
+/** A text whose merge fields are shown by name. A field or a rule value is inserted at the caret. */
 export function MergeText({
   label,
   help,
@@ -34,16 +34,16 @@ export function MergeText({
   /** Narrows the fields that can be inserted. */
   readonly offers?: (field: Choice) => boolean;
 }) {
-  const frame = useFrame();
+  const inspector = useInspector();
   const area = useRef<HTMLTextAreaElement>(null);
   const [isPicking, setPicking] = useState(false);
   const stored = stringOf(edits.value);
-  const marks = fields === undefined ? marksFor(stored, frame) : marksOf(fields);
+  const marks = fields === undefined ? marksFor(stored, inspector) : marksOf(fields);
   const shown = shownText(stored, marks);
   const choices = (): readonly Choice[] =>
-    fields?.map((field) => ({ id: field.path, label: words(field.label), group: words(field.group) })) ?? [
-      ...pathChoices(frame, fitsInSentence, rowFields(frame)).filter(offers),
-      ...ruleChoices(frame),
+    fields?.map((field) => ({ id: field.path, label: localise(field.label), group: localise(field.group) })) ?? [
+      ...pathChoices(inspector, fitsInSentence, rowFields(inspector)).filter(offers),
+      ...ruleChoices(inspector),
     ];
   const insert = (path: string): void => {
     if (area.current === null) return;
@@ -65,12 +65,12 @@ export function MergeText({
             ref={area}
             rows={rows}
             value={shown}
-            readOnly={frame.locked}
+            readOnly={inspector.locked}
             aria-describedby={describedBy}
             onChange={(event) => edits.change(storedText(event.target.value, marks), 'text')}
           />
           <AddButton
-            disabled={frame.locked || fields?.length === 0}
+            disabled={inspector.locked || fields?.length === 0}
             aria-label={`${insertField}: ${label}`}
             onClick={() => setPicking(true)}
           >
@@ -86,30 +86,30 @@ export function MergeText({
 }
 
 /** A text about one row of a list may name that row's columns. */
-const rowFields = ({ paths, list = '' }: Frame): Frame['fields'] =>
+const rowFields = ({ paths, list = '' }: InspectorScope): InspectorScope['fields'] =>
   rowFieldsOf(paths, list).map((column) => ({ ...column, id: `row.${stringOf(column['id'])}` }));
 
 /** Offers the rule values, so that nobody types a number that the law may change. */
-const ruleChoices = ({ vocabulary }: Frame): readonly Choice[] =>
+const ruleChoices = ({ vocabulary }: InspectorScope): readonly Choice[] =>
   vocabulary.rules
     .filter((rule) => ['duration', 'count', 'fraction', 'date', 'cap'].includes(rule.kind))
     .map((rule) => ({
       id: `rule.${rule.id}`,
-      label: words(rule.label),
+      label: localise(rule.label),
       group: t('Giá trị quy định', 'Rule values'),
-      detail: ruleWords(vocabulary, rule.id),
+      detail: describeRule(vocabulary, rule.id),
     }));
 
 /** Previews a text, with the names of its merge fields. */
 function Merged({ text, paths }: { readonly text: string; readonly paths: Paths }) {
-  const { vocabulary } = useFrame();
+  const { vocabulary } = useInspector();
   return (
     <>
       {text
         .split(/(\{[^{}\s]+\})/)
         .map((part, index) =>
           /^\{[^{}\s]+\}$/.test(part) ? (
-            <mark key={index}>{mergeFieldWords(part.slice(1, -1), paths, vocabulary)}</mark>
+            <mark key={index}>{describeMergeField(part.slice(1, -1), paths, vocabulary)}</mark>
           ) : (
             <span key={index}>{part}</span>
           ),
@@ -118,9 +118,9 @@ function Merged({ text, paths }: { readonly text: string; readonly paths: Paths 
   );
 }
 
-/** Edits the subject and text of a mail, with a preview. */
+/** Edits the subject and text of an email, with a preview. */
 export function MailEditor({ edits }: { readonly edits: Edits }) {
-  const { paths } = useFrame();
+  const { paths } = useInspector();
   const subject = at(asObject(edits), 'subject');
   const body = at(asObject(edits), 'text');
   return (
@@ -130,10 +130,10 @@ export function MailEditor({ edits }: { readonly edits: Edits }) {
       <figure className="mail" aria-label={t('Thư sẽ gửi', 'The mail as it will be sent')}>
         <figcaption>{t('Thư sẽ gửi', 'The mail as it will be sent')}</figcaption>
         <p className="mail-subject">
-          <Merged text={words(textOf(subject.value)) || t('(chưa có tiêu đề)', '(no subject yet)')} paths={paths} />
+          <Merged text={localise(textOf(subject.value)) || t('(chưa có tiêu đề)', '(no subject yet)')} paths={paths} />
         </p>
         <p className="mail-text">
-          <Merged text={words(textOf(body.value)) || t('(chưa có nội dung)', '(no text yet)')} paths={paths} />
+          <Merged text={localise(textOf(body.value)) || t('(chưa có nội dung)', '(no text yet)')} paths={paths} />
         </p>
       </figure>
     </div>

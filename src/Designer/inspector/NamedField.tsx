@@ -2,10 +2,10 @@ import type { ComponentProps } from 'react';
 import { useId, useState } from 'react';
 import { stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
-import { words } from '../words/say';
+import { localise } from '../words/locale';
 import { Field } from './fields';
-import type { Edits } from './frame';
-import { useFrame } from './frame';
+import type { Edits } from './context';
+import { useInspector } from './context';
 
 /** Two options of one name are numbered, so that a name stands for one id. */
 function namesOf(options: readonly Option[]): ReadonlyMap<string, string> {
@@ -13,7 +13,7 @@ function namesOf(options: readonly Option[]): ReadonlyMap<string, string> {
   const counts = new Map<string, number>();
   for (const { id, label } of options) {
     if (names.has(id)) continue;
-    const name = words(label) || id;
+    const name = localise(label) || id;
     const count = (counts.get(name) ?? 0) + 1;
     counts.set(name, count);
     names.set(id, count === 1 ? name : `${name} (${count})`);
@@ -32,7 +32,7 @@ export function NamedInput({
   readonly options: readonly Option[];
   readonly change: (value: string) => void;
 } & ComponentProps<'input'>) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   const list = useId();
   const [typed, setTyped] = useState<string>();
   const [isFocused, setFocused] = useState(false);

@@ -4,7 +4,7 @@ import { Icon } from '../icons/Icon';
 import { withActivity } from '../model/edits';
 import type { Activity } from '../model/workflow';
 import { notesOf, withNotes } from '../model/workflow';
-import { moment, t } from '../words/say';
+import { formatDateTime, t } from '../words/locale';
 import { AddButton } from './buttons';
 
 const author = (): string => document.querySelector<HTMLMetaElement>('meta[name=viewer]')?.content ?? '';
@@ -31,7 +31,7 @@ export function Notes({ activity, locked }: { readonly activity: Activity; reado
           <li key={index}>
             <p>{note.text}</p>
             <small>
-              {note.author} · {moment(note.at)}
+              {note.author} · {formatDateTime(note.at)}
             </small>
             {!locked && (
               <button

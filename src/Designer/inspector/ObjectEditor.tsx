@@ -2,13 +2,13 @@ import type { ReactNode } from 'react';
 import type { Json, JsonObject } from '../model/json';
 import { objectsOf, stringOf } from '../model/json';
 import type { Input } from '../model/kinds';
-import { isSpokenOf } from '../model/spoken';
-import { free, kebab, textOf } from '../model/text';
+import { isReferenced } from '../model/references';
+import { uniqueId, kebab, textOf } from '../model/text';
 import { helpOf, labelFor } from '../words/describe';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import { TextField, TextPair } from './fields';
-import type { Edits } from './frame';
-import { asObject, at, useFrame } from './frame';
+import type { Edits } from './context';
+import { asObject, at, useInspector } from './context';
 import { ListEditor } from './ListEditor';
 
 /** Renders the editor of one property. The properties of an object use the same editors as the inputs of a step. */
@@ -34,8 +34,8 @@ function Part({ field, edits, draw }: { readonly field: Input; readonly edits: E
   if (!unnamed.has(field.editor)) return <div>{draw(field, edits)}</div>;
   const help = field.editor === 'list' || field.editor === 'object' ? '' : helpOf(field);
   return (
-    <div className="f" role="group" aria-label={words(field.label)}>
-      <span className="label">{words(field.label)}</span>
+    <div className="f" role="group" aria-label={localise(field.label)}>
+      <span className="label">{localise(field.label)}</span>
       {help !== '' && <small className="help">{help}</small>}
       {draw(field, edits)}
     </div>
@@ -74,36 +74,38 @@ export function ObjectsEditor({
   readonly name: string;
   readonly draw: Draw;
 }) {
-  const { workflow, vocabulary } = useFrame();
+  const { workflow, vocabulary } = useInspector();
   const value = objectsOf(edits.value);
   const taken = (item?: JsonObject): ReadonlySet<string> =>
-    new Set(value.filter((each) => each !== item).map((each) => stringOf(each['id'])));
+    new Set(value.filter((sibling) => sibling !== item).map((sibling) => stringOf(sibling['id'])));
   const named = (item: Edits<JsonObject>, before: JsonObject): Edits<JsonObject> => {
     const id = stringOf(before['id']);
     const follows =
-      (/^muc(-\d+)?$/.test(id) || id === free(kebab(stringOf(before['vi'])), taken(before))) &&
-      !isSpokenOf(workflow, id);
+      (/^muc(-\d+)?$/.test(id) || id === uniqueId(kebab(stringOf(before['vi'])), taken(before))) &&
+      !isReferenced(workflow, id);
     return {
       ...item,
-      change: (next, burst) =>
+      change: (next, undoGroup) =>
         item.change(
           follows && next !== undefined && next['vi'] !== before['vi'] && kebab(stringOf(next['vi'])) !== ''
-            ? { ...next, id: free(kebab(stringOf(next['vi'])), taken(before)) }
+            ? { ...next, id: uniqueId(kebab(stringOf(next['vi'])), taken(before)) }
             : next,
-          burst,
+          undoGroup,
         ),
     };
   };
   return (
     <ListEditor
       value={value}
-      change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)}
+      change={(next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup)}
       path={edits.path}
       name={name}
       summary={(item) =>
-        input.isNamed || 'vi' in item ? words(textOf(item)) : labelFor(vocabulary.published ?? [], saidBy(item, input))
+        input.isNamed || 'vi' in item
+          ? localise(textOf(item))
+          : labelFor(vocabulary.published ?? [], firstTextOf(item, input))
       }
-      fresh={() => (input.isNamed ? { id: free('muc', taken()), vi: '' } : {})}
+      initial={() => (input.isNamed ? { id: uniqueId('muc', taken()), vi: '' } : {})}
       addLabel={t('Thêm dòng', 'Add a row')}
       empty={helpOf(input) || t('Chưa có dòng nào.', 'No rows yet.')}
       body={(item, before) => (
@@ -129,8 +131,8 @@ export function ObjectsEditor({
 }
 
 /** A row without a name is labelled with the first text in it. */
-const saidBy = (item: JsonObject, input: Input): string =>
-  input.fields.map((field) => plain(item[field.property])).find((said) => said !== '') ?? '';
+const firstTextOf = (item: JsonObject, input: Input): string =>
+  input.fields.map((field) => plain(item[field.property])).find((text) => text !== '') ?? '';
 
 const plain = (value: Json | undefined): string =>
-  typeof value === 'string' || typeof value === 'number' ? `${value}` : words(textOf(value));
+  typeof value === 'string' || typeof value === 'number' ? `${value}` : localise(textOf(value));

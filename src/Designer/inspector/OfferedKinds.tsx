@@ -1,7 +1,7 @@
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import { ManyField } from './fields';
-import type { Edits } from './frame';
-import { useFrame } from './frame';
+import type { Edits } from './context';
+import { useInspector } from './context';
 
 const memberStates = [
   { id: 'official', label: { vi: 'Đảng viên chính thức', en: 'Full members' } },
@@ -11,14 +11,14 @@ const memberStates = [
 
 /** Narrows what a chooser offers: organisations by their type, members by their state or post. */
 export function OfferedKinds({ edits, of }: { readonly edits: Edits; readonly of: string }) {
-  const { vocabulary } = useFrame();
+  const { vocabulary } = useInspector();
   const kinds = of === 'member' ? [...memberStates, ...vocabulary.roles] : vocabulary.types;
   return (
     <ManyField
       label={t('Chỉ cho chọn', 'Offer only')}
       help={t('Không đánh dấu: tất cả.', 'None ticked: all.')}
       edits={edits}
-      options={kinds.map((kind) => ({ id: kind.id, label: words(kind.label) }))}
+      options={kinds.map((kind) => ({ id: kind.id, label: localise(kind.label) }))}
     />
   );
 }

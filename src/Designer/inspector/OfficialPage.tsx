@@ -1,17 +1,17 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { post } from '../api/http';
-import type { Simulation, Story, WorkItem } from '../api/simulator';
+import type { Simulation, Scenario, WorkItem } from '../api/simulator';
 import { connect } from '../model/edits';
 import type { Kinds } from '../model/kinds';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, DefaultPort, procedureOf, withProcedure } from '../model/workflow';
 import { Form } from '../simulator/Form';
 import { routesFrom, runTo } from '../simulator/route';
-import { beginning, withStep } from '../simulator/story';
-import { day, t } from '../words/say';
+import { newScenario, withStep } from '../simulator/scenario';
+import { formatDate, t } from '../words/locale';
 import { RemoveButton } from './buttons';
-import { useFrame } from './frame';
+import { useInspector } from './context';
 
 const PauseInTyping = 300;
 export const officialPage = t('Trang của người xử lý', 'The official’s page');
@@ -22,19 +22,19 @@ export const officialPage = t('Trang của người xử lý', 'The official’s
  */
 async function sampleOf(step: string, workflow: Workflow, kinds: Kinds, today: string): Promise<WorkItem | undefined> {
   const address = `/api/procedures/${encodeURIComponent(workflow.definitionId)}/simulate`;
-  const run = async (definition: Workflow, scenario: Story) =>
+  const run = async (definition: Workflow, scenario: Scenario) =>
     (await post<Simulation>(address, { definition, scenario })).workItems.find((work) => work.step === step);
   const first = activitiesOf(workflow).find(({ type }) => type === 'Elsa.Start')?.id ?? '';
   const start = { who: [{ role: 'cell-secretary', of: 'cell' }] };
   const draft = withProcedure(workflow, { ...procedureOf(workflow), start });
-  const direct = await run(connect(first, DefaultPort, step)(draft), beginning(today));
+  const direct = await run(connect(first, DefaultPort, step)(draft), newScenario(today));
   const outcomes = routesFrom([first], draft, kinds).get(step) ?? {};
-  return direct ?? run(draft, withStep(beginning(today), runTo(step, outcomes)));
+  return direct ?? run(draft, withStep(newScenario(today), runTo(step, outcomes)));
 }
 
 /** The step as the engine opens it for a sample case, or a sentence in its place. */
 function useWorkItem(): WorkItem | string {
-  const { workflow, step = '', kinds, vocabulary } = useFrame();
+  const { workflow, step = '', kinds, vocabulary } = useInspector();
   const [item, setItem] = useState<WorkItem | string>(t('Đang tải…', 'Loading…'));
   useEffect(() => {
     let isOutdated = false;
@@ -75,7 +75,7 @@ export function OfficialPage({ close }: { readonly close: () => void }) {
           <h2>{item.name}</h2>
           <p className="soft">
             {item.assignees[0]?.post}
-            {item.deadline && ` · ${t('hạn', 'due')} ${day(item.deadline.due)}`}
+            {item.deadline && ` · ${t('hạn', 'due')} ${formatDate(item.deadline.due)}`}
           </p>
           <p>
             {item.instructions} {item.vote?.words}

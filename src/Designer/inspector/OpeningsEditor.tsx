@@ -2,20 +2,20 @@ import type { JsonObject } from '../model/json';
 import { isObject, objectOf, objectsOf, stringOf } from '../model/json';
 import { procedureOf } from '../model/workflow';
 import { labelFor } from '../words/describe';
-import { t, words } from '../words/say';
-import { conditionWords } from '../words/sentences';
-import { ConditionField, freshRow } from './ConditionEditor';
-import { firstFormOf } from './drawn';
+import { t, localise } from '../words/locale';
+import { describeCondition } from '../words/sentences';
+import { ConditionField, emptyCondition } from './ConditionEditor';
+import { firstFormOf } from './publishedWorkflows';
 import { CheckField, SelectField, TextPair } from './fields';
-import type { Edits } from './frame';
-import { asObject, at, FrameContext, useFrame } from './frame';
-import { GivenEditor } from './GivenEditor';
+import type { Edits } from './context';
+import { asObject, at, InspectorContext, useInspector } from './context';
+import { PrefillEditor } from './PrefillEditor';
 import { ListEditor } from './ListEditor';
 import { MergeText } from './MergeText';
-import { RuleField } from './picks';
+import { RuleField } from './pickers';
 import { TermField } from './TermEditor';
 import { TermsField } from './TermsField';
-import { WhoEditor } from './WhoEditor';
+import { AssigneeEditor } from './AssigneeEditor';
 
 const rounds = { id: 'rounds', label: { vi: 'Các ngày trong năm theo quy định', en: 'Days of the year by a rule' } };
 export const periods = [
@@ -37,14 +37,14 @@ function withScope(opening: JsonObject, scope: string): JsonObject {
   // a record has its own days and no period
   if (scope === 'records') return { records: '', on: 'record.to' };
   const { organisations, members, records: _, ...rest } = opening;
-  return { [scope]: organisations ?? members ?? freshRow, ...rest };
+  return { [scope]: organisations ?? members ?? emptyCondition, ...rest };
 }
 
 const everyOf = (opening: JsonObject): string => (isObject(opening['every']) ? rounds.id : stringOf(opening['every']));
 
 /** Edits the openings: in each period, the system opens a case for everybody in scope. */
 export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
-  const { workflow, paths, vocabulary } = useFrame();
+  const { workflow, paths, vocabulary } = useInspector();
   // records are narrowed by a condition on their subjects
   const subjects = procedureOf(workflow)['subject'] === 'organisation' ? 'organisations' : 'members';
   const filterOf = (scope: string): string => (scope === 'records' ? subjects : scope);
@@ -53,14 +53,19 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
       value={objectsOf(edits.value)}
       path={edits.path}
       name={name}
-      change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)}
+      change={(next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup)}
       summary={(opening) =>
         'records' in opening
           ? labelFor(vocabulary.records ?? [], stringOf(opening['records']))
-          : words(recurrences.find((each) => each.id === everyOf(opening))?.label ?? { vi: 'Một lần', en: 'Once' })
+          : localise(
+              recurrences.find((recurrence) => recurrence.id === everyOf(opening))?.label ?? {
+                vi: 'Một lần',
+                en: 'Once',
+              },
+            )
       }
-      detail={(opening) => conditionWords(opening[filterOf(scopeOf(opening))], { paths, vocabulary })}
-      fresh={() => ({
+      detail={(opening) => describeCondition(opening[filterOf(scopeOf(opening))], { paths, vocabulary })}
+      initial={() => ({
         organisations: { field: 'organisation.type', op: 'is', value: 'cell' },
         every: 'month',
         on: 'period.start',
@@ -136,7 +141,7 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
             />
             <div className="f">
               <span className="label">{t('Báo cho', 'Who is told')}</span>
-              <WhoEditor
+              <AssigneeEditor
                 name={t('Báo cho', 'Who is told')}
                 edits={at(
                   { value: objectOf(opening['alert']), path: `${item.path}.alert`, change: at(item, 'alert').change },
@@ -151,9 +156,9 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
   );
 }
 
-/** In place of a case, somebody gets a line in the work list that opens it. */
+/** Instead of opening the case, the system suggests it in somebody's task list. */
 function Suggestion({ edits }: { readonly edits: Edits }) {
-  const frame = useFrame();
+  const inspector = useInspector();
   const suggestion = asObject(edits);
   const isSuggested = isObject(edits.value);
   const to = t('Gợi ý cho', 'Suggested to');
@@ -172,11 +177,11 @@ function Suggestion({ edits }: { readonly edits: Edits }) {
           <TextPair label={t('Lời gợi ý', 'The suggestion')} edits={suggestion} control={MergeText} />
           <div className="f">
             <span className="label">{to}</span>
-            <WhoEditor name={to} edits={at(suggestion, 'to')} />
+            <AssigneeEditor name={to} edits={at(suggestion, 'to')} />
           </div>
-          <FrameContext value={{ ...frame, fields: firstFormOf(frame.workflow, frame.kinds) }}>
-            <GivenEditor label={t('Điền sẵn', 'Filled in')} help={undefined} edits={at(suggestion, 'data')} />
-          </FrameContext>
+          <InspectorContext value={{ ...inspector, fields: firstFormOf(inspector.workflow, inspector.kinds) }}>
+            <PrefillEditor label={t('Điền sẵn', 'Filled in')} help={undefined} edits={at(suggestion, 'data')} />
+          </InspectorContext>
         </>
       )}
     </>

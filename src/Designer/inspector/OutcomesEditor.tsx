@@ -6,24 +6,24 @@ import { objectsOf, stringOf } from '../model/json';
 import type { StepKind } from '../model/kinds';
 import { goesBack, outcomesOf } from '../model/kinds';
 import { stepsBefore } from '../model/returns';
-import { isSpokenOf } from '../model/spoken';
-import { free, kebab, textOf } from '../model/text';
+import { isReferenced } from '../model/references';
+import { uniqueId, kebab, textOf } from '../model/text';
 import { activityOf } from '../model/workflow';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import { ConditionField } from './ConditionEditor';
 import { AreaField, CheckField, ManyField, SelectField, TextField, TextObject, TextPair } from './fields';
-import type { Edits } from './frame';
-import { at, useFrame } from './frame';
+import type { Edits } from './context';
+import { at, useInspector } from './context';
 import { ListEditor } from './ListEditor';
-import { PathField, StepField } from './picks';
+import { PathField, StepField } from './pickers';
 import { More } from './Section';
-import { SequelsEditor } from './SequelsEditor';
+import { FollowUpCasesEditor } from './FollowUpCasesEditor';
 import { TermField } from './TermEditor';
 import { fieldsOfType, papersOf } from './suggestions';
 
-const unfolded = ['id', 'vi', 'en', 'consequence', 'returnsTo', 'commentRequired'];
+const basicSettings = ['id', 'vi', 'en', 'consequence', 'returnsTo', 'commentRequired'];
 
-/** Edits the outcomes of a step. Each is a port of the card, and the first is the straight way. */
+/** Edits the outcomes of a step. Each is a port of the card, and the first is the straight path. */
 export function OutcomesEditor({
   edits,
   name,
@@ -33,7 +33,7 @@ export function OutcomesEditor({
   readonly name: string;
   readonly kind: StepKind;
 }) {
-  const { workflow, step } = useFrame();
+  const { workflow, step } = useInspector();
   const activity = step === undefined ? undefined : activityOf(workflow, step);
   const value = activity === undefined ? objectsOf(edits.value) : outcomesOf(activity, kind);
   const drawn = objectsOf(edits.value);
@@ -44,11 +44,12 @@ export function OutcomesEditor({
       ? next
       : next.filter(
           (outcome) =>
-            drawn.some((each) => each['id'] === outcome['id']) ||
+            drawn.some((stored) => stored['id'] === outcome['id']) ||
             Object.keys(outcome).some((name) => !['id', 'vi', 'en'].includes(name)) ||
             (['vi', 'en'] as const).some(
               (language) =>
-                kind.outcomes.find((each) => each.id === outcome['id'])?.label[language] !== outcome[language],
+                kind.outcomes.find((kindOutcome) => kindOutcome.id === outcome['id'])?.label[language] !==
+                outcome[language],
             ),
         );
   return (
@@ -63,16 +64,16 @@ export function OutcomesEditor({
       )}
       <ListEditor
         value={value}
-        change={(next, burst) => edits.change(keep(next).length === 0 ? undefined : keep(next), burst)}
+        change={(next, undoGroup) => edits.change(keep(next).length === 0 ? undefined : keep(next), undoGroup)}
         path={edits.path}
         name={name}
         fixed={!kind.drawsOutcomes}
-        summary={(outcome) => words(textOf(outcome))}
-        detail={(outcome) => words(textOf(outcome['consequence']))}
-        fresh={() => ({ id: free('ket-qua', ids), vi: '' })}
+        summary={(outcome) => localise(textOf(outcome))}
+        detail={(outcome) => localise(textOf(outcome['consequence']))}
+        initial={() => ({ id: uniqueId('ket-qua', ids), vi: '' })}
         addLabel={t('Thêm kết quả', 'Add an outcome')}
         body={(item, outcome) => (
-          <One
+          <OutcomeSettings
             edits={item}
             outcome={outcome}
             kind={kind}
@@ -89,11 +90,11 @@ export function OutcomesEditor({
 function OutcomeId({ edits, others }: { readonly edits: Edits; readonly others: ReadonlySet<string> }) {
   const [typed, setTyped] = useState<string>();
   const wanted = kebab(typed ?? stringOf(edits.value));
-  const wrong = wanted === '' || others.has(wanted);
+  const isInvalid = wanted === '' || others.has(wanted);
   return (
     <div
       onBlur={() => {
-        if (typed !== undefined && !wrong && wanted !== edits.value) edits.change(wanted);
+        if (typed !== undefined && !isInvalid && wanted !== edits.value) edits.change(wanted);
         setTyped(undefined);
       }}
     >
@@ -102,7 +103,7 @@ function OutcomeId({ edits, others }: { readonly edits: Edits; readonly others: 
         mono
         edits={{ ...edits, value: typed ?? edits.value, change: (value) => setTyped(stringOf(value)) }}
         help={
-          wrong
+          isInvalid
             ? t('Mã này trống hoặc kết quả khác đã dùng.', 'Empty, or another outcome has it.')
             : t(
                 'Chữ thường không dấu, nối bằng gạch. Đường nối đi theo mã.',
@@ -114,7 +115,7 @@ function OutcomeId({ edits, others }: { readonly edits: Edits; readonly others: 
   );
 }
 
-function One({
+function OutcomeSettings({
   edits,
   outcome,
   kind,
@@ -127,26 +128,26 @@ function One({
   readonly others: ReadonlySet<string>;
   readonly fixed: boolean;
 }) {
-  const { workflow, vocabulary, fields, kinds, step } = useFrame();
+  const { workflow, vocabulary, fields, kinds, step } = useInspector();
   const before =
     step !== undefined && goesBack(kind, outcome)
       ? stepsBefore(workflow, step, kinds)
-          .map((each) => words(describeStep(workflow, each)))
+          .map((stepId) => localise(describeStep(workflow, stepId)))
           .join(', ')
       : '';
   const id = stringOf(outcome['id']);
   const follows =
     !fixed &&
-    (/^ket-qua(-\d+)?$/.test(id) || id === free(kebab(stringOf(outcome['vi'])), others)) &&
-    !isSpokenOf(workflow, id);
+    (/^ket-qua(-\d+)?$/.test(id) || id === uniqueId(kebab(stringOf(outcome['vi'])), others)) &&
+    !isReferenced(workflow, id);
   const named: Edits<JsonObject> = {
     ...edits,
-    change: (next, burst) =>
+    change: (next, undoGroup) =>
       edits.change(
         follows && next !== undefined && next['vi'] !== outcome['vi'] && kebab(stringOf(next['vi'])) !== ''
-          ? { ...next, id: free(kebab(stringOf(next['vi'])), others) }
+          ? { ...next, id: uniqueId(kebab(stringOf(next['vi'])), others) }
           : next,
-        burst,
+        undoGroup,
       ),
   };
   return (
@@ -171,7 +172,7 @@ function One({
       <CheckField label={t('Phải ghi ý kiến', 'A comment is required')} edits={at(edits, 'commentRequired')} />
       <More
         title={t('Thêm cho kết quả này', 'More of this outcome')}
-        settings={Object.keys(outcome).filter((name) => !unfolded.includes(name))}
+        settings={Object.keys(outcome).filter((name) => !basicSettings.includes(name))}
       >
         <CheckField
           label={t('Yêu cầu bổ sung, xong quay thẳng về đây', 'Supplement: comes straight back here')}
@@ -212,7 +213,7 @@ function One({
         />
         <TermField label={t('Tạm dừng hồ sơ đến ngày', 'Suspends the case until')} edits={at(edits, 'suspendsUntil')} />
         <TermField label={t('Tự kết thúc như vậy vào ngày', 'Ends so by itself on')} edits={at(edits, 'byItself')} />
-        <SequelsEditor edits={at(edits, 'opens')} />
+        <FollowUpCasesEditor edits={at(edits, 'opens')} />
         <SelectField
           label={t('Gộp vào hồ sơ có số ở trường', 'Joins the case whose number is in')}
           edits={at(edits, 'joins')}

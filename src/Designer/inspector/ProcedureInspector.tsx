@@ -1,42 +1,42 @@
 import { useSession } from '../editor/context';
-import type { Found } from '../editor/problems';
+import type { ProblemIndex } from '../editor/problems';
 import { Icon } from '../icons/Icon';
 import { fitsInSentence } from '../model/fieldTypes';
 import { withSubject } from '../model/follow';
 import type { Json, JsonObject } from '../model/json';
 import { isObject, objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Text } from '../model/text';
-import { free, textIn, textOf, withTextIn } from '../model/text';
+import { uniqueId, textIn, textOf, withTextIn } from '../model/text';
 import { matterOf, procedureOf, withoutOverrides, withProcedure } from '../model/workflow';
 import { PaperButtons } from '../papers/PaperButtons';
 import { ScheduleEditor } from '../reminders/ScheduleEditor';
-import { deadlineWords, whoWords } from '../words/describe';
-import { t, words } from '../words/say';
-import { conditionWords } from '../words/sentences';
-import { CircleEditor } from './CircleEditor';
+import { describeDeadline, describeAssignees } from '../words/describe';
+import { t, localise } from '../words/locale';
+import { describeCondition } from '../words/sentences';
+import { AccessEditor } from './AccessEditor';
 import { ClassField } from './ClassField';
 import { ConditionField } from './ConditionEditor';
 import { FeedEditor } from './FeedEditor';
 import { AreaField, CheckField, ManyField, SelectField, SplitText, TextField, TextObject, TextPair } from './fields';
 import { FormEditor } from './FormEditor';
-import type { Edits } from './frame';
-import { at, useFrame } from './frame';
+import type { Edits } from './context';
+import { at, useInspector } from './context';
 import { ListEditor } from './ListEditor';
 import { NamedField } from './NamedField';
 import { OfferedKinds } from './OfferedKinds';
 import { OpeningsEditor, periods } from './OpeningsEditor';
 import { BasisField, EffectsEditor, JsonEditor, Printed } from './others';
-import { PathField, RuleField, StepField } from './picks';
+import { PathField, RuleField, StepField } from './pickers';
 import { Daily, Interrupt, Terms } from './procedureParts';
-import { RealDates } from './RealDates';
+import { ExampleDates } from './ExampleDates';
 import { RelatedEditor } from './RelatedEditor';
 import { RulesOnEditor } from './RulesOnEditor';
 import { Section } from './Section';
-import { SequelsEditor } from './SequelsEditor';
+import { FollowUpCasesEditor } from './FollowUpCasesEditor';
 import { SituationsEditor } from './SituationsEditor';
 import { columnOptions, paperDates, paperNumbers, paperOutcomes, papersOf } from './suggestions';
 import { TermField } from './TermEditor';
-import { WhoEditor } from './WhoEditor';
+import { AssigneeEditor } from './AssigneeEditor';
 
 const subjects = [
   { id: 'applicant', label: { vi: 'Người xin vào Đảng', en: 'An applicant' } },
@@ -44,29 +44,29 @@ const subjects = [
   { id: 'organisation', label: { vi: 'Tổ chức đảng', en: 'An organisation' } },
 ];
 
-export function ProcedureInspector({ found }: { readonly found: Found }) {
+export function ProcedureInspector({ problemIndex }: { readonly problemIndex: ProblemIndex }) {
   const session = useSession();
-  const frame = useFrame();
-  const { workflow, vocabulary, paths, problems } = frame;
+  const inspector = useInspector();
+  const { workflow, vocabulary, paths, problems } = inspector;
   const procedure = procedureOf(workflow);
   const own: Edits<JsonObject> = {
     value: procedure,
     path: '',
-    change: (next, burst) =>
+    change: (next, undoGroup) =>
       session.edit(
         (before) => withProcedure(before, next ?? {}),
         '',
-        burst === undefined ? undefined : `procedure.${burst}`,
+        undoGroup === undefined ? undefined : `procedure.${undoGroup}`,
       ),
   };
   const top = (property: 'name' | 'description') => ({
     property,
     value: { vi: workflow[property] ?? '', en: textIn(procedure, property).en },
-    change: ({ vi, en = '' }: Text, burst: string) =>
+    change: ({ vi, en = '' }: Text, undoGroup: string) =>
       session.edit(
         (before) => withProcedure({ ...before, [property]: vi }, withTextIn(procedureOf(before), property, 'en', en)),
         '',
-        burst,
+        undoGroup,
       ),
   });
   const start = at(own, 'start');
@@ -74,7 +74,7 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
   const list = (property: string) => ({
     value: objectsOf(procedure[property]),
     path: property,
-    change: (next: readonly JsonObject[], burst?: string) => at(own, property).change(next, burst),
+    change: (next: readonly JsonObject[], undoGroup?: string) => at(own, property).change(next, undoGroup),
   });
   const general = problems.filter((problem) => problem.path === null || problem.path === '');
   const spans = list('spans');
@@ -93,7 +93,7 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
           {general.map((problem, index) => (
             <li key={index} className={problem.severity}>
               <Icon name="triangleAlert" size={15} />
-              {words(problem.text)}
+              {localise(problem.text)}
             </li>
           ))}
         </ul>
@@ -148,10 +148,10 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
       <SituationsEditor edits={at(own, 'situations')} />
       <Section
         title={t('Ai bắt đầu', 'Who starts it')}
-        summary={whoWords(starting.value?.['who'], vocabulary)}
+        summary={describeAssignees(starting.value?.['who'], vocabulary)}
         path="start"
       >
-        <WhoEditor edits={at(starting, 'who')} name={t('Ai bắt đầu', 'Who starts it')} />
+        <AssigneeEditor edits={at(starting, 'who')} name={t('Ai bắt đầu', 'Who starts it')} />
         <CheckField
           label={t(
             'Một đối tượng có thể có nhiều hồ sơ cùng lúc',
@@ -193,7 +193,7 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
           <OpeningsEditor edits={at(starting, 'openings')} name={t('Tự mở theo kỳ', 'Opened period by period')} />
         </div>
       </Section>
-      <CircleEditor edits={at(own, 'circle')} />
+      <AccessEditor edits={at(own, 'circle')} />
       <Section
         title={t('Danh mục giấy tờ', 'Dossier')}
         summary={counted(dossier.value, t('giấy tờ', 'papers'))}
@@ -202,17 +202,17 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
         <ListEditor
           {...dossier}
           name={t('Danh mục giấy tờ', 'Dossier')}
-          summary={(line) => `${stringOf(line['code'])} – ${words(textOf(line))}`}
+          summary={(line) => `${stringOf(line['code'])} – ${localise(textOf(line))}`}
           detail={(line) =>
             [
               line['required'] === true ? t('phải có', 'required') : t('nếu có', 'if any'),
-              line['when'] === undefined ? '' : conditionWords(line['when'], { paths, vocabulary }),
+              line['when'] === undefined ? '' : describeCondition(line['when'], { paths, vocabulary }),
             ]
               .filter(Boolean)
               .join(' · ')
           }
-          fresh={() => ({
-            code: free('GT', new Set(dossier.value.map((line) => stringOf(line['code'])))),
+          initial={() => ({
+            code: uniqueId('GT', new Set(dossier.value.map((line) => stringOf(line['code'])))),
             vi: '',
             required: true,
           })}
@@ -245,11 +245,11 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
       >
         <ListEditor
           {...papers}
-          change={(next, burst) => papers.change(next, burst)}
+          change={(next, undoGroup) => papers.change(next, undoGroup)}
           name={t('Văn bản in ra', 'Papers that are printed')}
-          summary={(paper) => `${stringOf(paper['code'])} – ${words(textOf(paper))}`}
-          fresh={() => ({
-            code: free('VB', new Set(papers.value.map((paper) => stringOf(paper['code'])))),
+          summary={(paper) => `${stringOf(paper['code'])} – ${localise(textOf(paper))}`}
+          initial={() => ({
+            code: uniqueId('VB', new Set(papers.value.map((paper) => stringOf(paper['code'])))),
             vi: '',
             of: [],
             issuer: 'handler',
@@ -269,7 +269,7 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
               <ManyField
                 label={t('Chỉ với kết quả', 'Only on the outcomes')}
                 edits={at(item, 'outcomes')}
-                options={paperOutcomes(paper, frame)}
+                options={paperOutcomes(paper, inspector)}
               />
               <TextField label={t('Ký hiệu', 'Series')} edits={at(item, 'series')} />
               <SelectField
@@ -300,7 +300,7 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
             </>
           )}
         />
-        <PaperButtons found={found} />
+        <PaperButtons problemIndex={problemIndex} />
       </Section>
       <Section
         title={t('Thời hạn nhiều bước', 'Deadlines over several steps')}
@@ -310,10 +310,10 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
         <ListEditor
           {...spans}
           name={t('Thời hạn nhiều bước', 'Deadlines over several steps')}
-          summary={(span) => words(textOf(span))}
-          detail={(span) => deadlineWords(span, vocabulary)}
-          fresh={() => ({
-            id: free('thoi-han', new Set(spans.value.map((span) => stringOf(span['id'])))),
+          summary={(span) => localise(textOf(span))}
+          detail={(span) => describeDeadline(span, vocabulary)}
+          initial={() => ({
+            id: uniqueId('thoi-han', new Set(spans.value.map((span) => stringOf(span['id'])))),
             vi: '',
             rule: '',
             statutory: true,
@@ -351,7 +351,7 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
               <StepField label={t('Không tính các bước', 'Without the steps')} edits={at(item, 'without')} many />
               <div className="f">
                 <span className="label">{t('Ai chịu trách nhiệm', 'Who handles it')}</span>
-                <WhoEditor edits={at(item, 'who')} name={t('Ai chịu trách nhiệm', 'Who handles it')} />
+                <AssigneeEditor edits={at(item, 'who')} name={t('Ai chịu trách nhiệm', 'Who handles it')} />
               </div>
               <CheckField
                 label={t('Thời hạn pháp định', 'Statutory')}
@@ -365,7 +365,7 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
               <RuleField label={t('Gia hạn theo', 'Extended by')} edits={at(item, 'extension')} kinds={['extension']} />
               <div className="f">
                 <span className="label">{t('Ai được gia hạn', 'Who may extend it')}</span>
-                <WhoEditor edits={at(item, 'extendedBy')} name={t('Ai được gia hạn', 'Who may extend it')} />
+                <AssigneeEditor edits={at(item, 'extendedBy')} name={t('Ai được gia hạn', 'Who may extend it')} />
               </div>
               <NamedField
                 label={t('Trường ghi lý do quá hạn', 'Field for the reason of a delay')}
@@ -375,23 +375,23 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
                 )}
               />
               <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
-              <RealDates deadline={span} />
+              <ExampleDates deadline={span} />
             </>
           )}
         />
       </Section>
       <Section
         title={t('Sự việc giữa chừng', 'Interrupts')}
-        summary={interrupts.value.map((each) => words(textOf(each))).join(' · ')}
+        summary={interrupts.value.map((interrupt) => localise(textOf(interrupt))).join(' · ')}
         path="interrupts"
       >
         <ListEditor
           {...interrupts}
           name={t('Sự việc giữa chừng', 'Interrupts')}
-          summary={(each) => words(textOf(each))}
-          detail={(each) => words(textOf(each['consequence']))}
-          fresh={() => ({
-            id: free('su-viec', new Set(interrupts.value.map((each) => stringOf(each['id'])))),
+          summary={(interrupt) => localise(textOf(interrupt))}
+          detail={(interrupt) => localise(textOf(interrupt['consequence']))}
+          initial={() => ({
+            id: uniqueId('su-viec', new Set(interrupts.value.map((interrupt) => stringOf(interrupt['id'])))),
             command: 'event',
             vi: '',
             who: [],
@@ -401,8 +401,8 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
             'Chưa có sự việc nào. Hồ sơ không rút đơn được khi chưa có sự việc “rút”.',
             'None yet. A case cannot be withdrawn without one.',
           )}
-          body={(item, each) => (
-            <Interrupt interrupt={each}>
+          body={(item, interrupt) => (
+            <Interrupt interrupt={interrupt}>
               <TextPair label={t('Tên sự việc', 'Name')} edits={item} />
               <SelectField
                 label={t('Loại', 'Kind')}
@@ -420,7 +420,7 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
               />
               <div className="f">
                 <span className="label">{t('Ai được làm', 'Who may do it')}</span>
-                <WhoEditor edits={at(item, 'who')} name={t('Ai được làm', 'Who may do it')} />
+                <AssigneeEditor edits={at(item, 'who')} name={t('Ai được làm', 'Who may do it')} />
               </div>
               <StepField label={t('Chỉ khi đang ở bước', 'Only while waiting at')} edits={at(item, 'at')} many />
               <StepField label={t('Sau khi xong bước', 'After the step')} edits={at(item, 'after')} />
@@ -473,7 +473,7 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
                 )}
                 edits={at(item, 'byRegister')}
               />
-              <SequelsEditor edits={at(item, 'opens')} />
+              <FollowUpCasesEditor edits={at(item, 'opens')} />
               <div className="f">
                 <span className="label">{t('Biểu mẫu (ngoài lý do và ngày)', 'Form (beside reason and date)')}</span>
                 <FormEditor edits={at(item, 'fields')} name={t('Biểu mẫu', 'Form')} />
@@ -511,7 +511,7 @@ export function ProcedureInspector({ found }: { readonly found: Found }) {
           <button
             type="button"
             className="pick small"
-            disabled={frame.locked}
+            disabled={inspector.locked}
             onClick={() => session.edit(withoutOverrides)}
           >
             {t('Không thay các quy định còn chờ', 'Drop the rules that wait')}
@@ -546,7 +546,7 @@ function discardingOf(procedure: Edits<JsonObject>): Edits {
   };
 }
 
-/** A span that ends on a fixed day is not counted by a rule. */
+/** A span that ends on a fixed date is not counted by a rule. */
 function fixedDayOf(span: Edits<JsonObject>): Edits {
   const { rule: _rule, from: _from, ...rest } = span.value ?? {};
   return at({ ...span, value: rest }, 'due');

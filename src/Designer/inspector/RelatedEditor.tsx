@@ -1,14 +1,14 @@
 import type { JsonObject } from '../model/json';
 import { objectsOf, stringOf } from '../model/json';
-import { free, text } from '../model/text';
-import { pathsFor } from '../words/drawingPaths';
-import { t } from '../words/say';
+import { uniqueId, text } from '../model/text';
+import { pathsFor } from '../words/workflowPaths';
+import { t } from '../words/locale';
 import { relatedName } from '../words/unlistedPaths';
 import { ConditionField } from './ConditionEditor';
-import { useDrawn } from './drawn';
+import { usePublishedWorkflows } from './publishedWorkflows';
 import { SelectField, TextField } from './fields';
-import type { Edits } from './frame';
-import { at, FrameContext, useFrame } from './frame';
+import type { Edits } from './context';
+import { at, InspectorContext, useInspector } from './context';
 import { ListEditor } from './ListEditor';
 import { Loading } from './Loading';
 import { Section } from './Section';
@@ -17,7 +17,7 @@ const sameSubject = { id: 'subject', label: text('Cùng đối tượng', 'The s
 
 /** The other cases about which conditions may ask. */
 export function RelatedEditor({ edits }: { readonly edits: Edits }) {
-  const { vocabulary } = useFrame();
+  const { vocabulary } = useInspector();
   const name = t('Hồ sơ liên quan', 'Other cases');
   const all = objectsOf(edits.value);
   const ids = new Set(all.map((related) => stringOf(related['id'])));
@@ -27,9 +27,9 @@ export function RelatedEditor({ edits }: { readonly edits: Edits }) {
         value={all}
         path={edits.path}
         name={name}
-        change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)}
+        change={(next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup)}
         summary={(related) => relatedName(related, vocabulary)}
-        fresh={() => ({ id: free('ho-so', ids), procedure: '', of: sameSubject.id })}
+        initial={() => ({ id: uniqueId('ho-so', ids), procedure: '', of: sameSubject.id })}
         addLabel={t('Thêm quy trình', 'Add a procedure')}
         empty={t('Điều kiện chưa hỏi đến hồ sơ nào khác.', 'Conditions ask about no other case.')}
         body={(item) => <Related edits={item} />}
@@ -39,11 +39,11 @@ export function RelatedEditor({ edits }: { readonly edits: Edits }) {
 }
 
 function Related({ edits }: { readonly edits: Edits<JsonObject> }) {
-  const frame = useFrame();
-  const { vocabulary, kinds } = frame;
+  const inspector = useInspector();
+  const { vocabulary, kinds } = inspector;
   const procedure = at(edits, 'procedure');
-  const { found, isLoading } = useDrawn([stringOf(procedure.value)]);
-  const theirPaths = pathsFor(found[0] ?? frame.workflow, vocabulary, kinds, undefined);
+  const { found, isLoading } = usePublishedWorkflows([stringOf(procedure.value)]);
+  const theirPaths = pathsFor(found[0] ?? inspector.workflow, vocabulary, kinds, undefined);
   return (
     <>
       <SelectField label={t('Quy trình', 'Procedure')} edits={procedure} options={vocabulary.published ?? []} />
@@ -53,9 +53,9 @@ function Related({ edits }: { readonly edits: Edits<JsonObject> }) {
         options={[sameSubject, ...vocabulary.places]}
       />
       {isLoading && <Loading />}
-      <FrameContext value={{ ...frame, paths: theirPaths }}>
+      <InspectorContext value={{ ...inspector, paths: theirPaths }}>
         <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(edits, 'when')} />
-      </FrameContext>
+      </InspectorContext>
       <TextField label={t('Mã', 'Id')} edits={at(edits, 'id')} mono />
     </>
   );

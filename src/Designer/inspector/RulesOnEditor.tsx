@@ -1,19 +1,19 @@
 import { objectsOf, stringsOf } from '../model/json';
-import { t } from '../words/say';
-import { termWords } from '../words/sentences';
-import type { Edits } from './frame';
-import { at, useFrame } from './frame';
+import { t } from '../words/locale';
+import { describeTerm } from '../words/sentences';
+import type { Edits } from './context';
+import { at, useInspector } from './context';
 import { ListEditor } from './ListEditor';
-import { RulesField } from './picks';
+import { RulesField } from './pickers';
 import { Section } from './Section';
 import { TermField } from './TermEditor';
 
-/** Edits the rules that a case reads on a fixed day, such as the end of the rated year. */
+/** Edits the rules that a case reads on a fixed date, such as the end of the rated year. */
 export function RulesOnEditor({ edits }: { readonly edits: Edits }) {
-  const frame = useFrame();
+  const inspector = useInspector();
   const name = t('Quy định lấy theo một ngày khác', 'Rules as of another day');
   const groupOf = (pattern: string): { readonly id: string; readonly label: string } => {
-    const count = frame.vocabulary.rules.filter((rule) => rule.id.startsWith(pattern.slice(0, -1))).length;
+    const count = inspector.vocabulary.rules.filter((rule) => rule.id.startsWith(pattern.slice(0, -1))).length;
     return { id: pattern, label: t(`Cả nhóm ${count} quy định`, `A whole group of ${count} rules`) };
   };
   return (
@@ -21,10 +21,10 @@ export function RulesOnEditor({ edits }: { readonly edits: Edits }) {
       <ListEditor
         value={objectsOf(edits.value)}
         path={edits.path}
-        change={(next, burst) => edits.change(next.length === 0 ? undefined : next, burst)}
+        change={(next, undoGroup) => edits.change(next.length === 0 ? undefined : next, undoGroup)}
         name={name}
-        summary={(row) => termWords(row['on'], frame)}
-        fresh={() => ({ rules: [], on: 'today' })}
+        summary={(row) => describeTerm(row['on'], inspector)}
+        initial={() => ({ rules: [], on: 'today' })}
         addLabel={t('Thêm ngày áp dụng', 'Add a day')}
         empty={t('Mọi quy định lấy theo ngày thực hiện bước.', "Every rule is read on the step's event date.")}
         body={(item, row) => (

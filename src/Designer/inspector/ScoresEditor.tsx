@@ -1,10 +1,10 @@
 import { isLongText, isShortText, isSingleChoice } from '../model/fieldTypes';
 import type { JsonObject } from '../model/json';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { ManyField, SelectField } from './fields';
-import type { Edits } from './frame';
-import { at, useFrame } from './frame';
-import { RuleField } from './picks';
+import type { Edits } from './context';
+import { at, useInspector } from './context';
+import { RuleField } from './pickers';
 import { fieldsOfType } from './suggestions';
 
 const typed = [
@@ -23,7 +23,7 @@ const columns = [
 
 /** Edits how points are given, and which other fields depend on them. */
 export function ScoresEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
-  const { fields, paths } = useFrame();
+  const { fields, paths } = useInspector();
   const earlier = [...paths.values()]
     .filter((path) => path.type === 'scores' && path.path.includes('.'))
     .map((path) => ({ id: path.path, label: `${path.label} (${path.group})` }));

@@ -2,8 +2,8 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import type { Problem } from '../api/designer';
 import { Icon } from '../icons/Icon';
-import { t, words } from '../words/say';
-import { FrameContext, useFrame } from './frame';
+import { t, localise } from '../words/locale';
+import { InspectorContext, useInspector } from './context';
 
 /** The problems of a property and of its parts. */
 const problemsAt = (problems: readonly Problem[], property: string): readonly Problem[] =>
@@ -34,8 +34,8 @@ export function Section({
   readonly startsOpen?: boolean;
   readonly children: ReactNode;
 }) {
-  const frame = useFrame();
-  const { problems } = frame;
+  const inspector = useInspector();
+  const { problems } = inspector;
   const [open, setOpen] = useState(startsOpen);
   const own = (of ?? (path === undefined ? [] : [path])).flatMap((property) => problemsAt(problems, property));
   return (
@@ -57,12 +57,12 @@ export function Section({
             .filter((problem) => problem.path === path)
             .map((problem, index) => (
               <p key={index} className={problem.severity === 'error' ? 'error' : 'caution'}>
-                {words(problem.text)}
+                {localise(problem.text)}
               </p>
             ))}
-        <FrameContext value={{ ...frame, problems: problems.filter((problem) => problem.path !== path) }}>
+        <InspectorContext value={{ ...inspector, problems: problems.filter((problem) => problem.path !== path) }}>
           {(open || !whileOpen) && children}
-        </FrameContext>
+        </InspectorContext>
       </div>
     </details>
   );

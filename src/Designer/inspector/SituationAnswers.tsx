@@ -2,10 +2,10 @@ import { isMultipleChoice } from '../model/fieldTypes';
 import type { JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf } from '../model/json';
 import { text, textOf } from '../model/text';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import { SelectField } from './fields';
-import type { Edits } from './frame';
-import { at, useFrame } from './frame';
+import type { Edits } from './context';
+import { at, useInspector } from './context';
 import { fieldOptions } from './suggestions';
 
 const chosenMember = {
@@ -15,7 +15,7 @@ const chosenMember = {
 
 /** The choices of the first form that a situation answers beforehand. Other values of the file stay as they are. */
 export function SituationAnswers({ fields, edits }: { readonly fields: readonly JsonObject[]; readonly edits: Edits }) {
-  const frame = useFrame();
+  const inspector = useInspector();
   const answers: Edits<JsonObject> = {
     ...edits,
     value: objectOf(edits.value),
@@ -26,9 +26,9 @@ export function SituationAnswers({ fields, edits }: { readonly fields: readonly 
     const answer = at(answers, id);
     if (field['type'] === 'repeat')
       return <SituationAnswers key={id} fields={objectsOf(field['fields'])} edits={firstRowOf(answer)} />;
-    const options = field['type'] === 'member' ? [chosenMember] : fieldOptions(field, frame);
+    const options = field['type'] === 'member' ? [chosenMember] : fieldOptions(field, inspector);
     if (options.length === 0 || isMultipleChoice(stringOf(field['type'])) || field['readOnly'] === true) return null;
-    const name = words(textOf(field));
+    const name = localise(textOf(field));
     return (
       <SelectField
         key={id}

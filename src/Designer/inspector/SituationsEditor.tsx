@@ -1,10 +1,10 @@
 import { objectsOf, stringOf } from '../model/json';
-import { free, text, textOf } from '../model/text';
-import { t, words } from '../words/say';
-import { firstFormOf } from './drawn';
+import { uniqueId, text, textOf } from '../model/text';
+import { t, localise } from '../words/locale';
+import { firstFormOf } from './publishedWorkflows';
 import { NumberField, SelectField, TextField, TextObject, TextPair } from './fields';
-import type { Edits } from './frame';
-import { at, useFrame } from './frame';
+import type { Edits } from './context';
+import { at, useInspector } from './context';
 import { ListEditor } from './ListEditor';
 import { Section } from './Section';
 import { SituationAnswers } from './SituationAnswers';
@@ -44,7 +44,7 @@ const icons = [
 
 /** The everyday words under which the start page offers a procedure. */
 export function SituationsEditor({ edits }: { readonly edits: Edits }) {
-  const { workflow, kinds } = useFrame();
+  const { workflow, kinds } = useInspector();
   const situations = objectsOf(edits.value);
   const name = t('Tình huống', 'Situations');
   const withoutAny =
@@ -54,16 +54,16 @@ export function SituationsEditor({ edits }: { readonly edits: Edits }) {
   return (
     <Section
       title={name}
-      summary={situations.map((situation) => words(textOf(situation))).join(' · ')}
+      summary={situations.map((situation) => localise(textOf(situation))).join(' · ')}
       path={edits.path}
     >
       <ListEditor
         {...edits}
         value={situations}
         name={name}
-        summary={(situation) => words(textOf(situation))}
-        fresh={() => ({
-          id: free('tinh-huong', new Set(situations.map((situation) => stringOf(situation['id'])))),
+        summary={(situation) => localise(textOf(situation))}
+        initial={() => ({
+          id: uniqueId('tinh-huong', new Set(situations.map((situation) => stringOf(situation['id'])))),
           vi: '',
         })}
         addLabel={t('Thêm tình huống', 'Add a situation')}

@@ -1,35 +1,35 @@
 import type { FocusEvent } from 'react';
 import { useState } from 'react';
 import { useSession } from '../editor/context';
-import type { Found } from '../editor/problems';
+import type { ProblemIndex } from '../editor/problems';
 import { Icon } from '../icons/Icon';
 import { iconOf } from '../icons/kinds';
 import { portsFollow, withActivity, withProperty } from '../model/edits';
 import type { Json, Path } from '../model/json';
-import { isList, isObject, objectOf, objectsOf, stringOf, valueAt, written } from '../model/json';
+import { isList, isObject, objectOf, objectsOf, stringOf, valueAt, formatPath } from '../model/json';
 import type { Input, StepKind } from '../model/kinds';
 import { outcomesOf } from '../model/kinds';
-import { isSpokenOf } from '../model/spoken';
-import { free, kebab, textIn, textOf, withBothIn } from '../model/text';
+import { isReferenced } from '../model/references';
+import { uniqueId, kebab, textIn, textOf, withBothIn } from '../model/text';
 import type { Activity } from '../model/workflow';
 import { activitiesOf, labelOf, notesOf, unwrapped } from '../model/workflow';
-import { deadlineWords, effectWords, labelFor, ruleWords, whoWords } from '../words/describe';
-import { mergedWords, pathWords } from '../words/paths';
-import { conditionWords, termWords } from '../words/sentences';
-import { t, words } from '../words/say';
+import { describeDeadline, describeEffect, labelFor, describeRule, describeAssignees } from '../words/describe';
+import { withFieldNames, describePath } from '../words/paths';
+import { describeCondition, describeTerm } from '../words/sentences';
+import { t, localise } from '../words/locale';
 import { PaperButtons } from '../papers/PaperButtons';
 import { PhaseSection } from '../phases/PhaseSection';
 import { AreaField, SplitText, TextField } from './fields';
-import type { Edits, Frame } from './frame';
-import { useFrame } from './frame';
-import { InputEditor, isWords } from './InputEditor';
+import type { Edits, InspectorScope } from './context';
+import { useInspector } from './context';
+import { InputEditor, isBilingualText } from './InputEditor';
 import { Notes } from './Notes';
 import { OfficialPage, officialPage } from './OfficialPage';
-import { OpenWays } from './OpenWays';
+import { UnconnectedOutcomes } from './UnconnectedOutcomes';
 import { JsonEditor } from './others';
 import { Section } from './Section';
 
-/** Compound properties have a section of their own; the plain ones stand together. */
+/** Compound properties have a section of their own; the simple ones share a section. */
 const plainEditors: ReadonlySet<Input['editor']> = new Set([
   'text',
   'longText',
@@ -46,7 +46,7 @@ const plainEditors: ReadonlySet<Input['editor']> = new Set([
   'given',
   'fields',
 ]);
-const isPlain = (input: Input): boolean => plainEditors.has(input.editor) || isWords(input);
+const isPlain = (input: Input): boolean => plainEditors.has(input.editor) || isBilingualText(input);
 
 const ofVotes = ['body', 'meeting', 'elects', 'seats', 'grades', 'names', 'places', 'points', 'threshold'];
 const ofMessages = ['document', 'opens', 'for', 'answerBy', 'connection', 'sends'];
@@ -65,26 +65,26 @@ const isSet = (value: Json | undefined): boolean => (isList(value) ? value.lengt
 export function StepInspector({
   activity,
   kind,
-  found,
+  problemIndex,
 }: {
-  readonly found: Found;
+  readonly problemIndex: ProblemIndex;
   readonly activity: Activity;
   readonly kind: StepKind | undefined;
 }) {
   const session = useSession();
-  const frame = useFrame();
-  const { workflow, problems, locked } = frame;
+  const inspector = useInspector();
+  const { workflow, problems, locked } = inspector;
   const { id } = activity;
 
   const general = problems.filter((problem) => problem.path === null || problem.path === '');
   const edits = (path: Path): Edits => ({
     value: valueAt(activity, path),
-    path: written(path),
-    change: (value, burst) =>
+    path: formatPath(path),
+    change: (value, undoGroup) =>
       session.edit(
-        portsFollow(id, frame.kinds, withProperty(id, path, value)),
+        portsFollow(id, inspector.kinds, withProperty(id, path, value)),
         '',
-        burst === undefined ? undefined : `${id}.${written(path)}.${burst}`,
+        undoGroup === undefined ? undefined : `${id}.${formatPath(path)}.${undoGroup}`,
       ),
   });
   const main = mainInputsOf(kind);
@@ -94,19 +94,19 @@ export function StepInspector({
   const inUse = (inputs: readonly Input[]): string =>
     inputs
       .filter((input) => isSet(activity[input.property]))
-      .map((input) => words(input.label))
+      .map((input) => localise(input.label))
       .join(' · ');
   const editorOf = (input: Input) => (
     <InputEditor key={input.property} input={input} kind={kind} edits={wrappedEdits(input, edits([input.property]))} />
   );
   const sectionOf = (input: Input) => {
-    const summary = summaryOf(input, activity, kind, frame);
+    const summary = summaryOf(input, activity, kind, inspector);
     const isEmpty = summary === '' && !isSet(activity[input.property]);
     const isWholePoint = kind?.isHuman === false && input.editor !== 'who';
     return (
       <Section
         key={input.property}
-        title={words(input.label)}
+        title={localise(input.label)}
         summary={summary}
         path={input.property}
         startsOpen={main.includes(input) && (isEmpty || isWholePoint)}
@@ -125,7 +125,9 @@ export function StepInspector({
       {showsPage === true && <OfficialPage close={() => setShowsPage(false)} />}
       <p className="kind-line">
         <Icon name={iconOf(kind)} size={16} />
-        {kind === undefined ? t('Loại bước hệ thống chưa biết', 'A kind of step that is not known') : words(kind.name)}
+        {kind === undefined
+          ? t('Loại bước hệ thống chưa biết', 'A kind of step that is not known')
+          : localise(kind.name)}
         {kind?.isHuman === true && (
           <button
             type="button"
@@ -136,7 +138,7 @@ export function StepInspector({
             {officialPage}
           </button>
         )}
-        {kind?.isHuman === false && <small>{words(kind.description)}</small>}
+        {kind?.isHuman === false && <small>{localise(kind.description)}</small>}
       </p>
       <SplitText
         label={t('Tên bước', 'Name of the step')}
@@ -144,22 +146,22 @@ export function StepInspector({
         path="name"
         control={AreaField}
         value={textIn(activity, 'displayText')}
-        change={(name, burst) => frame.changeStep((step) => withBothIn(step, 'displayText', name), burst)}
+        change={(name, undoGroup) => inspector.changeStep((step) => withBothIn(step, 'displayText', name), undoGroup)}
       />
       {general.length > 0 && (
         <ul className="general">
           {general.map((problem, index) => (
             <li key={index} className={problem.severity}>
               <Icon name="triangleAlert" size={15} />
-              {words(problem.text)}
+              {localise(problem.text)}
             </li>
           ))}
         </ul>
       )}
 
-      {kind?.isTerminal === true && <OpenWays id={id} />}
+      {kind?.isTerminal === true && <UnconnectedOutcomes id={id} />}
       {main.slice(0, beforePapers).map(sectionOf)}
-      <PaperButtons found={found} />
+      <PaperButtons problemIndex={problemIndex} />
       {main.slice(beforePapers).map(sectionOf)}
       <Section
         title={t('Thiết lập khác', 'More settings')}
@@ -187,7 +189,7 @@ export function StepInspector({
                   session.edit(
                     portsFollow(
                       id,
-                      frame.kinds,
+                      inspector.kinds,
                       withActivity(id, () => ({ ...value, id, type: stringOf(value['type']) })),
                     ),
                   );
@@ -205,7 +207,7 @@ export function StepInspector({
       </Section>
       <p className="inspector-acts">
         {activitiesOf(workflow).length > 0 && !locked && (
-          <button type="button" className="button plain" onClick={() => session.choose([])}>
+          <button type="button" className="button plain" onClick={() => session.select([])}>
             {t('Thuộc tính của quy trình', 'Properties of the procedure')}
           </button>
         )}
@@ -216,21 +218,21 @@ export function StepInspector({
 
 function StepId({ activity }: { readonly activity: Activity }) {
   const session = useSession();
-  const { workflow } = useFrame();
+  const { workflow } = useInspector();
   const [typed, setTyped] = useState<string>();
   const taken = new Set(
     activitiesOf(workflow)
-      .map((each) => each.id)
+      .map((step) => step.id)
       .filter((id) => id !== activity.id),
   );
   const wanted = typed === undefined ? activity.id : kebab(typed);
-  const wrong = wanted === '' || taken.has(wanted);
-  const suggested = free(kebab(labelOf(activity).vi), taken);
+  const isInvalid = wanted === '' || taken.has(wanted);
+  const suggested = uniqueId(kebab(labelOf(activity).vi), taken);
   const rename = (to: string) => session.rename(activity.id, to);
   return (
     <div
       onBlur={() => {
-        if (typed !== undefined && !wrong && wanted !== activity.id) rename(wanted);
+        if (typed !== undefined && !isInvalid && wanted !== activity.id) rename(wanted);
         setTyped(undefined);
       }}
     >
@@ -238,9 +240,9 @@ function StepId({ activity }: { readonly activity: Activity }) {
         label={t('Mã bước', 'Id of the step')}
         mono
         help={
-          wrong
+          isInvalid
             ? t('Mã này trống hoặc đã có bước khác dùng.', 'Empty, or another step has it.')
-            : isSpokenOf(workflow, activity.id)
+            : isReferenced(workflow, activity.id)
               ? t(
                   'Nơi nào nhắc đến bước này cũng đổi theo. Hồ sơ đang chạy ở bản đã công bố không đổi.',
                   'Whatever speaks of the step changes with it.',
@@ -249,7 +251,7 @@ function StepId({ activity }: { readonly activity: Activity }) {
         }
         edits={{ value: typed ?? activity.id, path: 'id', change: (value) => setTyped(stringOf(value)) }}
       />
-      {suggested !== activity.id && !isSpokenOf(workflow, activity.id) && (
+      {suggested !== activity.id && !isReferenced(workflow, activity.id) && (
         <button type="button" className="pick small" onClick={() => rename(suggested)}>
           {t(`Đặt mã theo tên: ${suggested}`, `Take the name: ${suggested}`)}
         </button>
@@ -269,7 +271,7 @@ function wrappedEdits(input: Input, edits: Edits): Edits {
   return {
     ...edits,
     value: unwrapped(stored),
-    change: (value, burst) =>
+    change: (value, undoGroup) =>
       edits.change(
         value === undefined
           ? undefined
@@ -281,20 +283,25 @@ function wrappedEdits(input: Input, edits: Edits): Edits {
                 value: type === 'Object' && typeof expression['value'] === 'string' ? JSON.stringify(value) : value,
               },
             },
-        burst,
+        undoGroup,
       ),
   };
 }
 
 /** Sums up a property in one line, for its closed section. */
-function summaryOf(input: Input, activity: Activity, kind: StepKind | undefined, { vocabulary, paths }: Frame): string {
+function summaryOf(
+  input: Input,
+  activity: Activity,
+  kind: StepKind | undefined,
+  { vocabulary, paths }: InspectorScope,
+): string {
   const value = unwrapped(activity[input.property]);
   switch (input.editor) {
     case 'who':
-      return whoWords(value, vocabulary);
+      return describeAssignees(value, vocabulary);
     case 'form':
       return objectsOf(value)
-        .map((field) => words(textOf(field)) || pathWords(stringOf(field['id']), paths))
+        .map((field) => localise(textOf(field)) || describePath(stringOf(field['id']), paths))
         .join(' · ');
     case 'dossier':
       return count(value, t('giấy tờ', 'papers'));
@@ -302,21 +309,21 @@ function summaryOf(input: Input, activity: Activity, kind: StepKind | undefined,
       return kind === undefined
         ? ''
         : outcomesOf(activity, kind)
-            .map((outcome) => words(textOf(outcome)))
+            .map((outcome) => localise(textOf(outcome)))
             .join(' · ');
     case 'checks':
       return count(value, t('điều kiện', 'checks'));
     case 'deadline':
-      return deadlineWords(value, vocabulary);
+      return describeDeadline(value, vocabulary);
     case 'reminders':
       return count(value, t('việc nhắc', 'reminders'));
     case 'effects':
       return objectsOf(value)
-        .map((effect) => effectWords(effect, vocabulary))
+        .map((effect) => describeEffect(effect, vocabulary))
         .join('; ');
     case 'condition':
       return input.asks === undefined
-        ? conditionWords(value, { paths, vocabulary })
+        ? describeCondition(value, { paths, vocabulary })
         : value === undefined
           ? ''
           : t('đã đặt', 'set');
@@ -330,23 +337,23 @@ function summaryOf(input: Input, activity: Activity, kind: StepKind | undefined,
       return value === undefined
         ? ''
         : input.asks === undefined
-          ? termWords(value, { paths, vocabulary })
+          ? describeTerm(value, { paths, vocabulary })
           : t('đã đặt', 'set');
     case 'document':
-      return words(textOf(value));
+      return localise(textOf(value));
     case 'mail':
-      return mergedWords(words(textOf(objectOf(value)['subject'])), paths, vocabulary);
+      return withFieldNames(localise(textOf(objectOf(value)['subject'])), paths, vocabulary);
     case 'choice':
       return labelFor(vocabulary.connections ?? [], stringOf(value));
     case 'rule':
-      return labelFor(input.options, ruleWords(vocabulary, stringOf(value)));
+      return labelFor(input.options, describeRule(vocabulary, stringOf(value)));
     case 'body':
       return labelFor(
         [...vocabulary.bodies, ...vocabulary.places, ...input.options],
         stringOf(objectOf(value)['kind'] ?? value),
       );
     case 'path':
-      return pathWords(stringOf(value), paths);
+      return describePath(stringOf(value), paths);
     default:
       return '';
   }

@@ -3,20 +3,20 @@ import type { JsonObject } from '../model/json';
 import { listOf, objectsOf, stringOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { activitiesOf } from '../model/workflow';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { AddButton, ClearButton, RemoveButton } from './buttons';
 import { ConditionField } from './ConditionEditor';
 import { Field } from './fields';
-import type { Edits, Frame } from './frame';
-import { asObject, at, useFrame } from './frame';
+import type { Edits, InspectorScope } from './context';
+import { asObject, at, useInspector } from './context';
 import { Literal } from './Literal';
-import { PathButton, RuleField } from './picks';
-import { addAbove } from './reach';
+import { PathButton, RuleField } from './pickers';
+import { addAbove } from './keyboard';
 import { fieldsOfType } from './suggestions';
 import type { TermForm } from './termForms';
-import { formGroups, formOf, freshTerm, mayGiveDate, termForms } from './termForms';
+import { formGroups, formOf, initialTerm, mayGiveDate, termForms } from './termForms';
 import { Alternatives, CasesTerm, FixedRows, MembersTerm, operand, RecordsTerm, RowsTerm } from './termParts';
-import { Among } from './Within';
+import { WithOptions } from './Within';
 
 /** Edits a term: a field of the case, a fixed value, a rule value or a computation. */
 export function TermField({
@@ -31,12 +31,12 @@ export function TermField({
   readonly label: string;
   readonly help?: string | undefined;
   readonly edits: Edits;
-  readonly rows?: Frame['fields'] | undefined;
+  readonly rows?: InspectorScope['fields'] | undefined;
   readonly allowEmpty?: boolean;
   readonly options?: readonly Option[];
   readonly type?: string | undefined;
 }) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   return (
     <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy }) =>
@@ -46,9 +46,9 @@ export function TermField({
           </AddButton>
         ) : (
           <div className="row top">
-            <Among options={options}>
+            <WithOptions options={options}>
               <Term id={id} label={label} edits={edits} rows={rows} type={type} />
-            </Among>
+            </WithOptions>
             {allowEmpty && <ClearButton label={label} edits={edits} />}
           </div>
         )
@@ -69,7 +69,7 @@ const formOptions = (fits: (form: TermForm) => boolean) =>
   ));
 
 /** A length in days begins with the first two dates of the first form that has two. */
-function firstLength({ workflow, step: edited }: Frame): JsonObject {
+function firstLength({ workflow, step: edited }: InspectorScope): JsonObject {
   const dates = activitiesOf(workflow).map((step) =>
     fieldsOfType(objectsOf(step['fields']), isDate).map(({ id }) => (step.id === edited ? id : `${step.id}.${id}`)),
   );
@@ -88,11 +88,11 @@ export function Term({
   readonly id?: string | undefined;
   readonly label: string;
   readonly edits: Edits;
-  readonly rows?: Frame['fields'] | undefined;
+  readonly rows?: InspectorScope['fields'] | undefined;
   readonly type?: string | undefined;
 }) {
-  const frame = useFrame();
-  const { locked } = frame;
+  const inspector = useInspector();
+  const { locked } = inspector;
   // a file may give a number or a yes without `value` around it
   const isBare = typeof edits.value === 'number' || typeof edits.value === 'boolean';
   const term = isBare ? { value: edits.value } : edits.value;
@@ -104,9 +104,9 @@ export function Term({
         value={form?.id ?? ''}
         disabled={locked}
         onChange={(event) => {
-          const next = termForms.find((each) => each.id === event.target.value);
-          if (next?.id === lengthChoice.id && term === '') edits.change(firstLength(frame));
-          else if (next !== undefined) edits.change(freshTerm(next, term));
+          const next = termForms.find((candidate) => candidate.id === event.target.value);
+          if (next?.id === lengthChoice.id && term === '') edits.change(firstLength(inspector));
+          else if (next !== undefined) edits.change(initialTerm(next, term));
         }}
       >
         {form === undefined && <option value="">{t('công thức chưa biết', 'an unknown formula')}</option>}
@@ -131,10 +131,10 @@ function Body({
   readonly label: string;
   readonly edits: Edits;
   readonly form: TermForm;
-  readonly rows: Frame['fields'] | undefined;
+  readonly rows: InspectorScope['fields'] | undefined;
   readonly type: string | undefined;
 }) {
-  const frame = useFrame();
+  const inspector = useInspector();
   const term = edits.value;
   const own = asObject(edits);
   const main = operand(own, form.id);
@@ -144,7 +144,7 @@ function Body({
         <PathButton
           label={label}
           value={stringOf(term)}
-          choose={(path) => edits.change(path === lengthChoice.id ? firstLength(frame) : path)}
+          choose={(path) => edits.change(path === lengthChoice.id ? firstLength(inspector) : path)}
           wants={type === 'date' ? isDate : undefined}
           extra={edits.path.endsWith('.field') ? [lengthChoice] : []}
           rows={rows}
@@ -171,9 +171,9 @@ function Body({
     case 'many':
       // an operand is a day or a number, whatever the options of the result are
       return (
-        <Among options={[]}>
+        <WithOptions options={[]}>
           <Parts label={label} edits={main} shape={form.shape} rows={rows} />
-        </Among>
+        </WithOptions>
       );
     case 'byRule':
       return (
@@ -210,9 +210,9 @@ function Parts({
   readonly label: string;
   readonly edits: Edits;
   readonly shape: TermForm['shape'];
-  readonly rows: Frame['fields'] | undefined;
+  readonly rows: InspectorScope['fields'] | undefined;
 }) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   const fixed = shape !== 'many';
   const parts = listOf(edits.value);
   return (
@@ -226,7 +226,7 @@ function Parts({
             edits={{
               value: part,
               path: `${edits.path}[${index}]`,
-              change: (value, burst) => edits.change(parts.with(index, value ?? ''), burst),
+              change: (value, undoGroup) => edits.change(parts.with(index, value ?? ''), undoGroup),
             }}
           />
           {!fixed && !locked && parts.length > 1 && (

@@ -1,11 +1,11 @@
 import { listOf, withValueAt } from '../model/json';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { AddButton } from './buttons';
 import { TermField } from './TermEditor';
-import type { Edits } from './frame';
-import { useFrame } from './frame';
-import { PathField } from './picks';
-import { addAbove } from './reach';
+import type { Edits } from './context';
+import { useInspector } from './context';
+import { PathField } from './pickers';
+import { addAbove } from './keyboard';
 
 interface TermsFieldProps {
   readonly label: string;
@@ -17,15 +17,15 @@ interface TermsFieldProps {
 
 /** Edits a list of terms. Removing the last item removes the list. */
 export function TermsField({ label, help, edits, pathsOnly = false }: TermsFieldProps) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   const terms = listOf(edits.value);
   const Item = pathsOnly ? PathField : TermField;
   const itemAt = (index: number): Edits => ({
     value: terms[index],
     path: `${edits.path}[${index}]`,
-    change: (term, burst) => {
+    change: (term, undoGroup) => {
       const next = withValueAt(terms, [index], term);
-      edits.change(next.length === 0 ? undefined : next, burst);
+      edits.change(next.length === 0 ? undefined : next, undoGroup);
     },
   });
   return (

@@ -2,19 +2,25 @@ import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import type { Option } from '../model/kinds';
 import { withRow } from '../words/paths';
-import { FrameContext, useFrame } from './frame';
+import { InspectorContext, useInspector } from './context';
 
 /** Lets the editors inside name the columns of a list's row. */
 export function InRow({ of, children }: { readonly of: string; readonly children: ReactNode }) {
-  const frame = useFrame();
+  const inspector = useInspector();
   const inner = useMemo(
-    () => (of === '' ? frame : { ...frame, list: of, paths: withRow(frame.paths, of) }),
-    [frame, of],
+    () => (of === '' ? inspector : { ...inspector, list: of, paths: withRow(inspector.paths, of) }),
+    [inspector, of],
   );
-  return <FrameContext value={inner}>{children}</FrameContext>;
+  return <InspectorContext value={inner}>{children}</InspectorContext>;
 }
 
 /** Lets the terms inside name their fixed values. */
-export function Among({ options, children }: { readonly options: readonly Option[]; readonly children: ReactNode }) {
-  return <FrameContext value={{ ...useFrame(), options }}>{children}</FrameContext>;
+export function WithOptions({
+  options,
+  children,
+}: {
+  readonly options: readonly Option[];
+  readonly children: ReactNode;
+}) {
+  return <InspectorContext value={{ ...useInspector(), options }}>{children}</InspectorContext>;
 }

@@ -1,47 +1,51 @@
 import { useState } from 'react';
 import type { JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf, stringsOf, valueAt, withValueAt } from '../model/json';
-import { free, kebab } from '../model/text';
+import { uniqueId, kebab } from '../model/text';
 import { activityOf } from '../model/workflow';
-import { conditionWords } from '../words/sentences';
-import { t, words } from '../words/say';
+import { describeCondition } from '../words/sentences';
+import { t, localise } from '../words/locale';
 import { ConditionField } from './ConditionEditor';
 import { Field, TextPair } from './fields';
-import type { Edits } from './frame';
-import { useFrame } from './frame';
+import type { Edits } from './context';
+import { useInspector } from './context';
 import { ListEditor } from './ListEditor';
 import { caseLabelOf } from '../model/kinds';
 
 /** Edits the cases of a switch. Their conditions are tested in this order. */
 export function CasesEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
-  const { paths, vocabulary } = useFrame();
-  const wayName = useWayNames();
+  const { paths, vocabulary } = useInspector();
+  const branchName = useBranchNames();
   const value = objectsOf(edits.value);
-  const labels = new Set(value.map((each) => stringOf(each['label'])));
+  const labels = new Set(value.map((switchCase) => stringOf(switchCase['label'])));
   return (
     <ListEditor
       value={value}
-      change={(next, burst) => edits.change(next, burst)}
+      change={(next, undoGroup) => edits.change(next, undoGroup)}
       path={edits.path}
       name={name}
-      summary={(each) => wayName(stringOf(each['label']))}
-      detail={(each) => conditionWords(objectOf(each['condition'])['value'], { paths, vocabulary })}
-      fresh={() => ({
-        label: free('nhanh', labels),
+      summary={(switchCase) => branchName(stringOf(switchCase['label']))}
+      detail={(switchCase) => describeCondition(objectOf(switchCase['condition'])['value'], { paths, vocabulary })}
+      initial={() => ({
+        label: uniqueId('nhanh', labels),
         condition: { type: 'Condition', value: { field: '', op: 'is', value: '' } },
       })}
       addLabel={t('Thêm trường hợp', 'Add a case')}
       empty={t('Chưa có trường hợp nào; mọi hồ sơ đi lối “Còn lại”.', 'No cases yet; everything goes “Otherwise”.')}
-      body={(item, each) => (
+      body={(item, switchCase) => (
         <>
-          <PortLabel id={stringOf(each['label'])} taken={labels} rename={(id) => item.change({ ...each, label: id })} />
+          <PortLabel
+            id={stringOf(switchCase['label'])}
+            taken={labels}
+            rename={(id) => item.change({ ...switchCase, label: id })}
+          />
           <ConditionField
             label={t('Đi lối này khi', 'Taken when')}
             edits={{
-              value: objectOf(each['condition'])['value'],
+              value: objectOf(switchCase['condition'])['value'],
               path: `${item.path}.condition`,
-              change: (next, burst) =>
-                item.change({ ...each, condition: { type: 'Condition', value: next ?? { all: [] } } }, burst),
+              change: (next, undoGroup) =>
+                item.change({ ...switchCase, condition: { type: 'Condition', value: next ?? { all: [] } } }, undoGroup),
             }}
           />
         </>
@@ -52,27 +56,29 @@ export function CasesEditor({ edits, name }: { readonly edits: Edits; readonly n
 
 /** The branches of a fork, which run at the same time. */
 export function BranchesEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
-  const wayName = useWayNames();
+  const branchName = useBranchNames();
   const value = stringsOf(edits.value).map((id): JsonObject => ({ id }));
-  const ids = new Set(value.map((each) => stringOf(each['id'])));
+  const ids = new Set(value.map((branch) => stringOf(branch['id'])));
   return (
     <ListEditor
       value={value}
-      change={(next) => edits.change(next.map((each) => stringOf(each['id'])))}
+      change={(next) => edits.change(next.map((branch) => stringOf(branch['id'])))}
       path={edits.path}
       name={name}
-      summary={(each) => wayName(stringOf(each['id']))}
-      fresh={() => ({ id: free('nhanh', ids) })}
+      summary={(branch) => branchName(stringOf(branch['id']))}
+      initial={() => ({ id: uniqueId('nhanh', ids) })}
       addLabel={t('Thêm nhánh', 'Add a branch')}
-      body={(item, each) => <PortLabel id={stringOf(each['id'])} taken={ids} rename={(id) => item.change({ id })} />}
+      body={(item, branch) => (
+        <PortLabel id={stringOf(branch['id'])} taken={ids} rename={(id) => item.change({ id })} />
+      )}
     />
   );
 }
 
-function useWayNames(): (id: string) => string {
-  const { workflow, step } = useFrame();
+function useBranchNames(): (id: string) => string {
+  const { workflow, step } = useInspector();
   const activity = activityOf(workflow, step ?? '');
-  return (id) => (activity === undefined ? id : words(caseLabelOf(activity, id)));
+  return (id) => (activity === undefined ? id : localise(caseLabelOf(activity, id)));
 }
 
 /** Edits the name of a port. Lines refer to its id, and the card shows its label. */
@@ -87,14 +93,14 @@ function PortLabel({
 }) {
   const name = usePortName(id);
   const [typed, setTyped] = useState<string>();
-  const wrong = typed !== undefined && (kebab(typed) === '' || (kebab(typed) !== id && taken.has(kebab(typed))));
+  const isInvalid = typed !== undefined && (kebab(typed) === '' || (kebab(typed) !== id && taken.has(kebab(typed))));
   return (
     <>
       <TextPair label={t('Tên trên sơ đồ', 'Words on the flowchart')} edits={name} />
       <Field
         label={t('Mã lối đi', 'Id of the way')}
         path=""
-        {...(wrong
+        {...(isInvalid
           ? { help: t('Mã phải khác các lối khác và không trống.', 'It must differ from the others and not be empty.') }
           : {})}
       >
@@ -104,10 +110,10 @@ function PortLabel({
             type="text"
             className="mono"
             value={typed ?? id}
-            aria-invalid={wrong || undefined}
+            aria-invalid={isInvalid || undefined}
             onChange={(event) => setTyped(event.target.value)}
             onBlur={() => {
-              if (typed !== undefined && !wrong && kebab(typed) !== id) rename(kebab(typed));
+              if (typed !== undefined && !isInvalid && kebab(typed) !== id) rename(kebab(typed));
               setTyped(undefined);
             }}
           />
@@ -119,7 +125,7 @@ function PortLabel({
 
 /** The labels of ports are stored in the step's metadata. */
 function usePortName(id: string): Edits<JsonObject> {
-  const { workflow, step = '', changeStep } = useFrame();
+  const { workflow, step = '', changeStep } = useInspector();
   const path = ['metadata', 'ports', id];
   return {
     value: objectOf(valueAt(activityOf(workflow, step) ?? {}, path)),

@@ -1,7 +1,7 @@
 import type { ComponentProps } from 'react';
 import { Icon } from '../icons/Icon';
-import { t } from '../words/say';
-import type { Edits } from './frame';
+import { t } from '../words/locale';
+import type { Edits } from './context';
 
 export const AddButton = ({ children, ...button }: ComponentProps<'button'>) => (
   <button type="button" className="pick small" {...button}>

@@ -1,7 +1,7 @@
 import { fireEvent, render, screen, within } from '@testing-library/react';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { SessionContext, SurroundingsContext } from '../editor/context';
-import { nothingFound } from '../editor/problems';
+import { SessionContext, CatalogueContext } from '../editor/context';
+import { noProblems } from '../editor/problems';
 import type { Session } from '../editor/session';
 import { sessionOf, workflowOf } from '../editor/session';
 import type { Edit } from '../model/edits';
@@ -9,13 +9,13 @@ import { add, emptyWorkflow, stepOf } from '../model/edits';
 import { valueAt } from '../model/json';
 import type { Point } from '../model/workflow';
 import { activityOf, connectionsOf, lineId } from '../model/workflow';
-import { surroundings } from '../test/surroundings';
+import { catalogue } from '../test/catalogue';
 import { Inspector } from './Inspector';
 
 const step =
   (type: string, id: string, at: Point): Edit =>
   (workflow) => {
-    const kind = surroundings.kinds.get(type);
+    const kind = catalogue.kinds.get(type);
     if (kind === undefined) throw new Error(type);
     return add({ ...stepOf(workflow, kind, at), id })(workflow);
   };
@@ -26,13 +26,13 @@ function show(chosen: string): Session {
     step('Elsa.Finish', 'xong', { x: 0, y: 336 }),
   ].reduce((now, edit) => edit(now), emptyWorkflow('thu', 'Thử', 'T'));
   const session = sessionOf(drawn, { kind: 'saved', at: undefined }, () => undefined, { undone: '', redone: '' });
-  session.choose([chosen]);
+  session.select([chosen]);
   render(
-    <SurroundingsContext value={surroundings}>
+    <CatalogueContext value={catalogue}>
       <SessionContext value={session}>
-        <Inspector found={nothingFound} close={() => undefined} leave={() => undefined} />
+        <Inspector problemIndex={noProblems} close={() => undefined} leave={() => undefined} />
       </SessionContext>
-    </SurroundingsContext>,
+    </CatalogueContext>,
   );
   for (const details of document.querySelectorAll('details')) details.open = true;
   return session;
@@ -59,7 +59,7 @@ describe('a deadline', () => {
     });
   });
 
-  it('has another length under a condition, which is asked first', () => {
+  it('lists a conditional duration before the default one', () => {
     const session = show('duyet');
     fireEvent.change(screen.getByLabelText('Phải xong trong'), { target: { value: '15' } });
     fireEvent.click(screen.getByRole('button', { name: 'Thêm thời gian khác' }));
@@ -121,7 +121,7 @@ describe('a reminder schedule', () => {
 });
 
 describe('an end', () => {
-  it('takes every way that leads nowhere yet at one press', () => {
+  it('connects all unconnected outcomes with one click', () => {
     const session = show('xong');
     fireEvent.click(screen.getByRole('button', { name: 'Dẫn cả 3 lối về đây' }));
     expect(connectionsOf(workflowOf(session.state())).map(lineId)).toEqual([

@@ -8,10 +8,10 @@ import type { Text } from '../model/text';
 import { text, textOf } from '../model/text';
 import type { Marks } from '../words/marks';
 import { marksFor, shownText, storedText } from '../words/marks';
-import { pathWords } from '../words/paths';
-import { language, t, words } from '../words/say';
-import type { Edits } from './frame';
-import { asObject, at, useFrame, withProperty } from './frame';
+import { describePath } from '../words/paths';
+import { language, t, localise } from '../words/locale';
+import type { Edits } from './context';
+import { asObject, at, useInspector, withProperty } from './context';
 
 /** Shows a control with its label, its help and its problems. */
 export function Field({
@@ -29,7 +29,7 @@ export function Field({
     readonly invalid: boolean;
   }) => ReactNode;
 }) {
-  const { problems } = useFrame();
+  const { problems } = useInspector();
   const id = useId();
   const own = problems.filter((problem) => problem.path === path);
   const described = [help ? `${id}-help` : '', own.length > 0 ? `${id}-error` : ''].filter(Boolean).join(' ');
@@ -43,7 +43,7 @@ export function Field({
       )}
       {own.length > 0 && (
         <span className={own.some((problem) => problem.severity === 'error') ? 'error' : 'caution'} id={`${id}-error`}>
-          {own.map((problem) => words(problem.text)).join(' ')}
+          {own.map((problem) => localise(problem.text)).join(' ')}
         </span>
       )}
       {children({
@@ -63,9 +63,9 @@ export interface Control {
 
 /** A text that has merge fields shows them by name. */
 function useText(edits: Edits): { readonly shown: string; readonly take: (typed: string) => void } {
-  const frame = useFrame();
+  const inspector = useInspector();
   const stored = stringOf(edits.value);
-  const marks: Marks = stored.includes('{') ? marksFor(stored, frame) : new Map();
+  const marks: Marks = stored.includes('{') ? marksFor(stored, inspector) : new Map();
   return {
     shown: shownText(stored, marks),
     take: (typed) => edits.change(storedText(typed, marks) || undefined, 'text'),
@@ -79,7 +79,7 @@ export function TextField({
   placeholder,
   mono = false,
 }: Control & { readonly placeholder?: string; readonly mono?: boolean }) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   const { shown, take } = useText(edits);
   return (
     <Field label={label} path={edits.path} help={help}>
@@ -103,7 +103,7 @@ export function TextField({
 }
 
 export function AreaField({ label, help, edits, rows = 3 }: Control & { readonly rows?: number }) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   const { shown, take } = useText(edits);
   return (
     <Field label={label} path={edits.path} help={help}>
@@ -123,7 +123,7 @@ export function AreaField({ label, help, edits, rows = 3 }: Control & { readonly
 }
 
 export function NumberField({ label, help, edits, min }: Control & { readonly min?: number }) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   return (
     <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy, invalid }) => (
@@ -152,7 +152,7 @@ export function NumberField({ label, help, edits, min }: Control & { readonly mi
 
 /** A checkbox. "No" is stored by removing the property. */
 export function CheckField({ label, help, edits }: Control) {
-  const { locked, problems } = useFrame();
+  const { locked, problems } = useInspector();
   const id = useId();
   const own = problems.filter((problem) => problem.path === edits.path);
   return (
@@ -173,7 +173,7 @@ export function CheckField({ label, help, edits }: Control) {
           {help}
         </small>
       )}
-      {own.length > 0 && <span className="error">{own.map((problem) => words(problem.text)).join(' ')}</span>}
+      {own.length > 0 && <span className="error">{own.map((problem) => localise(problem.text)).join(' ')}</span>}
     </div>
   );
 }
@@ -186,7 +186,7 @@ export function SelectField({
   options,
   empty,
 }: Control & { readonly options: readonly Option[]; readonly empty?: string | undefined }) {
-  const { locked, paths } = useFrame();
+  const { locked, paths } = useInspector();
   const value = stringOf(edits.value);
   return (
     <Field label={label} path={edits.path} help={help}>
@@ -202,11 +202,11 @@ export function SelectField({
           {(empty !== undefined || value === '') && <option value="">{empty ?? t('Chọn…', 'Choose…')}</option>}
           {options.map((option) => (
             <option key={option.id} value={option.id}>
-              {words(option.label)}
+              {localise(option.label)}
             </option>
           ))}
           {value !== '' && !options.some((option) => option.id === value) && (
-            <option value={value}>{pathWords(value, paths)}</option>
+            <option value={value}>{describePath(value, paths)}</option>
           )}
         </select>
       )}
@@ -233,16 +233,16 @@ export function TextPair({
   readonly path?: string;
   readonly englishPath?: string;
 }) {
-  const { english, kinds } = useFrame();
+  const { english, kinds } = useInspector();
   const [isReworded, setReworded] = useState(false);
   const showsBoth = english || isReworded;
   const stored = textOf(edits.value);
   // beside the Vietnamese field, an empty English one waits for a translation
   const before = showsBoth ? text(stored.vi, stored.en ?? '') : stored;
-  const type = (typed: Json | undefined, burst?: string): void => {
+  const type = (typed: Json | undefined, undoGroup?: string): void => {
     if (language === 'en' && isTranslated(stored, kinds)) setReworded(true);
     const { vi, en } = retyped(before, stringOf(typed), language, kinds);
-    edits.change(withProperty(withProperty(edits.value ?? {}, 'vi', vi || typed), 'en', en || undefined), burst);
+    edits.change(withProperty(withProperty(edits.value ?? {}, 'vi', vi || typed), 'en', en || undefined), undoGroup);
   };
   const paths = { vi: path, en: englishPath };
   const other = language === 'en' ? 'vi' : 'en';
@@ -269,7 +269,7 @@ export function SplitText({
 }: Omit<ComponentProps<typeof TextPair>, 'edits'> & {
   readonly property: string;
   readonly value: Text;
-  readonly change: (value: Text, burst: string) => void;
+  readonly change: (value: Text, undoGroup: string) => void;
 }) {
   const edits: Edits<JsonObject> = {
     value: { ...value },
@@ -291,19 +291,19 @@ export function ManyField({
   edits,
   options,
 }: Control & { readonly options: readonly { readonly id: string; readonly label: string }[] }) {
-  const { locked, problems, paths } = useFrame();
+  const { locked, problems, paths } = useInspector();
   const id = useId();
   const chosen = (
     Array.isArray(edits.value) ? edits.value : typeof edits.value === 'string' ? [edits.value] : []
   ) as readonly Json[];
   const unknown = chosen.filter(
-    (each) => typeof each === 'string' && !options.some((option) => option.id === each),
+    (value) => typeof value === 'string' && !options.some((option) => option.id === value),
   ) as readonly string[];
   const own = problems.filter(
     (problem) => problem.path === edits.path || problem.path?.startsWith(`${edits.path}[`) === true,
   );
   const toggle = (option: string, on: boolean) => {
-    const next = on ? [...chosen, option] : chosen.filter((each) => each !== option);
+    const next = on ? [...chosen, option] : chosen.filter((value) => value !== option);
     edits.change(next.length === 0 ? undefined : next);
   };
   return (
@@ -318,9 +318,9 @@ export function ManyField({
           {help}
         </small>
       )}
-      {own.length > 0 && <span className="error">{own.map((problem) => words(problem.text)).join(' ')}</span>}
+      {own.length > 0 && <span className="error">{own.map((problem) => localise(problem.text)).join(' ')}</span>}
       <div className="many-options">
-        {[...options, ...unknown.map((each) => ({ id: each, label: pathWords(each, paths) }))].map((option) => (
+        {[...options, ...unknown.map((value) => ({ id: value, label: describePath(value, paths) }))].map((option) => (
           <label key={option.id}>
             <input
               type="checkbox"

@@ -1,6 +1,6 @@
 import type { Rule } from '../api/vocabulary';
 
-/** The properties that take each kind of rule. Where kinds of steps differ, the type of the step stands in front. */
+/** The properties that take each kind of rule. Where kinds of steps differ, the type of the step is in front. */
 const propertiesOf: Readonly<Record<string, readonly string[]>> = {
   fraction: ['threshold', 'quorum', 'represented', 'support', 'fallback', 'needed', 'waits', 'Consultation.minimum'],
   count: ['minimum', 'minutes', 'minutesCombined', 'seatsMin', 'seatsMax', 'rounds', 'invitations'],

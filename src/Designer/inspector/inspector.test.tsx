@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { SessionContext, SurroundingsContext } from '../editor/context';
-import { nothingFound } from '../editor/problems';
+import { SessionContext, CatalogueContext } from '../editor/context';
+import { noProblems } from '../editor/problems';
 import type { Session } from '../editor/session';
 import { sessionOf, workflowOf } from '../editor/session';
 import { add, emptyWorkflow, stepOf, withActivity } from '../model/edits';
@@ -11,7 +11,7 @@ import type { Json } from '../model/json';
 import { objectOf, objectsOf, valueAt } from '../model/json';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, lineId, procedureOf } from '../model/workflow';
-import { surroundings } from '../test/surroundings';
+import { catalogue } from '../test/catalogue';
 import { Inspector } from './Inspector';
 
 const read = (name: string): Workflow =>
@@ -19,13 +19,13 @@ const read = (name: string): Workflow =>
 
 function show(workflow: Workflow, chosen?: string): Session {
   const session = sessionOf(workflow, { kind: 'saved', at: undefined }, () => undefined, { undone: '', redone: '' });
-  if (chosen !== undefined) session.choose([chosen]);
+  if (chosen !== undefined) session.select([chosen]);
   render(
-    <SurroundingsContext value={surroundings}>
+    <CatalogueContext value={catalogue}>
       <SessionContext value={session}>
-        <Inspector found={nothingFound} close={() => undefined} leave={() => undefined} />
+        <Inspector problemIndex={noProblems} close={() => undefined} leave={() => undefined} />
       </SessionContext>
-    </SurroundingsContext>,
+    </CatalogueContext>,
   );
   return session;
 }
@@ -48,7 +48,7 @@ const open = (section: string): HTMLElement => {
 
 const task = (): Workflow => {
   const empty = emptyWorkflow('thu', 'Thử', 'T');
-  const kind = surroundings.kinds.get('Procedures.Task');
+  const kind = catalogue.kinds.get('Procedures.Task');
   if (kind === undefined) throw new Error('no kind');
   return add({ ...stepOf(empty, kind, { x: 0, y: 200 }), id: 'viec' })(empty);
 };
@@ -60,7 +60,7 @@ beforeEach(() => {
 });
 
 describe('a situation', () => {
-  it('gets other words and keeps what the first form starts with', () => {
+  it('keeps its prefilled values when it is renamed', () => {
     const session = show(read('card-report'));
     const section = within(open('Tình huống'));
     fireEvent.click(section.getByRole('button', { name: 'Mất thẻ' }));
@@ -109,7 +109,7 @@ describe('a key fact', () => {
 
 describe('the inspector of real procedures', () => {
   it.each(['admission', 'recognition'])(
-    'shows every step of %s with everything open and changes nothing',
+    'renders every step of %s fully expanded without changing it',
     (name) => {
       const workflow = read(name);
       for (const activity of activitiesOf(workflow)) {
@@ -122,7 +122,7 @@ describe('the inspector of real procedures', () => {
     300_000,
   );
 
-  it('shows the procedure itself with everything open and changes nothing', () => {
+  it('renders the procedure fully expanded without changing it', () => {
     const workflow = read('admission');
     const session = show(workflow);
     openEverything();
@@ -134,7 +134,7 @@ describe('the form', () => {
   const names = (session: Session) =>
     objectsOf(valueAt(step(session), ['fields'])).map((field) => [field['id'], field['vi']]);
 
-  it('takes a new field whose id follows its name until something speaks of it', () => {
+  it('derives the id of a new field from its name until something refers to it', () => {
     const session = show(task(), 'viec');
     const form = open('Fields');
     fireEvent.click(within(form).getByRole('button', { name: 'Thêm trường' }));
@@ -157,16 +157,16 @@ describe('the form', () => {
         ...workflow,
         root: {
           ...workflow.root,
-          activities: activitiesOf(workflow).map((each) =>
-            each.id === 'viec'
+          activities: activitiesOf(workflow).map((activity) =>
+            activity.id === 'viec'
               ? {
-                  ...each,
+                  ...activity,
                   fields: [
                     { id: 'a', type: 'text', vi: 'Một' },
                     { id: 'b', type: 'text', vi: 'Hai' },
                   ],
                 }
-              : each,
+              : activity,
           ),
         },
       },
@@ -190,7 +190,9 @@ describe('what the shipped procedures need', () => {
       ...workflow,
       root: {
         ...workflow.root,
-        activities: activitiesOf(workflow).map((each) => (each.id === 'viec' ? { ...each, fields } : each)),
+        activities: activitiesOf(workflow).map((activity) =>
+          activity.id === 'viec' ? { ...activity, fields } : activity,
+        ),
       },
     };
   };
@@ -201,7 +203,7 @@ describe('what the shipped procedures need', () => {
     }
   };
 
-  it('choices are the rows of a group filled in elsewhere, a group has rows in its example, a number is bounded by another', () => {
+  it('a field takes an option source, an example row count and an upper limit', () => {
     const session = show(
       drawn([
         { id: 'a', type: 'repeat', vi: 'Dòng', fields: [{ id: 'b', type: 'choice', vi: 'Nơi' }] },
@@ -228,7 +230,7 @@ describe('what the shipped procedures need', () => {
     ]);
   });
 
-  it('a condition says no as well as yes', () => {
+  it('a condition can compare with "no"', () => {
     const session = show(
       { ...drawn([{ id: 'dung', type: 'yesNo', vi: 'Đúng', requiredWhen: { field: 'dung', op: 'is', value: '' } }]) },
       'viec',
@@ -240,9 +242,9 @@ describe('what the shipped procedures need', () => {
     expect(valueAt(step(session), ['fields', 0, 'requiredWhen', 'value'])).toBe(false);
   });
 
-  it('an outcome goes back to several steps, its own among them, one after another, and takes its id when the field is left', () => {
+  it('an outcome can return to several steps, and its id is applied on blur', () => {
     const workflow = drawn([]);
-    const kind = surroundings.kinds.get('Procedures.Approval');
+    const kind = catalogue.kinds.get('Procedures.Approval');
     const session = show(
       kind === undefined ? workflow : add({ ...stepOf(workflow, kind, { x: 0, y: 0 }), id: 'duyet' })(workflow),
       'viec',
@@ -261,22 +263,22 @@ describe('what the shipped procedures need', () => {
     });
   });
 
-  it('a deadline over several steps ends with one outcome of a step alone', () => {
+  it('a deadline over several steps can end on one particular outcome', () => {
     const workflow = drawn([]);
     const two = {
       ...workflow,
       root: {
         ...workflow.root,
-        activities: activitiesOf(workflow).map((each) =>
-          each.id === 'viec'
+        activities: activitiesOf(workflow).map((activity) =>
+          activity.id === 'viec'
             ? {
-                ...each,
+                ...activity,
                 outcomes: [
                   { id: 'dat', vi: 'Đạt' },
                   { id: 'khieu-nai', vi: 'Có khiếu nại' },
                 ],
               }
-            : each,
+            : activity,
         ),
       },
     };
@@ -306,23 +308,23 @@ describe('what the shipped procedures need', () => {
 });
 
 describe('outcomes', () => {
-  it('carry their lines when they are renamed, and lose them when they are removed, as one step of undo', () => {
+  it('keep their connections when renamed and lose them when removed, in one undo step', () => {
     const workflow = task();
     const session = show(
       {
         ...workflow,
         root: {
           ...workflow.root,
-          activities: activitiesOf(workflow).map((each) =>
-            each.id === 'viec'
+          activities: activitiesOf(workflow).map((activity) =>
+            activity.id === 'viec'
               ? {
-                  ...each,
+                  ...activity,
                   outcomes: [
                     { id: 'dat', vi: 'Đạt' },
                     { id: 'khong', vi: 'Không' },
                   ],
                 }
-              : each,
+              : activity,
           ),
           connections: [{ source: { activity: 'viec', port: 'dat' }, target: { activity: 'start', port: 'In' } }],
         },
@@ -344,7 +346,7 @@ describe('outcomes', () => {
 });
 
 describe('conditions', () => {
-  it('are rows that are edited inside what Elsa wraps around them, and said in words', () => {
+  it('are edited inside the Elsa wrapper and shown as a sentence', () => {
     const session = show(read('admission'), 'is-readmission');
     const section = open('Condition');
     expect(within(section).getByText(/Nghĩa là/).textContent).toBe(
@@ -369,8 +371,8 @@ describe('conditions', () => {
   });
 });
 
-describe('texts of mails', () => {
-  it('take a field where the caret stands and show it in words', () => {
+describe('email texts', () => {
+  it('insert a field at the caret and show its name', () => {
     const session = show(read('admission'), 'decision-notice');
     const section = open('Mail');
     const subject: HTMLTextAreaElement = within(section).getByLabelText('Tiêu đề thư');

@@ -1,14 +1,14 @@
 import { fireEvent, render, screen, within } from '@testing-library/react';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { SessionContext, SurroundingsContext } from '../editor/context';
-import { nothingFound } from '../editor/problems';
+import { SessionContext, CatalogueContext } from '../editor/context';
+import { noProblems } from '../editor/problems';
 import { sessionOf, workflowOf } from '../editor/session';
 import { add, emptyWorkflow, stepOf } from '../model/edits';
 import type { JsonObject } from '../model/json';
 import { objectOf } from '../model/json';
 import { kindsOf } from '../model/kinds';
 import { activityOf } from '../model/workflow';
-import { surroundings } from '../test/surroundings';
+import { catalogue } from '../test/catalogue';
 import { Inspector } from './Inspector';
 
 /** A kind that the designer has never heard of: its descriptor alone says how its lists and objects are edited. */
@@ -66,13 +66,13 @@ function shown() {
     () => undefined,
     { undone: '', redone: '' },
   );
-  session.choose(['hop']);
+  session.select(['hop']);
   render(
-    <SurroundingsContext value={{ ...surroundings, kinds }}>
+    <CatalogueContext value={{ ...catalogue, kinds }}>
       <SessionContext value={session}>
-        <Inspector found={nothingFound} close={() => undefined} leave={() => undefined} />
+        <Inspector problemIndex={noProblems} close={() => undefined} leave={() => undefined} />
       </SessionContext>
-    </SurroundingsContext>,
+    </CatalogueContext>,
   );
   return () => objectOf(activityOf(workflowOf(session.state()), 'hop'));
 }
@@ -91,7 +91,7 @@ beforeEach(() => {
 
 it('starts a new step with what its kind needs', () => expect(shown()()['body']).toBe('decider'));
 
-it('edits a list of objects by what the kind says of it; the id follows the words', () => {
+it('edits a list of objects from its descriptor, and derives ids from names', () => {
   const step = shown();
   const motions = within(section('Nội dung biểu quyết'));
   fireEvent.click(motions.getByText('Thêm dòng'));
@@ -102,7 +102,7 @@ it('edits a list of objects by what the kind says of it; the id follows the word
   expect('motions' in step()).toBe(false);
 });
 
-it('says in a row what the list in it is for', () => {
+it('labels a list that is nested in a row', () => {
   shown();
   const motions = within(section('Nội dung biểu quyết'));
   fireEvent.click(motions.getByText('Thêm dòng'));
@@ -111,7 +111,7 @@ it('says in a row what the list in it is for', () => {
   expect(recipients.getByLabelText('Chức danh')).toBeDefined();
 });
 
-it('edits one object, and keeps none that says nothing', () => {
+it('edits an object, and removes it when it is empty', () => {
   const step = shown();
   const notice = within(section('Triệu tập')).getByLabelText('Báo trước');
   fireEvent.change(notice, { target: { value: 'meeting.notice' } });
@@ -120,7 +120,7 @@ it('edits one object, and keeps none that says nothing', () => {
   expect('convening' in step()).toBe(false);
 });
 
-it('offers beside the bodies of the register what else the kind takes', () => {
+it('offers the options of the step kind as well as the bodies of the register', () => {
   const step = shown();
   const body = within(section('Tập thể họp'));
   fireEvent.change(body.getByLabelText('Tập thể họp'), { target: { value: 'rows' } });
@@ -130,7 +130,7 @@ it('offers beside the bodies of the register what else the kind takes', () => {
   expect(step()['body']).toEqual({ kind: 'cell-meeting', of: 'cell' });
 });
 
-it('takes a value away again that may stay empty', () => {
+it('clears an optional value', () => {
   const step = shown();
   const convening = within(section('Triệu tập'));
   fireEvent.click(convening.getByText('Đặt giá trị'));

@@ -6,53 +6,53 @@ import type { Json, JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
 import type { Option } from '../model/kinds';
 import { outcomesOf } from '../model/kinds';
-import { free, textOf } from '../model/text';
-import { withBody } from '../model/usual';
+import { uniqueId, textOf } from '../model/text';
+import { withBody } from '../model/defaults';
 import { activityOf, procedureOf } from '../model/workflow';
 import { WordingEditor } from '../papers/WordingEditor';
-import { effectWords } from '../words/describe';
-import { isRows, mergedWords, rowFieldsOf, withRow } from '../words/paths';
-import { t, words } from '../words/say';
-import { conditionWords } from '../words/sentences';
+import { describeEffect } from '../words/describe';
+import { isRows, withFieldNames, rowFieldsOf, withRow } from '../words/paths';
+import { t, localise } from '../words/locale';
+import { describeCondition } from '../words/sentences';
 import { gradesOf, valuesOf } from '../words/values';
 import { ConditionField } from './ConditionEditor';
 import { CheckField, Field, ManyField, SelectField, TextField, TextPair } from './fields';
-import type { Edits, Frame } from './frame';
-import { at, useFrame } from './frame';
+import type { Edits, InspectorScope } from './context';
+import { at, useInspector } from './context';
 import { ListEditor } from './ListEditor';
 import { MailEditor, MergeText } from './MergeText';
 import { NamedField } from './NamedField';
-import { PathField, RuleField, RulesField } from './picks';
+import { PathField, RuleField, RulesField } from './pickers';
 import { checkPlaces, columnOptions, fieldsOfType, optionOf } from './suggestions';
 import { TermField } from './TermEditor';
-import { WhoEditor } from './WhoEditor';
+import { AssigneeEditor } from './AssigneeEditor';
 import { InRow } from './Within';
 
 /** The outcomes of the step that is edited, to choose from. */
 function useOutcomes(): readonly { readonly id: string; readonly label: string }[] {
-  const { workflow, step, kinds } = useFrame();
+  const { workflow, step, kinds } = useInspector();
   const activity = step === undefined ? undefined : activityOf(workflow, step);
   const kind = activity === undefined ? undefined : kinds.get(activity.type);
   return activity === undefined || kind === undefined
     ? []
-    : outcomesOf(activity, kind).map((outcome) => ({ id: stringOf(outcome['id']), label: words(textOf(outcome)) }));
+    : outcomesOf(activity, kind).map((outcome) => ({ id: stringOf(outcome['id']), label: localise(textOf(outcome)) }));
 }
 
-const listChange = (edits: Edits) => (next: readonly JsonObject[], burst?: string) =>
-  edits.change(next.length === 0 ? undefined : next, burst);
-const dossierOf = ({ workflow }: Frame) => objectsOf(procedureOf(workflow)['dossier']);
+const listChange = (edits: Edits) => (next: readonly JsonObject[], undoGroup?: string) =>
+  edits.change(next.length === 0 ? undefined : next, undoGroup);
+const dossierOf = ({ workflow }: InspectorScope) => objectsOf(procedureOf(workflow)['dossier']);
 
 /** Papers handled at this step. */
 export function StepDossierEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
-  const frame = useFrame();
+  const inspector = useInspector();
   const outcomes = useOutcomes();
-  const lines = dossierOf(frame);
+  const lines = dossierOf(inspector);
   const value = objectsOf(edits.value);
   const nameOf = (code: string) => {
-    const line = lines.find((each) => each['code'] === code);
-    return line === undefined ? code : `${code} – ${words(textOf(line))}`;
+    const line = lines.find((candidate) => candidate['code'] === code);
+    return line === undefined ? code : `${code} – ${localise(textOf(line))}`;
   };
-  const next = lines.find((line) => !value.some((each) => each['code'] === line['code']));
+  const next = lines.find((line) => !value.some((listed) => listed['code'] === line['code']));
   return (
     <ListEditor
       value={value}
@@ -66,11 +66,11 @@ export function StepDossierEditor({ edits, name }: { readonly edits: Edits; read
           ? ''
           : t('phải có khi: ', 'needed for: ') +
               outcomes
-                .filter((each) => codes.includes(each.id))
-                .map((each) => each.label)
+                .filter((outcome) => codes.includes(outcome.id))
+                .map((outcome) => outcome.label)
                 .join(', ');
       }}
-      {...(next === undefined ? {} : { fresh: () => ({ code: stringOf(next['code']) }) })}
+      {...(next === undefined ? {} : { initial: () => ({ code: stringOf(next['code']) }) })}
       addLabel={t('Thêm giấy tờ', 'Add a paper')}
       empty={
         lines.length === 0
@@ -103,22 +103,22 @@ export function StepDossierEditor({ edits, name }: { readonly edits: Edits; read
 
 /** Edits the conditions that must hold before an outcome is taken. If one fails, the form shows its sentence at the field. */
 export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
-  const frame = useFrame();
-  const { fields, paths, vocabulary } = frame;
+  const inspector = useInspector();
+  const { fields, paths, vocabulary } = inspector;
   const outcomes = useOutcomes();
   const value = objectsOf(edits.value);
-  // a check may also stand before one part of a step
+  // a check may also apply to one part of a step
   const parts = valuesOf('part', vocabulary)
     .filter(
       ({ id }) =>
         value.some((check) => stringsOf(check['outcomes']).includes(id)) &&
         outcomes.every((outcome) => outcome.id !== id),
     )
-    .map(({ id, label }) => ({ id, label: words(label) }));
+    .map(({ id, label }) => ({ id, label: localise(label) }));
   // a check of each row may name that row's columns in its sentence
   const listOf = (check: JsonObject): string => stringOf(objectOf(check['that'])['each']);
   const sentenceOf = (check: JsonObject): string =>
-    mergedWords(words(textOf(check)), withRow(paths, listOf(check)), vocabulary);
+    withFieldNames(localise(textOf(check)), withRow(paths, listOf(check)), vocabulary);
   return (
     <ListEditor
       value={value}
@@ -126,10 +126,10 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
       path={edits.path}
       name={name}
       summary={(check) => sentenceOf(check) || stringOf(check['id'])}
-      detail={(check) => conditionWords(check['that'], { paths, vocabulary })}
-      fresh={() => ({
-        id: free('dieu-kien', new Set(value.map((each) => stringOf(each['id'])))),
-        outcomes: outcomes.slice(0, 1).map((each) => each.id),
+      detail={(check) => describeCondition(check['that'], { paths, vocabulary })}
+      initial={() => ({
+        id: uniqueId('dieu-kien', new Set(value.map((check) => stringOf(check['id'])))),
+        outcomes: outcomes.slice(0, 1).map((outcome) => outcome.id),
         path: stringOf(fields[0]?.['id']),
         that: { field: '', op: 'is', value: '' },
         vi: '',
@@ -154,8 +154,8 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
           <CheckField label={t('Chỉ nhắc, vẫn gửi được', 'Only warns, nothing is refused')} edits={at(item, 'warns')} />
           <NamedField
             label={t('Hiện ở trường', 'Shown at the field')}
-            edits={{ ...at(item, 'path'), change: (next, burst) => at(item, 'path').change(next ?? '', burst) }}
-            options={checkPlaces(frame, listOf(check))}
+            edits={{ ...at(item, 'path'), change: (next, undoGroup) => at(item, 'path').change(next ?? '', undoGroup) }}
+            options={checkPlaces(inspector, listOf(check))}
           />
           <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
         </>
@@ -174,7 +174,7 @@ export function EffectsEditor({
   readonly name: string;
   readonly human: boolean;
 }) {
-  const { vocabulary, paths } = useFrame();
+  const { vocabulary, paths } = useInspector();
   const outcomes = useOutcomes();
   const value = objectsOf(edits.value);
   return (
@@ -183,16 +183,16 @@ export function EffectsEditor({
       change={listChange(edits)}
       path={edits.path}
       name={name}
-      summary={(effect) => effectWords(effect, vocabulary)}
-      detail={(effect) => outcomes.find((each) => each.id === effect['on'])?.label ?? ''}
-      fresh={() => ({
+      summary={(effect) => describeEffect(effect, vocabulary)}
+      detail={(effect) => outcomes.find((outcome) => outcome.id === effect['on'])?.label ?? ''}
+      initial={() => ({
         ...(human && outcomes[0] !== undefined ? { on: outcomes[0].id } : {}),
         kind: vocabulary.effects[0]?.kind ?? '',
       })}
       addLabel={t('Thêm thay đổi', 'Add a change')}
       empty={t('Danh sách đảng viên không đổi.', 'The register does not change.')}
       body={(item, effect) => {
-        const kind = vocabulary.effects.find((each) => each.kind === effect['kind']);
+        const kind = vocabulary.effects.find((candidate) => candidate.kind === effect['kind']);
         const list = stringOf(effect['each']);
         const rows = list === '' ? {} : { rows: rowFieldsOf(paths, list) };
         return (
@@ -201,7 +201,7 @@ export function EffectsEditor({
               <SelectField
                 label={t('Khi kết quả là', 'On the outcome')}
                 edits={at(item, 'on')}
-                options={outcomes.map((each) => ({ id: each.id, label: { vi: each.label } }))}
+                options={outcomes.map((outcome) => ({ id: outcome.id, label: { vi: outcome.label } }))}
                 empty={t('Mọi kết quả', 'Any outcome')}
               />
             )}
@@ -211,13 +211,13 @@ export function EffectsEditor({
                 ...at(item, 'kind'),
                 change: (next) => item.change(withEffectKind(effect, stringOf(next), vocabulary.effects)),
               }}
-              options={vocabulary.effects.map((each) => ({ id: each.kind, label: each.label }))}
+              options={vocabulary.effects.map((effectKind) => ({ id: effectKind.kind, label: effectKind.label }))}
             />
-            {(kind?.values ?? []).map((each) =>
-              each.name === 'record' ? (
+            {(kind?.values ?? []).map((parameter) =>
+              parameter.name === 'record' ? (
                 <SelectField
-                  key={each.name}
-                  label={words(each.label)}
+                  key={parameter.name}
+                  label={localise(parameter.label)}
                   options={vocabulary.records ?? []}
                   edits={{
                     value: objectOf(effect['record'])['value'],
@@ -225,24 +225,24 @@ export function EffectsEditor({
                     change: (next) => at(item, 'record').change(next === undefined ? undefined : { value: next }),
                   }}
                 />
-              ) : each.type === 'record' ? (
+              ) : parameter.type === 'record' ? (
                 <RecordValues
-                  key={each.name}
+                  key={parameter.name}
                   record={stringOf(objectOf(effect['record'])['value'])}
-                  edits={at(item, each.name)}
+                  edits={at(item, parameter.name)}
                 />
               ) : (
                 <TermField
-                  key={each.name}
-                  label={words(each.label)}
-                  edits={at(item, each.name)}
-                  type={each.type}
-                  options={valuesOf(each.name, vocabulary)}
+                  key={parameter.name}
+                  label={localise(parameter.label)}
+                  edits={at(item, parameter.name)}
+                  type={parameter.type}
+                  options={valuesOf(parameter.name, vocabulary)}
                   {...rows}
                 />
               ),
             )}
-            {!(kind?.values ?? []).some((each) => each.name === 'of') && (
+            {!(kind?.values ?? []).some((parameter) => parameter.name === 'of') && (
               <TermField
                 label={t('Về ai (để trống: người của hồ sơ)', 'About whom (empty: the case’s subject)')}
                 edits={at(item, 'of')}
@@ -265,36 +265,36 @@ export function EffectsEditor({
 
 /** Edits the values of a record of this kind. */
 export function RecordValues({ record, edits }: { readonly record: string; readonly edits: Edits }) {
-  const { vocabulary } = useFrame();
+  const { vocabulary } = useInspector();
   const own: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change: edits.change };
   return (
     <>
-      {(vocabulary.records?.find((each) => each.id === record)?.values ?? []).map((each) => (
+      {(vocabulary.records?.find((recordKind) => recordKind.id === record)?.values ?? []).map((field) => (
         <TermField
-          key={each.name}
-          label={words(each.label)}
-          edits={at(own, each.name)}
-          type={each.type}
-          options={each.options ? gradesOf(each.options, vocabulary) : valuesOf(each.name, vocabulary)}
+          key={field.name}
+          label={localise(field.label)}
+          edits={at(own, field.name)}
+          type={field.type}
+          options={field.options ? gradesOf(field.options, vocabulary) : valuesOf(field.name, vocabulary)}
         />
       ))}
     </>
   );
 }
 
-/** One mail for each row that has no answer yet. */
+/** One email for each row that has no answer yet. */
 export function RemindersEditor({ edits, name }: { readonly edits: Edits; readonly name: string }) {
   const value = objectsOf(edits.value);
-  const { paths } = useFrame();
+  const { paths } = useInspector();
   return (
     <ListEditor
       value={value}
       change={listChange(edits)}
       path={edits.path}
       name={name}
-      summary={(each) => words(textOf(objectOf(each['mail'])['subject'])) || stringOf(each['id'])}
-      fresh={() => ({
-        id: free('nhac', new Set(value.map((each) => stringOf(each['id'])))),
+      summary={(reminder) => localise(textOf(objectOf(reminder['mail'])['subject'])) || stringOf(reminder['id'])}
+      initial={() => ({
+        id: uniqueId('nhac', new Set(value.map((reminder) => stringOf(reminder['id'])))),
         rows: '',
         from: '',
         rule: '',
@@ -339,7 +339,7 @@ export function RemindersEditor({ edits, name }: { readonly edits: Edits; readon
           />
           <div className="f">
             <span className="label">{t('Gửi cho', 'To')}</span>
-            <WhoEditor edits={at(item, 'to')} name={t('Gửi cho', 'To')} />
+            <AssigneeEditor edits={at(item, 'to')} name={t('Gửi cho', 'To')} />
           </div>
           <InRow of={stringOf(reminder['rows'])}>
             <MailEditor edits={at(item, 'mail')} />
@@ -361,7 +361,7 @@ export function BodyEditor({
   readonly label: string;
   readonly others: readonly Option[];
 }) {
-  const { vocabulary, workflow, step = '', changeStep } = useFrame();
+  const { vocabulary, workflow, step = '', changeStep } = useInspector();
   const change = (body: Json | undefined): void => {
     const isVote = activityOf(workflow, step)?.type === 'Procedures.Vote';
     if (isVote && body !== undefined) changeStep((vote) => withBody(vote, body), 'body');
@@ -382,7 +382,7 @@ export function BodyEditor({
         id: 'decider',
         label: { vi: 'Cấp quyết định theo bảng thẩm quyền', en: 'The deciding body of the competence table' },
       },
-    ].filter((each) => !vocabulary.bodies.some((body) => body.id === each.id)),
+    ].filter((option) => !vocabulary.bodies.some((body) => body.id === option.id)),
     ...others,
   ];
   const bodyOf = (next: string): Json => {
@@ -413,8 +413,8 @@ export function BodyEditor({
 
 /** The paper that a step issues. */
 export function DocumentEditor({ edits }: { readonly edits: Edits }) {
-  const frame = useFrame();
-  const { fields, vocabulary } = frame;
+  const inspector = useInspector();
+  const { fields, vocabulary } = inspector;
   const own: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change: edits.change };
   const rows = stringOf(own.value?.['rows']);
   const inRows =
@@ -466,7 +466,7 @@ export function DocumentEditor({ edits }: { readonly edits: Edits }) {
 
 /** How a paper is printed: its template, who signs by order, what it cites. */
 export function Printed({ edits }: { readonly edits: Edits<JsonObject> }) {
-  const { vocabulary } = useFrame();
+  const { vocabulary } = useInspector();
   return (
     <>
       {edits.value?.['wording'] === undefined && (
@@ -514,7 +514,7 @@ export function JsonEditor({
   readonly label: string;
   readonly help?: string | undefined;
 }) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   const [typed, setTyped] = useState<string>();
   const shown = typed ?? (edits.value === undefined ? '' : JSON.stringify(edits.value, null, 2));
   const read = (): Json | undefined | Error => {
@@ -524,7 +524,7 @@ export function JsonEditor({
       return fault as Error;
     }
   };
-  const wrong = read() instanceof Error;
+  const isInvalid = read() instanceof Error;
   return (
     <Field label={label} path={edits.path} help={help}>
       {({ id, describedBy }) => (
@@ -537,7 +537,7 @@ export function JsonEditor({
             readOnly={locked}
             spellCheck={false}
             aria-describedby={describedBy}
-            aria-invalid={wrong || undefined}
+            aria-invalid={isInvalid || undefined}
             onChange={(event) => setTyped(event.target.value)}
             onBlur={() => {
               const next = read();
@@ -547,7 +547,7 @@ export function JsonEditor({
               }
             }}
           />
-          {wrong && (
+          {isInvalid && (
             <span className="error" role="alert">
               {t(
                 'Chưa đúng cách viết; nội dung đang gõ được giữ, chưa lưu.',
@@ -571,7 +571,7 @@ export function BasisField({
   readonly label: string;
   readonly help?: string | undefined;
 }) {
-  const { vocabulary } = useFrame();
+  const { vocabulary } = useInspector();
   const value = stringOf(edits.value);
   const isRule = vocabulary.rules.some((rule) => rule.id === value);
   const [asRule, setAsRule] = useState(isRule);

@@ -7,23 +7,23 @@ import { isObject, objectOf, objectsOf, withValueAt } from '../model/json';
 import { termNameOf } from '../model/terms';
 import { camel } from '../model/text';
 import { activitiesOf } from '../model/workflow';
-import { formPaths } from '../words/drawingPaths';
+import { formPaths } from '../words/workflowPaths';
 import { unlisted, withPaths } from '../words/paths';
-import { t, words } from '../words/say';
-import { termWords } from '../words/sentences';
+import { t, localise } from '../words/locale';
+import { describeTerm } from '../words/sentences';
 import { optionsAt } from '../words/values';
 import { AddButton } from './buttons';
 import { ConditionField } from './ConditionEditor';
 import { TextObject } from './fields';
-import type { Edits } from './frame';
-import { FrameContext, at, useFrame } from './frame';
-import { enter } from './reach';
+import type { Edits } from './context';
+import { InspectorContext, at, useInspector } from './context';
+import { revealAndFocus } from './keyboard';
 import { Term, TermField } from './TermEditor';
 import { TermsField } from './TermsField';
 
 /** The editors inside an interrupt refer to its form as a step refers to its own. Every interrupt also has a reason and a day. */
 export function Interrupt({ interrupt, children }: { readonly interrupt: JsonObject; readonly children: ReactNode }) {
-  const frame = useFrame();
+  const inspector = useInspector();
   const here = t('Sự việc này', 'This interrupt');
   const own = [
     ...formPaths('', interrupt['fields'], here),
@@ -32,21 +32,21 @@ export function Interrupt({ interrupt, children }: { readonly interrupt: JsonObj
     ...(interrupt['command'] === 'move' ? [unlisted('organisation', t('Nơi đến', 'To'), here)] : []),
   ];
   return (
-    <FrameContext
+    <InspectorContext
       value={{
-        ...frame,
+        ...inspector,
         fields: objectsOf(interrupt['fields']),
-        paths: new Map([...own.map((each) => [each.path, each] as const), ...frame.paths]),
+        paths: new Map([...own.map((known) => [known.path, known] as const), ...inspector.paths]),
       }}
     >
       {children}
-    </FrameContext>
+    </InspectorContext>
   );
 }
 
 /** Cases that the daily job opens by itself. */
 export function Daily({ edits }: { readonly edits: Edits }) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   const value = isObject(edits.value) ? edits.value : undefined;
   const own: Edits<JsonObject> = { value: value ?? {}, path: edits.path, change: edits.change };
   return (
@@ -74,7 +74,7 @@ export function Daily({ edits }: { readonly edits: Edits }) {
           <TermField label={t('Từ ngày', 'From the day')} edits={at(own, 'on')} allowEmpty={false} />
           <TermsField
             label={t('Một lần cho mỗi', 'Once for each')}
-            edits={{ ...at(own, 'once'), change: (next, burst) => at(own, 'once').change(next ?? [], burst) }}
+            edits={{ ...at(own, 'once'), change: (next, undoGroup) => at(own, 'once').change(next ?? [], undoGroup) }}
           />
         </>
       )}
@@ -84,19 +84,19 @@ export function Daily({ edits }: { readonly edits: Edits }) {
 
 /** Values that are computed in one place and named in many. */
 export function Terms({ procedure }: { readonly procedure: Edits<JsonObject> }) {
-  const frame = useFrame();
-  const { locked, vocabulary } = frame;
+  const inspector = useInspector();
+  const { locked, vocabulary } = inspector;
   // a named value may read the form of whichever step uses it
-  const ofAnyStep = activitiesOf(frame.workflow)
+  const ofAnyStep = activitiesOf(inspector.workflow)
     .flatMap((step) => formPaths('', step['fields'], ''))
-    .filter(({ path }) => !frame.paths.has(path))
+    .filter(({ path }) => !inspector.paths.has(path))
     .map((field) => ({ ...field, isUnlisted: true }));
-  const paths = withPaths(frame.paths, ofAnyStep.toReversed());
+  const paths = withPaths(inspector.paths, ofAnyStep.toReversed());
   const edits = at(procedure, 'terms');
   const whole = procedure.value ?? {};
-  const nameOf = (key: string): string => words(termNameOf(whole, key));
-  const put = (key: string, term: Json | undefined, called: Json | undefined, burst?: string): void =>
-    procedure.change(withValueAt(withValueAt(whole, ['terms', key], term), ['termNames', key], called), burst);
+  const nameOf = (key: string): string => localise(termNameOf(whole, key));
+  const put = (key: string, term: Json | undefined, called: Json | undefined, undoGroup?: string): void =>
+    procedure.change(withValueAt(withValueAt(whole, ['terms', key], term), ['termNames', key], called), undoGroup);
   const [name, setName] = useState('');
   const value = objectOf(edits.value);
   const id = camel(name);
@@ -107,7 +107,7 @@ export function Terms({ procedure }: { readonly procedure: Edits<JsonObject> }) 
       setName('');
     });
     const control = row?.previousElementSibling?.querySelector('select');
-    if (control != null) enter(control);
+    if (control != null) revealAndFocus(control);
   };
   return (
     <>
@@ -117,25 +117,25 @@ export function Terms({ procedure }: { readonly procedure: Edits<JsonObject> }) 
             <Icon name="chevronRight" size={16} />
             <span className="item-words">
               <span>{nameOf(key)}</span>
-              <small>{termWords(term, { paths, vocabulary })}</small>
+              <small>{describeTerm(term, { paths, vocabulary })}</small>
             </span>
           </summary>
-          <FrameContext value={{ ...frame, paths, options: optionsAt(`terms.${key}`, frame) }}>
+          <InspectorContext value={{ ...inspector, paths, options: optionsAt(`terms.${key}`, inspector) }}>
             <Term
               label={nameOf(key)}
               edits={{
                 value: term,
                 path: `terms.${key}`,
-                change: (next, burst) => edits.change({ ...value, [key]: next ?? '' }, burst),
+                change: (next, undoGroup) => edits.change({ ...value, [key]: next ?? '' }, undoGroup),
               }}
             />
-          </FrameContext>
+          </InspectorContext>
           <TextObject
             label={t('Tên gọi', 'Name')}
             edits={{
               value: objectOf(whole['termNames'])[key],
               path: `termNames.${key}`,
-              change: (called, burst) => put(key, term, called, burst && `${key}.${burst}`),
+              change: (called, undoGroup) => put(key, term, called, undoGroup && `${key}.${undoGroup}`),
             }}
           />
           {!locked && (

@@ -1,15 +1,15 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { shipped, shippedKinds } from '../test/shipped';
-import { surroundings } from '../test/surroundings';
-import { firstFormOf } from './drawn';
-import { FrameContext } from './frame';
+import { catalogue } from '../test/catalogue';
+import { firstFormOf } from './publishedWorkflows';
+import { InspectorContext } from './context';
 import { SituationAnswers } from './SituationAnswers';
 
 it('changes an answer of a situation by its name, and keeps the other values', () => {
   const workflow = shipped('card-report');
-  const frame = {
-    ...surroundings,
+  const inspector = {
+    ...catalogue,
     workflow,
     step: undefined,
     paths: new Map(),
@@ -21,9 +21,9 @@ it('changes an answer of a situation by its name, and keeps the other values', (
   };
   const edits = { path: 'data', value: { note: 'x', rows: [{ member: '{member}', reason: 'lost' }] }, change: vi.fn() };
   render(
-    <FrameContext value={frame}>
+    <InspectorContext value={inspector}>
       <SituationAnswers fields={firstFormOf(workflow, shippedKinds)} edits={edits} />
-    </FrameContext>,
+    </InspectorContext>,
   );
   expect(screen.getByDisplayValue('Người được chọn khi lập hồ sơ')).toBeDefined();
   fireEvent.change(screen.getByDisplayValue(/mất/i), { target: { value: 'damaged' } });

@@ -6,14 +6,14 @@ import { text, textOf } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, procedureOf } from '../model/workflow';
 import type { KnownPath, Paths } from '../words/paths';
-import { columnsOf, pathWords, stepGroup } from '../words/paths';
-import { words } from '../words/say';
+import { columnsOf, describePath, stepGroup } from '../words/paths';
+import { localise } from '../words/locale';
 import { valuesOf } from '../words/values';
-import type { Frame } from './frame';
+import type { InspectorScope } from './context';
 
 /** Suggestions for the fields that store an id and show a name. */
 
-const stepOf = ({ workflow, step }: Frame): JsonObject => activityOf(workflow, step ?? '') ?? {};
+const stepOf = ({ workflow, step }: InspectorScope): JsonObject => activityOf(workflow, step ?? '') ?? {};
 
 export const optionOf = (item: JsonObject): Option => ({ id: stringOf(item['id']), label: textOf(item) });
 
@@ -23,8 +23,8 @@ export const fieldsOfType = (fields: readonly JsonObject[], wants: (type: string
 
 const pathOptions = (paths: Paths, type?: string): readonly Option[] =>
   [...paths.values()]
-    .filter((each) => type === undefined || each.type === type)
-    .map(({ path }) => ({ id: path, label: text(pathWords(path, paths)) }));
+    .filter((known) => type === undefined || known.type === type)
+    .map(({ path }) => ({ id: path, label: text(describePath(path, paths)) }));
 
 export const columnOption = ({ path, label }: KnownPath): Option => ({ id: path, label: text(label) });
 
@@ -32,26 +32,29 @@ export const columnOptions = (paths: Paths, list: string): readonly Option[] =>
   columnsOf(paths, list).map(columnOption);
 
 /** Where a form may show the sentence of a check: at a field, or at a column of the row that fails. */
-export const checkPlaces = ({ paths }: Frame, checkedList: string): readonly Option[] => [
+export const checkPlaces = ({ paths }: InspectorScope, checkedList: string): readonly Option[] => [
   ...[...paths.values()]
     .filter(({ group, path }) => group === stepGroup && path !== 'outcome')
     .map(({ path, label }) => ({ id: path.replace('.', '[].'), label: text(label) })),
-  ...(checkedList === '' ? [] : [{ id: checkedList, label: text(pathWords(checkedList, paths)) }]),
+  ...(checkedList === '' ? [] : [{ id: checkedList, label: text(describePath(checkedList, paths)) }]),
 ];
 
-export function fieldOptions(field: JsonObject | undefined, frame: Frame): readonly Option[] {
-  const { vocabulary } = frame;
-  const ofKind = vocabulary.builtIn?.paths[stringOf(stepOf(frame)['type'])]?.find(({ path }) => path === field?.['id']);
+export function fieldOptions(field: JsonObject | undefined, inspector: InspectorScope): readonly Option[] {
+  const { vocabulary } = inspector;
+  const ofKind = vocabulary.builtIn?.paths[stringOf(stepOf(inspector)['type'])]?.find(
+    ({ path }) => path === field?.['id'],
+  );
   const rule = vocabulary.rules.find(({ id }) => field?.['optionsFrom'] === `rule:${id}`);
   const drawn = [...objectsOf(field?.['options']).map(optionOf), ...(rule?.grades ?? [])];
   return drawn.length > 0 ? drawn : (ofKind?.options ?? []);
 }
 
-export const notedRecordOf = (frame: Frame): string => stringOf(objectOf(stepOf(frame)['noted'])['record']);
+export const notedRecordOf = (inspector: InspectorScope): string =>
+  stringOf(objectOf(stepOf(inspector)['noted'])['record']);
 
 /** For the text properties of a step that hold an id; undefined for a plain text. */
-export function suggestionsFor(path: string, frame: Frame): readonly Option[] | undefined {
-  const { vocabulary, paths } = frame;
+export function suggestionsFor(path: string, inspector: InspectorScope): readonly Option[] | undefined {
+  const { vocabulary, paths } = inspector;
   switch (path.replace(/\[\d+\]/g, '')) {
     case 'gates':
       return [...vocabulary.rules.filter((rule) => rule.kind === 'gates'), ...pathOptions(paths, 'scores')];
@@ -60,9 +63,9 @@ export function suggestionsFor(path: string, frame: Frame): readonly Option[] | 
     case 'noted.record':
       return vocabulary.records;
     case 'noted.reason':
-      return columnOptions(paths, `records.${notedRecordOf(frame)}`);
+      return columnOptions(paths, `records.${notedRecordOf(inspector)}`);
     case 'plan':
-      return objectsOf(stepOf(frame)['milestones']).map(optionOf);
+      return objectsOf(stepOf(inspector)['milestones']).map(optionOf);
     case 'table.columns.of':
     case 'table.columns.typed':
       return pathOptions(paths);
@@ -74,7 +77,7 @@ export function suggestionsFor(path: string, frame: Frame): readonly Option[] | 
 /** The outcomes of the steps from which a paper is printed. Several steps may share an id under different names. */
 export function paperOutcomes(
   paper: JsonObject,
-  { paths, vocabulary }: Frame,
+  { paths, vocabulary }: InspectorScope,
 ): readonly { readonly id: string; readonly label: string }[] {
   const ofSteps = stringsOf(paper['of']).flatMap((step) => paths.get(`${step}.outcome`)?.options ?? []);
   // a paper may also be printed after one part of a step
@@ -83,7 +86,7 @@ export function paperOutcomes(
   );
   const outcomes = [...ofSteps, ...parts];
   return [...new Set(outcomes.map(({ id }) => id))].map((id) => {
-    const names = outcomes.filter((outcome) => outcome.id === id).map(({ label }) => words(label));
+    const names = outcomes.filter((outcome) => outcome.id === id).map(({ label }) => localise(label));
     return { id, label: [...new Set(names)].join(' / ') };
   });
 }
@@ -112,5 +115,8 @@ export function papersOf(workflow: Workflow): readonly { readonly id: string; re
   const issued = activitiesOf(workflow).map((step) => objectOf(step['document']));
   const all = [...objectsOf(dossier), ...objectsOf(papers), ...issued];
   const codes = new Set(all.map((paper) => stringOf(paper['code'])).filter(Boolean));
-  return [...codes].map((id) => ({ id, label: `${id} – ${words(textOf(all.find((paper) => paper['code'] === id)))}` }));
+  return [...codes].map((id) => ({
+    id,
+    label: `${id} – ${localise(textOf(all.find((paper) => paper['code'] === id)))}`,
+  }));
 }

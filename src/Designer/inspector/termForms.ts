@@ -1,6 +1,6 @@
 import type { Json } from '../model/json';
 import { isList, isObject, stringOf } from '../model/json';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { isFixedRows } from '../words/sentences';
 
 /** The forms of a term, as the list offers them. Forms of one shape share their editor. */
@@ -103,7 +103,7 @@ export const mayGiveDate = ({ id, shape }: TermForm): boolean =>
 const freshLiterals = { value: '', yesNo: true, several: [] };
 
 /** The first value of a new term. A path that was chosen before becomes its first part. */
-export function freshTerm({ id, shape }: TermForm, before: Json | undefined): Json {
+export function initialTerm({ id, shape }: TermForm, before: Json | undefined): Json {
   const path = stringOf(before);
   const date = path || 'today';
   const condition = { field: '', op: 'is', value: '' };

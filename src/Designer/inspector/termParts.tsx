@@ -5,20 +5,20 @@ import { activitiesOf, labelOf, unwrapped } from '../model/workflow';
 import type { KnownPath } from '../words/paths';
 import { columnsOf, formColumns, isRows } from '../words/paths';
 import { recordColumns, recordFields } from '../words/recordPaths';
-import { t, words } from '../words/say';
-import { choiceWords, termWords } from '../words/sentences';
+import { t, localise } from '../words/locale';
+import { describeAlternative, describeTerm } from '../words/sentences';
 import { optionsAt } from '../words/values';
 import { ConditionField } from './ConditionEditor';
-import { useDrawn } from './drawn';
+import { usePublishedWorkflows } from './publishedWorkflows';
 import { ManyField, SelectField } from './fields';
-import type { Edits } from './frame';
-import { at, useFrame } from './frame';
+import type { Edits } from './context';
+import { at, useInspector } from './context';
 import { KeyedField } from './KeyedField';
 import { ListEditor } from './ListEditor';
 import { Literal } from './Literal';
 import { Loading } from './Loading';
 import { NamedField } from './NamedField';
-import { PathButton } from './picks';
+import { PathButton } from './pickers';
 import { columnOption, columnOptions } from './suggestions';
 import { TermField } from './TermEditor';
 import { InRow } from './Within';
@@ -37,19 +37,19 @@ interface ListProps {
 /** The property that names the operator. It stays when it is emptied, so that the term keeps its form. */
 export function operand(term: Edits<JsonObject>, operator: string): Edits {
   const edits = at(term, operator);
-  return { ...edits, change: (value, burst) => edits.change(value ?? '', burst) };
+  return { ...edits, change: (value, undoGroup) => edits.change(value ?? '', undoGroup) };
 }
 
 /** The first value whose condition holds. */
 export function Alternatives({ label, edits }: ListProps) {
-  const frame = useFrame();
+  const inspector = useInspector();
   return (
     <ListEditor
       {...edits}
       value={objectsOf(edits.value)}
       name={label}
-      summary={(choice) => choiceWords(choice, frame)}
-      fresh={() => ({ is: '' })}
+      summary={(choice) => describeAlternative(choice, inspector)}
+      initial={() => ({ is: '' })}
       addLabel={t('Thêm trường hợp', 'Add a case')}
       empty={t('Trường hợp đúng đầu tiên cho giá trị.', 'The first case that holds gives the value.')}
       body={(choice) => (
@@ -62,7 +62,7 @@ export function Alternatives({ label, edits }: ListProps) {
           <TermField
             label={t('Thì lấy', 'Then')}
             edits={at(choice, 'is')}
-            options={frame.options ?? []}
+            options={inspector.options ?? []}
             allowEmpty={false}
           />
         </>
@@ -73,15 +73,15 @@ export function Alternatives({ label, edits }: ListProps) {
 
 /** The rows with which a list of a form begins. */
 export function FixedRows({ label, edits }: ListProps) {
-  const frame = useFrame();
-  const columns = columnsOf(frame.paths, frame.list ?? '');
+  const inspector = useInspector();
+  const columns = columnsOf(inspector.paths, inspector.list ?? '');
   return (
     <ListEditor
       {...edits}
       value={objectsOf(edits.value)}
       name={label}
-      summary={(row) => termWords({ value: [row] }, frame)}
-      fresh={() => ({})}
+      summary={(row) => describeTerm({ value: [row] }, inspector)}
+      initial={() => ({})}
       addLabel={t('Thêm dòng', 'Add a row')}
       body={(row) =>
         columns.map((column) => {
@@ -91,9 +91,12 @@ export function FixedRows({ label, edits }: ListProps) {
               <span className="label">{column.label}</span>
               <Literal
                 label={column.label}
-                edits={{ ...cell, change: (value, burst) => cell.change(value === '' ? undefined : value, burst) }}
+                edits={{
+                  ...cell,
+                  change: (value, undoGroup) => cell.change(value === '' ? undefined : value, undoGroup),
+                }}
                 type={column.type}
-                options={optionsAt(column.path, frame)}
+                options={optionsAt(column.path, inspector)}
               />
             </div>
           );
@@ -109,7 +112,7 @@ export function RowsTerm({
   term,
   operator,
 }: TermProps & { readonly label: string; readonly operator: 'count' | 'values' | 'run' }) {
-  const { paths } = useFrame();
+  const { paths } = useInspector();
   const source = at(term, operator);
   const list = stringOf(source.value);
   const columns = columnOptions(paths, list);
@@ -140,7 +143,7 @@ export function RowsTerm({
 
 /** Computed rows usually prefill a form, so the columns of the forms are offered. */
 function ComputedColumns({ term }: TermProps) {
-  const { paths } = useFrame();
+  const { paths } = useInspector();
   const columns = formColumns(paths);
   return (
     <KeyedField
@@ -191,7 +194,7 @@ function Equalities({ term, columns }: TermProps & { readonly columns: readonly 
 const rowCount = { id: 'count', label: text('Số dòng', 'The number of rows') };
 
 export function RecordsTerm({ term }: TermProps) {
-  const { vocabulary } = useFrame();
+  const { vocabulary } = useInspector();
   const kind = operand(term, 'records');
   const fields = recordFields(stringOf(kind.value), vocabulary).filter(({ path }) => path !== 'keptBy');
   return (
@@ -216,11 +219,11 @@ const caseFigures = [
 ];
 
 export function CasesTerm({ term }: TermProps) {
-  const { vocabulary } = useFrame();
+  const { vocabulary } = useInspector();
   const procedure = operand(term, 'cases');
-  const { found, isLoading } = useDrawn([stringOf(procedure.value)]);
+  const { found, isLoading } = usePublishedWorkflows([stringOf(procedure.value)]);
   const ends = found.flatMap(activitiesOf).filter((step) => step.type === 'Elsa.Finish');
-  const results = new Map(ends.map((end) => [stringOf(unwrapped(end['result'])) || end.id, words(labelOf(end))]));
+  const results = new Map(ends.map((end) => [stringOf(unwrapped(end['result'])) || end.id, localise(labelOf(end))]));
   results.set('no-entry', t('Chưa có thông tin', 'No entry'));
   results.set('merged', t('Đã gộp vào hồ sơ khác', 'Joined to another case'));
   return (

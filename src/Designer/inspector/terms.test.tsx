@@ -4,16 +4,16 @@ import { expect, it, vi } from 'vitest';
 import type { Json } from '../model/json';
 import { text } from '../model/text';
 import { repositoryFile, shipped, shippedKinds } from '../test/shipped';
-import { surroundings } from '../test/surroundings';
-import { pathsFor } from '../words/drawingPaths';
-import { termWords } from '../words/sentences';
-import { FrameContext } from './frame';
+import { catalogue } from '../test/catalogue';
+import { pathsFor } from '../words/workflowPaths';
+import { describeTerm } from '../words/sentences';
+import { InspectorContext } from './context';
 import { MergeText } from './MergeText';
 import { Term } from './TermEditor';
-import { formOf, freshTerm, termForms } from './termForms';
+import { formOf, initialTerm, termForms } from './termForms';
 
 const vocabulary = {
-  ...surroundings.vocabulary,
+  ...catalogue.vocabulary,
   rules: [
     {
       id: 'titles',
@@ -32,7 +32,7 @@ const vocabulary = {
   ],
 };
 const workflow = shipped('admission');
-const frame = {
+const inspector = {
   workflow,
   vocabulary,
   kinds: shippedKinds,
@@ -57,9 +57,9 @@ function edit(first: Json, Editor: typeof Term | typeof MergeText) {
     return <Editor label="Thử" edits={{ value, change, path: 'it' }} />;
   }
   render(
-    <FrameContext value={frame}>
+    <InspectorContext value={inspector}>
       <Held />
-    </FrameContext>,
+    </InspectorContext>,
   );
   return changed;
 }
@@ -75,8 +75,8 @@ it('offers every operator that the engine reads', () => {
   expect(termForms.map(({ id }) => id)).toEqual(expect.arrayContaining(operators));
 });
 
-it.each(termForms)('knows a new term of the form $id again', (form) =>
-  expect(formOf(freshTerm(form, 'today'))).toBe(form),
+it.each(termForms)('recognises a new term of the form $id', (form) =>
+  expect(formOf(initialTerm(form, 'today'))).toBe(form),
 );
 
 it('filters records by the name of an option, and says so', () => {
@@ -85,10 +85,10 @@ it('filters records by the name of an option, and says so', () => {
   type(screen.getByLabelText('Chỉ lấy'), 'count');
   const term = { records: 'plan', where: { title: { value: 'head' } }, give: 'count' };
   expect(changed).toHaveBeenLastCalledWith(term);
-  expect(termWords(term, frame)).toBe('số dòng sổ “Quy hoạch” còn hiệu lực có Chức danh là Trưởng ban');
+  expect(describeTerm(term, inspector)).toBe('số dòng sổ “Quy hoạch” còn hiệu lực có Chức danh là Trưởng ban');
 });
 
-it('shows a number that a file gives bare', () => {
+it('shows a number that is stored without a wrapper', () => {
   const changed = edit({ addDays: ['today', 7] }, Term);
   type(screen.getByDisplayValue('7'), '8');
   expect(changed).toHaveBeenLastCalledWith({ addDays: ['today', { value: 8 }] });

@@ -1,26 +1,26 @@
 import type { Json, JsonObject } from './json';
-import { objectOf, same } from './json';
+import { objectOf, deepEqual } from './json';
 import type { Kinds } from './kinds';
-import { mainWayOf, phaseAt } from './phases';
+import { mainPortOf, phaseAt } from './phases';
 import type { Text } from './text';
-import { say } from './text';
+import { inLanguage } from './text';
 import type { Activity, Workflow } from './workflow';
 import { activitiesOf, connectionsOf, labelOf, lineId, procedureOf } from './workflow';
 
-/** One thing that differs between two drawings, as a sentence; `step` when it is about one. */
+/** One thing that differs between two workflows, as a sentence; `step` when it is about one. */
 export interface Difference {
   readonly step: string | undefined;
   readonly text: Text;
 }
 
 /** The comparison ignores positions on the canvas and technical properties. */
-const apart = new Set(['metadata', 'nodeId', 'customProperties', 'id', 'type', 'version', 'name', 'en']);
+const ignoredProperties = new Set(['metadata', 'nodeId', 'customProperties', 'id', 'type', 'version', 'name', 'en']);
 const header: readonly (readonly [string, Text])[] = [
   ['name', { vi: 'tên', en: 'name' }],
   ['description', { vi: 'mô tả', en: 'description' }],
 ];
-/** The parts of a procedure beside its steps, as a sentence names them. */
-export const ofProcedure: Readonly<Record<string, Text>> = {
+/** The labels of the procedure's own settings, for use in a sentence. */
+export const procedurePartLabels: Readonly<Record<string, Text>> = {
   prefix: { vi: 'ký hiệu hồ sơ', en: 'prefix' },
   subject: { vi: 'đối tượng', en: 'subject' },
   class: { vi: 'mức bảo mật', en: 'class' },
@@ -34,33 +34,33 @@ export const ofProcedure: Readonly<Record<string, Text>> = {
   papers: { vi: 'văn bản in ra', en: 'papers' },
 };
 
-/** What changed from one drawing to the other, in the words of its steps. Order of steps and lines does not matter. */
+/** What changed between two workflows. The order of steps and connections does not matter. */
 export function differences(before: Workflow, after: Workflow, kinds: Kinds): readonly Difference[] {
   const [old, now] = [byId(before), byId(after)];
   const found: Difference[] = [];
   for (const [property, label] of header)
-    if (!same(before[property], after[property]))
+    if (!deepEqual(before[property], after[property]))
       found.push({
         step: undefined,
-        text: { vi: `Đổi ${label.vi} của quy trình`, en: `Changed the procedure's ${say(label, 'en')}` },
+        text: { vi: `Đổi ${label.vi} của quy trình`, en: `Changed the procedure's ${inLanguage(label, 'en')}` },
       });
   const [procedure, next] = [procedureOf(before), procedureOf(after)];
   for (const property of new Set([...Object.keys(procedure), ...Object.keys(next)])) {
-    if (same(procedure[property], next[property])) continue;
-    const label = ofProcedure[property] ?? { vi: property };
-    found.push({ step: undefined, text: { vi: `Đổi ${label.vi}`, en: `Changed ${say(label, 'en')}` } });
+    if (deepEqual(procedure[property], next[property])) continue;
+    const label = procedurePartLabels[property] ?? { vi: property };
+    found.push({ step: undefined, text: { vi: `Đổi ${label.vi}`, en: `Changed ${inLanguage(label, 'en')}` } });
   }
   for (const [id, step] of now)
     if (!old.has(id))
       found.push({
         step: id,
-        text: { vi: `Thêm bước “${labelOf(step).vi}”`, en: `Added step “${say(labelOf(step), 'en')}”` },
+        text: { vi: `Thêm bước “${labelOf(step).vi}”`, en: `Added step “${inLanguage(labelOf(step), 'en')}”` },
       });
   for (const [id, step] of old)
     if (!now.has(id))
       found.push({
         step: id,
-        text: { vi: `Bỏ bước “${labelOf(step).vi}”`, en: `Removed step “${say(labelOf(step), 'en')}”` },
+        text: { vi: `Bỏ bước “${labelOf(step).vi}”`, en: `Removed step “${inLanguage(labelOf(step), 'en')}”` },
       });
   for (const [id, step] of now) {
     const was = old.get(id);
@@ -70,27 +70,30 @@ export function differences(before: Workflow, after: Workflow, kinds: Kinds): re
       found.push({
         step: id,
         text: {
-          vi: `Bước “${labelOf(step).vi}”: đổi ${changed.map((each) => each.vi).join(', ')}`,
-          en: `Step “${say(labelOf(step), 'en')}”: changed ${changed.map((each) => say(each, 'en')).join(', ')}`,
+          vi: `Bước “${labelOf(step).vi}”: đổi ${changed.map((property) => property.vi).join(', ')}`,
+          en: `Step “${inLanguage(labelOf(step), 'en')}”: changed ${changed.map((property) => inLanguage(property, 'en')).join(', ')}`,
         },
       });
   }
   const lines = (workflow: Workflow) => new Set(connectionsOf(workflow).map(lineId));
   const [was, is] = [lines(before), lines(after)];
   const added = [...is].filter((line) => !was.has(line)).length;
-  const gone = [...was].filter((line) => !is.has(line)).length;
+  const removed = [...was].filter((line) => !is.has(line)).length;
   if (added > 0) found.push({ step: undefined, text: { vi: `Thêm ${added} đường nối`, en: `Added ${added} lines` } });
-  if (gone > 0) found.push({ step: undefined, text: { vi: `Bỏ ${gone} đường nối`, en: `Removed ${gone} lines` } });
+  if (removed > 0)
+    found.push({ step: undefined, text: { vi: `Bỏ ${removed} đường nối`, en: `Removed ${removed} lines` } });
   return found;
 }
 
 const byId = (workflow: Workflow): ReadonlyMap<string, Activity> =>
-  new Map(activitiesOf(workflow).map((each) => [each.id, each]));
+  new Map(activitiesOf(workflow).map((step) => [step.id, step]));
 
 function changedIn(before: Activity, after: Activity, kinds: Kinds): readonly Text[] {
   if (before.type !== after.type) return [{ vi: 'loại bước', en: 'its kind' }];
   const inputs = kinds.get(after.type)?.inputs ?? [];
-  const properties = new Set([...Object.keys(before), ...Object.keys(after)].filter((name) => !apart.has(name)));
+  const properties = new Set(
+    [...Object.keys(before), ...Object.keys(after)].filter((name) => !ignoredProperties.has(name)),
+  );
   const label = (name: string): Text => {
     const known = inputs.find((input) => input.property === name)?.label;
     return known === undefined
@@ -100,14 +103,16 @@ function changedIn(before: Activity, after: Activity, kinds: Kinds): readonly Te
           en: known.en === undefined ? undefined : known.en.charAt(0).toLowerCase() + known.en.slice(1),
         };
   };
-  const reading = (step: Activity): Json => [phaseAt(step)?.vi ?? '', mainWayOf(step)];
+  const reading = (step: Activity): Json => [phaseAt(step)?.vi ?? '', mainPortOf(step)];
   const english = (value: JsonObject): Json => objectOf(value['en']);
   return [
     ...(objectOf(before.metadata)['displayText'] === objectOf(after.metadata)['displayText']
       ? []
       : [{ vi: 'tên', en: 'name' }]),
-    ...(same(reading(before), reading(after)) ? [] : [{ vi: 'giai đoạn hoặc lối chính', en: 'phase or main way' }]),
-    ...(same(english(before), english(after)) ? [] : [{ vi: 'chữ tiếng Anh', en: 'English words' }]),
-    ...[...properties].filter((name) => !same(before[name], after[name])).map(label),
+    ...(deepEqual(reading(before), reading(after))
+      ? []
+      : [{ vi: 'giai đoạn hoặc lối chính', en: 'phase or main way' }]),
+    ...(deepEqual(english(before), english(after)) ? [] : [{ vi: 'chữ tiếng Anh', en: 'English words' }]),
+    ...[...properties].filter((name) => !deepEqual(before[name], after[name])).map(label),
   ];
 }

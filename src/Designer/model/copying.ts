@@ -4,11 +4,11 @@ import type { Workflow } from './workflow';
 import { activitiesOf, matterOf, procedureOf, withoutOverrides } from './workflow';
 
 /** The properties that the original installation put on a version. */
-const stamps = new Set(['id', 'createdAt', 'publishedAt', 'isReadonly', 'isSystem', 'description']);
+const versionProperties = new Set(['id', 'createdAt', 'publishedAt', 'isReadonly', 'isSystem', 'description']);
 
 /**
- * Copies a drawing as a new procedure, without the comments on its steps.
- * @param matters the matters of the competence table. A drawing without a matter uses its own id as one, and the copy has a new id.
+ * Copies a workflow as a new procedure, without the comments on its steps.
+ * @param matters the matters of the competence table. A workflow without a matter uses its own id as one, and the copy has a new id.
  */
 export function copyOf(
   from: Workflow,
@@ -19,11 +19,11 @@ export function copyOf(
 ): Workflow {
   const { en: _, ...procedure } = procedureOf(withoutOverrides(from));
   const matter = matterOf(from);
-  const asked: JsonObject =
+  const settings: JsonObject =
     procedure['matter'] === undefined && matters.has(matter)
       ? { ...procedure, prefix, matter }
       : { ...procedure, prefix };
-  const kept = Object.fromEntries(Object.entries(from).filter(([property]) => !stamps.has(property)));
+  const kept = Object.fromEntries(Object.entries(from).filter(([property]) => !versionProperties.has(property)));
   return {
     ...kept,
     id: '',
@@ -32,10 +32,10 @@ export function copyOf(
     version: 1,
     isLatest: true,
     isPublished: false,
-    customProperties: { ...objectOf(from.customProperties), procedure: asked },
+    customProperties: { ...objectOf(from.customProperties), procedure: settings },
     root: {
       ...from.root,
-      activities: activitiesOf(from).map((each) => withValueAt(each, ['metadata', 'comments'], undefined)),
+      activities: activitiesOf(from).map((step) => withValueAt(step, ['metadata', 'comments'], undefined)),
     },
   };
 }

@@ -1,6 +1,6 @@
-import { speakingOf } from './edits';
+import { replaceStepId } from './edits';
 import type { Json } from './json';
-import { isList, objectOf, same } from './json';
+import { isList, objectOf, deepEqual } from './json';
 import { termNameOf } from './terms';
 import type { Text } from './text';
 import { text, textOf } from './text';
@@ -11,7 +11,7 @@ import { activitiesOf, labelOf, procedureOf } from './workflow';
 export function dependentsOf(workflow: Workflow, ids: readonly string[]): readonly Text[] {
   // a value refers to the step if a new id of the step would change it
   const refers = (value: Json | undefined): boolean =>
-    value !== undefined && ids.some((id) => !same(value, speakingOf(value, id, `${id}-renamed`)));
+    value !== undefined && ids.some((id) => !deepEqual(value, replaceStepId(value, id, `${id}-renamed`)));
   const steps = activitiesOf(workflow).filter((step) => !ids.includes(step.id) && refers(step));
   const { terms, ...others } = procedureOf(workflow);
   const parts = Object.values(others)

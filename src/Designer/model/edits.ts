@@ -1,12 +1,12 @@
-import { withCircleStep } from './circle';
+import { renameStepInAccess } from './access';
 import type { Json, JsonObject, Path } from './json';
-import { isList, isObject, objectOf, objectsOf, same, stringOf, stringsOf, withValueAt } from './json';
+import { isList, isObject, objectOf, objectsOf, deepEqual, stringOf, stringsOf, withValueAt } from './json';
 import type { Kinds, StepKind } from './kinds';
 import { portsOf } from './kinds';
-import { mainWayOf, phaseAt, withPhase } from './phases';
+import { mainPortOf, phaseAt, withPhase } from './phases';
 import { termsUsedBy, withMissingTerms } from './terms';
 import type { Text } from './text';
-import { free, kebab } from './text';
+import { uniqueId, kebab } from './text';
 import type { Activity, Connection, Point, Workflow } from './workflow';
 import {
   activitiesOf,
@@ -25,7 +25,7 @@ import {
 export type Edit = (workflow: Workflow) => Workflow;
 
 /** Distance between a step and the one drawn under it. */
-export const Pitch = 168;
+export const RowPitch = 168;
 
 const withRoot = (workflow: Workflow, root: JsonObject): Workflow => ({
   ...workflow,
@@ -53,15 +53,15 @@ export const withProperty = (id: string, path: Path, value: Json | undefined): E
 /** Makes a step at a position. Its id comes from its name, and does not change by itself later. */
 export function stepOf(workflow: Workflow, kind: StepKind, at: Point, label: Text = kind.name): Activity {
   const activities = activitiesOf(workflow);
-  const id = free(kebab(label.vi), new Set(activities.map((each) => each.id)));
-  const name = free(pascal(id), new Set(activities.map((each) => each.name ?? '')));
+  const id = uniqueId(kebab(label.vi), new Set(activities.map((step) => step.id)));
+  const name = uniqueId(pascal(id), new Set(activities.map((step) => step.name ?? '')));
   return {
     id,
     name,
     type: kind.type,
     version: 1,
     ...(label.en === undefined ? {} : { en: { displayText: label.en } }),
-    ...kind.fresh,
+    ...kind.initial,
     customProperties: {},
     metadata: { displayText: label.vi, designer: { position: at, size: { width: 0, height: 0 } } },
   };
@@ -106,29 +106,31 @@ export const insertOn =
     const source = activityOf(workflow, line.source.activity);
     if (target === undefined || source === undefined) return workflow;
     const { x, y } = positionOf(target);
-    const room = y - positionOf(source).y >= 2 * Pitch;
+    const room = y - positionOf(source).y >= 2 * RowPitch;
     const down = y > positionOf(source).y && !room;
-    const place: Point = room ? { x, y: y - Pitch } : down ? { x, y } : { x: x + 320, y };
+    const place: Point = room ? { x, y: y - RowPitch } : down ? { x, y } : { x: x + 320, y };
     const lower = new Map(
       down
-        ? activitiesOf(workflow).flatMap((each): [string, Point][] => {
-            const at = positionOf(each);
-            return at.y >= y ? [[each.id, { x: at.x, y: at.y + Pitch }]] : [];
+        ? activitiesOf(workflow).flatMap((step): [string, Point][] => {
+            const at = positionOf(step);
+            return at.y >= y ? [[step.id, { x: at.x, y: at.y + RowPitch }]] : [];
           })
         : [],
     );
     const roomier = move(lower)(workflow);
     const placed = movedTo(activity, place);
     const on = portsOf(placed, kinds.get(placed.type))[0]?.id;
-    const lines = connectionsOf(roomier).flatMap((each): readonly Connection[] => {
-      if (lineId(each) !== lineId(line)) return [each];
-      const before: Connection = { source: each.source, target: { activity: placed.id, port: 'In' } };
-      return on === undefined ? [before] : [before, { source: { activity: placed.id, port: on }, target: each.target }];
+    const lines = connectionsOf(roomier).flatMap((connection): readonly Connection[] => {
+      if (lineId(connection) !== lineId(line)) return [connection];
+      const before: Connection = { source: connection.source, target: { activity: placed.id, port: 'In' } };
+      return on === undefined
+        ? [before]
+        : [before, { source: { activity: placed.id, port: on }, target: connection.target }];
     });
     return withConnections(withActivities(roomier, [...activitiesOf(roomier), placed]), lines);
   };
 
-/** Adds a step on the first free port that needs a line, else on the straight way, else beside the step without a line. */
+/** Adds a step on the first free port that needs a line, else on the straight path, else beside the step without a line. */
 export const addAfter =
   (id: string, activity: Activity, kinds: Kinds): Edit =>
   (workflow) => {
@@ -139,24 +141,24 @@ export const addAfter =
     const empty = ports.find((port) => port.needsLine && !lines.some((line) => portOf(line) === port.id));
     const { x, y } = positionOf(before);
     if (empty !== undefined) {
-      const at = clear(workflow, { x: lines.length === 0 ? x : x + 320, y: y + Pitch });
+      const at = freePositionNear(workflow, { x: lines.length === 0 ? x : x + 320, y: y + RowPitch });
       return connect(id, empty.id, activity.id)(add(movedTo(activity, at))(workflow));
     }
     const straight = lines.find((line) => portOf(line) === ports[0]?.id);
     return straight === undefined
-      ? add(movedTo(activity, clear(workflow, { x, y: y + Pitch })))(workflow)
+      ? add(movedTo(activity, freePositionNear(workflow, { x, y: y + RowPitch })))(workflow)
       : insertOn(straight, activity, kinds)(workflow);
   };
 
-/** The nearest place to the right on which no step lies. */
-export function clear(workflow: Workflow, at: Point): Point {
+/** The nearest free position to the right. */
+export function freePositionNear(workflow: Workflow, at: Point): Point {
   const taken = activitiesOf(workflow).map(positionOf);
   let { x } = at;
   while (taken.some((other) => Math.abs(other.x - x) < 280 && Math.abs(other.y - at.y) < 110)) x += 320;
   return { x, y: at.y };
 }
 
-/** Removes steps with their lines. If a single step is removed from a straight way, its neighbours are connected. */
+/** Removes steps with their lines. If a single step is removed from a straight path, its neighbours are connected. */
 export const remove =
   (ids: ReadonlySet<string>): Edit =>
   (workflow) => {
@@ -174,8 +176,8 @@ export const remove =
       withActivities(
         workflow,
         activitiesOf(workflow)
-          .filter((each) => !ids.has(each.id))
-          .map((each) => inheritingPhase(each, ids, workflow)),
+          .filter((step) => !ids.has(step.id))
+          .map((step) => inheritingPhase(step, ids, workflow)),
       ),
       [...kept, ...joined],
     );
@@ -184,10 +186,12 @@ export const remove =
 /** A phase outlives its first step: it then begins at the next one. */
 function inheritingPhase(step: Activity, removed: ReadonlySet<string>, workflow: Workflow): Activity {
   if (phaseAt(step) !== undefined) return step;
-  const starts = activitiesOf(workflow).filter((each) => removed.has(each.id) && phaseAt(each) !== undefined);
+  const starts = activitiesOf(workflow).filter(
+    (activity) => removed.has(activity.id) && phaseAt(activity) !== undefined,
+  );
   const before = starts.find((start) => {
     const lines = connectionsOf(workflow).filter((line) => line.source.activity === start.id);
-    const main = lines.find((line) => portOf(line) === mainWayOf(start)) ?? lines[0];
+    const main = lines.find((line) => portOf(line) === mainPortOf(start)) ?? lines[0];
     return main?.target.activity === step.id;
   });
   return before === undefined ? step : withPhase(step, phaseAt(before));
@@ -203,19 +207,19 @@ const movedTo = (activity: Activity, { x, y }: Point): Activity => {
 export const move =
   (places: ReadonlyMap<string, Point>): Edit =>
   (workflow) => {
-    const activities = activitiesOf(workflow).map((each) => {
-      const place = places.get(each.id);
-      return place === undefined ? each : movedTo(each, place);
+    const activities = activitiesOf(workflow).map((step) => {
+      const place = places.get(step.id);
+      return place === undefined ? step : movedTo(step, place);
     });
-    if (activities.every((each, index) => each === activitiesOf(workflow)[index])) return workflow;
+    if (activities.every((step, index) => step === activitiesOf(workflow)[index])) return workflow;
     return withConnections(
       withActivities(workflow, activities),
-      connectionsOf(workflow).map((line) => bent(line, places, workflow)),
+      connectionsOf(workflow).map((line) => withMovedBends(line, places, workflow)),
     );
   };
 
 /** The bends of a line move if both its ends move. They are dropped if only one end moves. */
-function bent(line: Connection, places: ReadonlyMap<string, Point>, workflow: Workflow): Connection {
+function withMovedBends(line: Connection, places: ReadonlyMap<string, Point>, workflow: Workflow): Connection {
   const by = (id: string): Point | undefined => {
     const place = places.get(id);
     const activity = activityOf(workflow, id);
@@ -233,16 +237,16 @@ function bent(line: Connection, places: ReadonlyMap<string, Point>, workflow: Wo
   return verticesOf(line).length === 0 ? line : { ...line, vertices: [] };
 }
 
-/** Places and bends as the automatic layout found them. */
+/** Applies the positions and bends of the automatic layout. */
 export const arrange =
   (places: ReadonlyMap<string, Point>, bends: ReadonlyMap<string, readonly Point[]>): Edit =>
   (workflow) =>
     withConnections(
       withActivities(
         workflow,
-        activitiesOf(workflow).map((each) => {
-          const place = places.get(each.id);
-          return place === undefined ? each : movedTo(each, place);
+        activitiesOf(workflow).map((step) => {
+          const place = places.get(step.id);
+          return place === undefined ? step : movedTo(step, place);
         }),
       ),
       connectionsOf(workflow).map((line) => ({ ...line, vertices: bends.get(lineId(line)) ?? [] })),
@@ -260,7 +264,7 @@ interface Clip {
 
 export const copied = (workflow: Workflow, ids: ReadonlySet<string>): Clip => ({
   procedures: 1,
-  activities: activitiesOf(workflow).filter((each) => ids.has(each.id)),
+  activities: activitiesOf(workflow).filter((step) => ids.has(step.id)),
   connections: connectionsOf(workflow).filter((line) => ids.has(line.source.activity) && ids.has(line.target.activity)),
   terms: termsUsedBy(
     activitiesOf(workflow).filter((step) => ids.has(step.id)),
@@ -274,10 +278,10 @@ export function readClip(words: string): Clip | undefined {
     const value = JSON.parse(words) as Json;
     if (!isObject(value) || value['procedures'] !== 1) return undefined;
     const activities = objectsOf(value['activities']).filter(
-      (each) => typeof each['id'] === 'string' && typeof each['type'] === 'string',
+      (step) => typeof step['id'] === 'string' && typeof step['type'] === 'string',
     ) as unknown as readonly Activity[];
     const connections = objectsOf(value['connections']).filter(
-      (each) => isObject(each['source']) && isObject(each['target']),
+      (connection) => isObject(connection['source']) && isObject(connection['target']),
     ) as unknown as readonly Connection[];
     return activities.length === 0
       ? undefined
@@ -299,31 +303,31 @@ export function paste(
   clip: Clip,
   by: Point,
 ): { readonly workflow: Workflow; readonly ids: readonly string[] } {
-  const taken = new Set(activitiesOf(workflow).map((each) => each.id));
-  const names = new Set(activitiesOf(workflow).map((each) => each.name ?? ''));
+  const taken = new Set(activitiesOf(workflow).map((step) => step.id));
+  const names = new Set(activitiesOf(workflow).map((step) => step.name ?? ''));
   const ids = new Map<string, string>();
   for (const { id } of clip.activities) {
-    const own = free(id, taken);
+    const own = uniqueId(id, taken);
     taken.add(own);
     ids.set(id, own);
   }
   const renamed = [...ids].filter(([from, to]) => from !== to);
-  const activities = clip.activities.map((each) => {
-    const place = positionOf(each);
-    const name = free(each.name ?? pascal(each.id), names);
+  const activities = clip.activities.map((original) => {
+    const place = positionOf(original);
+    const name = uniqueId(original.name ?? pascal(original.id), names);
     names.add(name);
     const own = renamed.reduce(
-      (step, [from, to]) => speakingOf(step, from, to) as Activity,
-      withPhase(each, undefined),
+      (step, [from, to]) => replaceStepId(step, from, to) as Activity,
+      withPhase(original, undefined),
     );
-    return movedTo({ ...own, id: ids.get(each.id) ?? each.id, name }, { x: place.x + by.x, y: place.y + by.y });
+    return movedTo({ ...own, id: ids.get(original.id) ?? original.id, name }, { x: place.x + by.x, y: place.y + by.y });
   });
   const connections = clip.connections.map((line) => ({
     ...line,
     source: { ...line.source, activity: ids.get(line.source.activity) ?? line.source.activity },
     target: { ...line.target, activity: ids.get(line.target.activity) ?? line.target.activity },
   }));
-  const terms = renamed.reduce<Json>((all, [from, to]) => speakingOf(all, from, to), clip.terms ?? {});
+  const terms = renamed.reduce<Json>((all, [from, to]) => replaceStepId(all, from, to), clip.terms ?? {});
   const withTerms = withMissingTerms(workflow, objectOf(terms), clip.termNames ?? {});
   return {
     workflow: withConnections(withActivities(withTerms, [...activitiesOf(workflow), ...activities]), [
@@ -350,7 +354,7 @@ const stepProperties = new Set([
 const wordProperties = new Set(['vi', 'en', 'rule', 'type', 'id', 'displayText', 'name']);
 
 /** Replaces the id of a step in a value: in references, paths and merge fields. */
-export function speakingOf(value: Json, from: string, to: string, property = '', listed = false): Json {
+export function replaceStepId(value: Json, from: string, to: string, property = '', listed = false): Json {
   if (typeof value === 'string') {
     // a single `of` is a place, but a list in `of` holds steps
     if ((stepProperties.has(property) || (listed && property === 'of')) && value === from) return to;
@@ -361,12 +365,12 @@ export function speakingOf(value: Json, from: string, to: string, property = '',
       .replace(new RegExp(`^${at}(?=\\.)`), to)
       .replace(new RegExp(`^(visits|opened|deadline)\\.${at}(?=$|\\.)`), `$1.${to}`);
   }
-  if (isList(value)) return value.map((each) => speakingOf(each, from, to, property, true));
+  if (isList(value)) return value.map((item) => replaceStepId(item, from, to, property, true));
   if (isObject(value))
     return Object.fromEntries(
       Object.entries(value).map(([name, inner]) => [
         name,
-        inner === undefined ? inner : speakingOf(inner, from, to, name),
+        inner === undefined ? inner : replaceStepId(inner, from, to, name),
       ]),
     );
   return value;
@@ -379,9 +383,9 @@ export const renameStep =
     if (from === to || to === '' || activityOf(workflow, to) !== undefined || activityOf(workflow, from) === undefined)
       return workflow;
     const activities = activitiesOf(workflow)
-      .map((each) => speakingOf(each, from, to) as Activity)
-      .map((each) =>
-        each.id === from ? { ...each, id: to, ...(each.name === pascal(from) ? { name: pascal(to) } : {}) } : each,
+      .map((step) => replaceStepId(step, from, to) as Activity)
+      .map((step) =>
+        step.id === from ? { ...step, id: to, ...(step.name === pascal(from) ? { name: pascal(to) } : {}) } : step,
       );
     const connections = connectionsOf(workflow).map((line) => ({
       ...line,
@@ -393,7 +397,7 @@ export const renameStep =
       ...whole,
       customProperties: {
         ...objectOf(whole.customProperties),
-        procedure: speakingOf(withCircleStep(procedureOf(whole), from, to), from, to),
+        procedure: replaceStepId(renameStepInAccess(procedureOf(whole), from, to), from, to),
       },
     };
   };
@@ -416,8 +420,8 @@ export const portsFollow =
           })
         : [],
     );
-    const gone = new Set(before.filter((port) => !after.includes(port) && !renamed.has(port)));
-    if (renamed.size === 0 && gone.size === 0) return changed;
+    const removed = new Set(before.filter((port) => !after.includes(port) && !renamed.has(port)));
+    if (renamed.size === 0 && removed.size === 0) return changed;
     const named = withActivity(id, (activity) =>
       [...renamed].reduce((step, [from, to]) => {
         const words = objectOf(objectOf(step.metadata)['ports'])[from];
@@ -431,7 +435,7 @@ export const portsFollow =
       connectionsOf(changed).flatMap((line) => {
         if (line.source.activity !== id) return [line];
         const port = portOf(line);
-        return gone.has(port) ? [] : [{ ...line, source: { ...line.source, port: renamed.get(port) ?? port } }];
+        return removed.has(port) ? [] : [{ ...line, source: { ...line.source, port: renamed.get(port) ?? port } }];
       }),
     );
   };
@@ -442,11 +446,11 @@ export const resultsFollow =
   (workflow) => {
     const after = edit(workflow);
     const [before, now] = [resultsOf(workflow), resultsOf(after)];
-    if (same(before, now)) return after;
+    if (deepEqual(before, now)) return after;
     return {
       ...after,
       outcomes: [
-        ...stringsOf(after['outcomes']).filter((each) => !before.includes(each) && !now.includes(each)),
+        ...stringsOf(after['outcomes']).filter((outcome) => !before.includes(outcome) && !now.includes(outcome)),
         ...now,
       ],
     };
@@ -455,12 +459,12 @@ export const resultsFollow =
 const resultsOf = (workflow: Workflow): readonly string[] => [
   ...new Set(
     activitiesOf(workflow)
-      .filter((each) => each.type === 'Elsa.Finish')
-      .map((each) => stringOf(unwrapped(each['result'])) || each.id),
+      .filter((step) => step.type === 'Elsa.Finish')
+      .map((step) => stringOf(unwrapped(step['result'])) || step.id),
   ),
 ];
 
-/** The interrupt that withdraws a case. Every new drawing starts with it. */
+/** The interrupt that withdraws a case. Every new workflow starts with it. */
 const withdrawal: JsonObject = {
   id: 'withdrawn',
   command: 'withdraw',

@@ -15,7 +15,7 @@ interface FieldType {
   readonly holdsMany: boolean;
   /** The author may give a lower and an upper bound. */
   readonly hasRange: boolean;
-  /** The value can stand in a mail, a message or a title. */
+  /** The value can be used in an email, a message or a title. */
   readonly fitsInSentence: boolean;
   /** The designer offers to name the case after this field. */
   readonly mayNameCase: boolean;
@@ -133,7 +133,7 @@ const fieldTypes: Readonly<Record<string, FieldType>> = {
 };
 
 /** For a type without a row, such as the `any` of a named value. */
-const otherType: FieldType = {
+const fallbackType: FieldType = {
   value: 'other',
   control: 'line',
   options: 'none',
@@ -144,7 +144,7 @@ const otherType: FieldType = {
 };
 
 const byName = new Map(Object.entries(fieldTypes));
-export const fieldType = (name: Json | undefined): FieldType => byName.get(stringOf(name)) ?? otherType;
+export const fieldType = (name: Json | undefined): FieldType => byName.get(stringOf(name)) ?? fallbackType;
 
 export const fitsInSentence = (type: string): boolean => fieldType(type).fitsInSentence;
 export const isShortText = (type: string): boolean => fieldType(type).value === 'shortText';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { surroundings } from '../test/surroundings';
+import { catalogue } from '../test/catalogue';
 import type { Edit } from './edits';
 import { addAfter, emptyWorkflow, renameStep, stepOf, withProperty } from './edits';
 import { procedureFollows, withSubject } from './follow';
@@ -11,54 +11,54 @@ const secretary = [{ role: 'cell-secretary', of: 'cell' }];
 const officer = [{ role: 'organisation-officer', of: 'above' }];
 const after = (workflow: Workflow, ...edits: readonly Edit[]): Workflow =>
   edits.reduce((now, edit) => procedureFollows(edit)(now), workflow);
-const of = (subject: string, ...edits: readonly Edit[]): Workflow => {
+const draftAbout = (subject: string, ...edits: readonly Edit[]): Workflow => {
   const empty = emptyWorkflow('kien-nghi', 'Kiến nghị', 'KN', subject);
-  const kind = surroundings.kinds.get('Procedures.Task');
+  const kind = catalogue.kinds.get('Procedures.Task');
   if (kind === undefined) throw new Error('no kind');
   return after(
     empty,
-    addAfter('start', { ...stepOf(empty, kind, { x: 0, y: 0 }), id: 'ghi' }, surroundings.kinds),
+    addAfter('start', { ...stepOf(empty, kind, { x: 0, y: 0 }), id: 'ghi' }, catalogue.kinds),
     ...edits,
   );
 };
-const said = (workflow: Workflow, ...path: readonly string[]) => valueAt(procedureOf(workflow), path);
+const settingAt = (workflow: Workflow, ...path: readonly string[]) => valueAt(procedureOf(workflow), path);
 
-describe('a new drawing', () => {
+describe('a new workflow', () => {
   it('can be withdrawn, and lets an organisation have several cases at once', () => {
-    expect(said(of('member'), 'start', 'single')).toBeUndefined();
-    expect(said(of('organisation'), 'start', 'single')).toBe(false);
-    expect(objectOf(valueAt(said(of('member'), 'interrupts'), [0]))['command']).toBe('withdraw');
-    expect(said(after(of('member'), withSubject('organisation')), 'start', 'single')).toBe(false);
-    expect(said(after(of('organisation'), withSubject('applicant')), 'start', 'single')).toBeUndefined();
+    expect(settingAt(draftAbout('member'), 'start', 'single')).toBeUndefined();
+    expect(settingAt(draftAbout('organisation'), 'start', 'single')).toBe(false);
+    expect(objectOf(valueAt(settingAt(draftAbout('member'), 'interrupts'), [0]))['command']).toBe('withdraw');
+    expect(settingAt(after(draftAbout('member'), withSubject('organisation')), 'start', 'single')).toBe(false);
+    expect(settingAt(after(draftAbout('organisation'), withSubject('applicant')), 'start', 'single')).toBeUndefined();
   });
 
-  it('is begun by who handles its first step, until somebody says otherwise', () => {
-    const drawn = of('organisation', withProperty('ghi', ['who'], secretary));
-    expect(said(drawn, 'start', 'who')).toEqual(secretary);
+  it('lets the assignee of its first step open cases, until the author chooses somebody else', () => {
+    const drawn = draftAbout('organisation', withProperty('ghi', ['who'], secretary));
+    expect(settingAt(drawn, 'start', 'who')).toEqual(secretary);
     const other = { ...drawn, customProperties: { procedure: { ...procedureOf(drawn), start: { who: officer } } } };
-    expect(said(after(other, withProperty('ghi', ['who'], [])), 'start', 'who')).toEqual(officer);
+    expect(settingAt(after(other, withProperty('ghi', ['who'], [])), 'start', 'who')).toEqual(officer);
   });
 
-  it('calls its cases by the first field with words, whatever that is called later', () => {
+  it('uses its first text field as the case title, even after a rename', () => {
     const form = (...fields: readonly (readonly [string, string])[]): Edit =>
       withProperty(
         'ghi',
         ['fields'],
         fields.map(([id, type]) => ({ id, type, vi: id })),
       );
-    const drawn = of('organisation', form(['truong', 'text']));
-    expect(said(drawn, 'title')).toBe('ghi.truong');
-    expect(said(after(drawn, form(['noiDung', 'longText'])), 'title')).toBe('ghi.noiDung');
-    expect(said(after(drawn, form(['truong', 'file'], ['linhVuc', 'choice'])), 'title')).toBe('ghi.linhVuc');
-    expect(said(after(drawn, renameStep('ghi', 'de-nghi')), 'title')).toBe('de-nghi.truong');
-    expect(said(of('member', form(['truong', 'text'])), 'title')).toBeUndefined();
+    const drawn = draftAbout('organisation', form(['truong', 'text']));
+    expect(settingAt(drawn, 'title')).toBe('ghi.truong');
+    expect(settingAt(after(drawn, form(['noiDung', 'longText'])), 'title')).toBe('ghi.noiDung');
+    expect(settingAt(after(drawn, form(['truong', 'file'], ['linhVuc', 'choice'])), 'title')).toBe('ghi.linhVuc');
+    expect(settingAt(after(drawn, renameStep('ghi', 'de-nghi')), 'title')).toBe('de-nghi.truong');
+    expect(settingAt(draftAbout('member', form(['truong', 'text'])), 'title')).toBeUndefined();
   });
 
-  it('that was published says for itself who begins and how a case is called', () => {
-    const published = { ...of('organisation', withProperty('ghi', ['who'], secretary)), version: 2 };
-    expect(said(after(published, withProperty('ghi', ['who'], officer)), 'start', 'who')).toEqual(secretary);
+  it('no longer derives its starter or case title once it is published', () => {
+    const published = { ...draftAbout('organisation', withProperty('ghi', ['who'], secretary)), version: 2 };
+    expect(settingAt(after(published, withProperty('ghi', ['who'], officer)), 'start', 'who')).toEqual(secretary);
     expect(
-      said(after(published, withProperty('ghi', ['fields'], [{ id: 'a', type: 'text' }])), 'title'),
+      settingAt(after(published, withProperty('ghi', ['fields'], [{ id: 'a', type: 'text' }])), 'title'),
     ).toBeUndefined();
   });
 });

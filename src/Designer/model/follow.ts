@@ -1,41 +1,41 @@
 import type { Edit } from './edits';
 import { fieldType } from './fieldTypes';
 import type { JsonObject } from './json';
-import { objectOf, objectsOf, same, stringOf, withValueAt } from './json';
+import { objectOf, objectsOf, deepEqual, stringOf, withValueAt } from './json';
 import type { Activity, Workflow } from './workflow';
 import { activitiesOf, activityOf, connectionsOf, procedureOf, withProcedure } from './workflow';
 
-/** In a draft that was never published, some settings still follow the drawing automatically. */
+/** In a draft that was never published, some settings still follow the workflow automatically. */
 const isFirstDraft = (workflow: Workflow): boolean => workflow.version === 1 && workflow.isPublished !== true;
 
 /** The first step that somebody handles. */
 function firstStepOf(workflow: Workflow): Activity | undefined {
-  const met = new Set<string>();
+  const visited = new Set<string>();
   for (
-    let id = activitiesOf(workflow).find((each) => each.type === 'Elsa.Start')?.id;
-    id !== undefined && !met.has(id);
+    let id = activitiesOf(workflow).find((step) => step.type === 'Elsa.Start')?.id;
+    id !== undefined && !visited.has(id);
     id = connectionsOf(workflow).find((line) => line.source.activity === id)?.target.activity
   ) {
-    met.add(id);
+    visited.add(id);
     const step = activityOf(workflow, id);
     if (step?.['who'] !== undefined) return step;
   }
   return undefined;
 }
 
-/** The handler of the first step may also open a case, until the author sets another starter. */
+/** The assignee of the first step may also open a case, until the author sets another starter. */
 const starterFollows = (before: Workflow, after: Workflow): Workflow => {
   const posts = (workflow: Workflow) =>
     objectsOf(firstStepOf(workflow)?.['who']).filter((who) => who['role'] !== undefined);
   const start = objectOf(procedureOf(after)['start']);
   const [was, now] = [posts(before), posts(after)];
-  return same(was, now) || !same(objectsOf(start['who']), was)
+  return deepEqual(was, now) || !deepEqual(objectsOf(start['who']), was)
     ? after
     : withProcedure(after, { ...procedureOf(after), start: { ...start, who: now } });
 };
 
 /** Whether the value of this field may name a case. */
-export const mayName = (field: JsonObject): boolean =>
+export const canBeCaseTitle = (field: JsonObject): boolean =>
   fieldType(field['type']).mayNameCase && field['private'] !== true && field['identity'] !== true;
 
 /**
@@ -55,26 +55,27 @@ const titleFollows = (before: Workflow, after: Workflow): Workflow => {
       objectsOf(activityOf(before, step)?.['fields']),
       objectsOf(activityOf(after, step)?.['fields']),
     ];
-    const at = was.findIndex((each) => each['id'] === field);
+    const at = was.findIndex((candidate) => candidate['id'] === field);
     const known = was[at];
     if (known === undefined || was === now) return after;
-    const still = now.find((each) => each['id'] === field) ?? (was.length === now.length ? now[at] : undefined);
-    if (still !== undefined && (mayName(still) || !mayName(known)))
-      return still['id'] === field ? after : name(step, still);
-    return isFirstDraft(after) ? name(step, now.find(mayName)) : after;
+    const sameField =
+      now.find((candidate) => candidate['id'] === field) ?? (was.length === now.length ? now[at] : undefined);
+    if (sameField !== undefined && (canBeCaseTitle(sameField) || !canBeCaseTitle(known)))
+      return sameField['id'] === field ? after : name(step, sameField);
+    return isFirstDraft(after) ? name(step, now.find(canBeCaseTitle)) : after;
   }
   if (
     !isFirstDraft(after) ||
     procedure['subject'] !== 'organisation' ||
-    objectsOf(firstStepOf(before)?.['fields']).some(mayName)
+    objectsOf(firstStepOf(before)?.['fields']).some(canBeCaseTitle)
   )
     return after;
   const first = firstStepOf(after);
-  const words = objectsOf(first?.['fields']).find(mayName);
-  return first === undefined || words === undefined ? after : name(first.id, words);
+  const titleField = objectsOf(first?.['fields']).find(canBeCaseTitle);
+  return first === undefined || titleField === undefined ? after : name(first.id, titleField);
 };
 
-/** After an edit, updates the settings of the procedure that follow the drawing. */
+/** After an edit, updates the settings of the procedure that follow the workflow. */
 export const procedureFollows =
   (edit: Edit): Edit =>
   (workflow) => {

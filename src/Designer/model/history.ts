@@ -3,23 +3,23 @@ export interface History<T> {
   readonly past: readonly T[];
   readonly present: T;
   readonly future: readonly T[];
-  /** The field of the last edit. The next edit of the same burst joins that step of undo. */
-  readonly burst: string | undefined;
+  /** The field of the last edit. The next edit of the same group joins that undo step. */
+  readonly undoGroup: string | undefined;
 }
 
-const MostKept = 500;
+const MaxEntries = 500;
 
-export const begin = <T>(present: T): History<T> => ({ past: [], present, future: [], burst: undefined });
+export const begin = <T>(present: T): History<T> => ({ past: [], present, future: [], undoGroup: undefined });
 
-/** One more edit. Edits that name the same `burst` one after the other (typing in one field) are one step of undo. */
-export function edited<T>(history: History<T>, next: T, burst?: string): History<T> {
+/** Records an edit. Consecutive edits with the same `undoGroup` (typing in one field) are one undo step. */
+export function edited<T>(history: History<T>, next: T, undoGroup?: string): History<T> {
   if (next === history.present) return history;
-  const joins = burst !== undefined && burst === history.burst;
+  const joins = undoGroup !== undefined && undoGroup === history.undoGroup;
   return {
-    past: joins ? history.past : [...history.past, history.present].slice(-MostKept),
+    past: joins ? history.past : [...history.past, history.present].slice(-MaxEntries),
     present: next,
     future: [],
-    burst,
+    undoGroup,
   };
 }
 
@@ -31,7 +31,7 @@ export function undone<T>(history: History<T>): History<T> {
         past: history.past.slice(0, -1),
         present: before,
         future: [history.present, ...history.future],
-        burst: undefined,
+        undoGroup: undefined,
       };
 }
 
@@ -39,14 +39,14 @@ export function redone<T>(history: History<T>): History<T> {
   const [next, ...future] = history.future;
   return next === undefined
     ? history
-    : { past: [...history.past, history.present], present: next, future, burst: undefined };
+    : { past: [...history.past, history.present], present: next, future, undoGroup: undefined };
 }
 
-/** The user has left the field, so the next edit is a new step of undo. */
+/** The user has left the field, so the next edit is a new undo step. */
 export const paused = <T>(history: History<T>): History<T> =>
-  history.burst === undefined ? history : { ...history, burst: undefined };
+  history.undoGroup === undefined ? history : { ...history, undoGroup: undefined };
 
-/** Applies the server's ids and versions to the history, without a step of undo. */
+/** Applies the server's ids and versions to the history, without an undo step. */
 export const replaced = <T>(history: History<T>, change: (value: T) => T): History<T> => ({
   ...history,
   past: history.past.map(change),

@@ -4,7 +4,7 @@ export interface JsonObject {
   readonly [property: string]: Json | undefined;
 }
 
-/** Where a value stands inside an object: `['outcomes', 1, 'returnsTo']`. */
+/** The location of a value inside an object: `['outcomes', 1, 'returnsTo']`. */
 export type Path = readonly (string | number)[];
 
 export const isObject = (value: Json | undefined): value is JsonObject =>
@@ -15,7 +15,7 @@ export const listOf = (value: Json | undefined): readonly Json[] => (isList(valu
 export const objectsOf = (value: Json | undefined): readonly JsonObject[] => listOf(value).filter(isObject);
 export const stringOf = (value: Json | undefined): string => (typeof value === 'string' ? value : '');
 export const stringsOf = (value: Json | undefined): readonly string[] =>
-  listOf(value).filter((each) => typeof each === 'string');
+  listOf(value).filter((item) => typeof item === 'string');
 
 export function valueAt(value: Json | undefined, path: Path): Json | undefined {
   let at: Json | undefined = value;
@@ -47,37 +47,39 @@ function put(value: Json | undefined, path: Path, to: Json | undefined): Json | 
   return others;
 }
 
-/** Parses a path such as `deadline.rule` or `outcomes[1].returnsTo`. `written` does the reverse. */
+/** Parses a path such as `deadline.rule` or `outcomes[1].returnsTo`. `formatPath` does the reverse. */
 export const pathOf = (written: string): Path =>
   [...written.matchAll(/([^.[\]]+)|\[(\d+)\]/g)].map((match) =>
     match[2] === undefined ? (match[1] ?? '') : Number(match[2]),
   );
 
-export const written = (path: Path): string =>
+export const formatPath = (path: Path): string =>
   path.map((part, index) => (typeof part === 'number' ? `[${part}]` : index === 0 ? part : `.${part}`)).join('');
 
 /** Compares the content. The order of properties does not matter. */
-export function same(a: Json | undefined, b: Json | undefined): boolean {
+export function deepEqual(a: Json | undefined, b: Json | undefined): boolean {
   if (a === b) return true;
-  if (isList(a) && isList(b)) return a.length === b.length && a.every((item, index) => same(item, b[index]));
+  if (isList(a) && isList(b)) return a.length === b.length && a.every((item, index) => deepEqual(item, b[index]));
   if (isObject(a) && isObject(b)) {
     const names = Object.keys(a).filter((name) => a[name] !== undefined);
     return (
       names.length === Object.keys(b).filter((name) => b[name] !== undefined).length &&
-      names.every((name) => same(a[name], b[name]))
+      names.every((name) => deepEqual(a[name], b[name]))
     );
   }
   return false;
 }
 
 /** Returns the second value, but reuses the parts of the first that are equal. A later comparison of the two is then fast. */
-export function sharing(first: Json | undefined, second: Json | undefined): Json | undefined {
+export function reuseEqualParts(first: Json | undefined, second: Json | undefined): Json | undefined {
   if (isList(first) && isList(second)) {
-    const items = second.map((item, index) => sharing(first[index], item) as Json);
+    const items = second.map((item, index) => reuseEqualParts(first[index], item) as Json);
     return items.length === first.length && items.every((item, index) => item === first[index]) ? first : items;
   }
   if (isObject(first) && isObject(second)) {
-    const properties = Object.entries(second).map(([name, value]) => [name, sharing(first[name], value)] as const);
+    const properties = Object.entries(second).map(
+      ([name, value]) => [name, reuseEqualParts(first[name], value)] as const,
+    );
     return properties.length === Object.keys(first).length && properties.every(([name, value]) => value === first[name])
       ? first
       : Object.fromEntries(properties);

@@ -53,7 +53,7 @@ interface KindOutcome extends Option {
   readonly returnsToItself: boolean;
   /** The outcome needs no line while another optional outcome has one. */
   readonly optional: boolean;
-  /** Without a line or a return step, the case goes back to its previous handler. */
+  /** Without a line or a return step, the case goes back to its previous assignee. */
   readonly goesBack: boolean;
   /** The default properties of the outcome. */
   readonly content: JsonObject;
@@ -78,21 +78,21 @@ export interface Input {
   /** Items have an id and words of their own. */
   readonly isNamed: boolean;
   /** Set if the property is not about this case, but about each subject in a scope, or about a sub-case. */
-  readonly asks: Asked | undefined;
+  readonly asks: InputScope | undefined;
 }
 
-const asked = ['eachInScope', 'subCase'] as const;
-export type Asked = (typeof asked)[number];
+const inputScopes = ['eachInScope', 'subCase'] as const;
+export type InputScope = (typeof inputScopes)[number];
 
 /** A value that a step of a kind produces. Terms read it as `step.path`. */
-export interface Found {
+export interface StepOutput {
   readonly path: string;
   readonly type: string;
   readonly label: Text;
   /** Names a list of the step. The value exists once for each item, whose id and name replace `{id}` and `{name}`. */
   readonly eachOf: string;
   /** Only a list of rows has columns. */
-  readonly columns: readonly Found[];
+  readonly columns: readonly StepOutput[];
 }
 
 /** A kind of step, as the host's descriptors define it. */
@@ -102,7 +102,7 @@ export interface StepKind {
   readonly description: Text;
   readonly icon: string;
   readonly isHuman: boolean;
-  /** What the step does without a handler. If this is undefined, the step needs a handler. */
+  /** What the step does without an assignee. If this is undefined, the step needs an assignee. */
   readonly unattended: Text | undefined;
   readonly isStart: boolean;
   readonly isTerminal: boolean;
@@ -115,9 +115,9 @@ export interface StepKind {
   readonly parts: readonly Option[];
   readonly inputs: readonly Input[];
   /** The values that terms may read from every such step, in addition to its drawn fields. */
-  readonly paths: readonly Found[];
+  readonly paths: readonly StepOutput[];
   /** What a new step of the kind starts with. */
-  readonly fresh: JsonObject;
+  readonly initial: JsonObject;
 }
 
 export type Kinds = ReadonlyMap<string, StepKind>;
@@ -146,15 +146,15 @@ function kindOf(descriptor: JsonObject): StepKind {
     isTerminal: descriptor['isTerminal'] === true,
     isBrowsable: descriptor['isBrowsable'] !== false,
     drawsOutcomes: ours['drawsOutcomes'] === true,
-    outcomes: objectsOf(ours['outcomes']).map((each) => ({
-      ...optionOf(each),
-      returnsToItself: each['returnsToItself'] === true,
-      optional: each['optional'] === true,
-      goesBack: each['goesBack'] === true,
+    outcomes: objectsOf(ours['outcomes']).map((outcome) => ({
+      ...optionOf(outcome),
+      returnsToItself: outcome['returnsToItself'] === true,
+      optional: outcome['optional'] === true,
+      goesBack: outcome['goesBack'] === true,
       content:
         ours['drawsOutcomes'] === true
           ? Object.fromEntries(
-              ['commentRequired', 'supplement'].filter((name) => each[name] === true).map((name) => [name, true]),
+              ['commentRequired', 'supplement'].filter((name) => outcome[name] === true).map((name) => [name, true]),
             )
           : {},
     })),
@@ -163,17 +163,17 @@ function kindOf(descriptor: JsonObject): StepKind {
     inputs: objectsOf(descriptor['inputs'])
       .filter((input) => input['isBrowsable'] !== false)
       .map(inputOf),
-    paths: objectsOf(ours['paths']).map(foundOf),
-    fresh: { ...(ours['isHuman'] === true ? { who: [] } : {}), ...objectOf(ours['fresh']) },
+    paths: objectsOf(ours['paths']).map(outputOf),
+    initial: { ...(ours['isHuman'] === true ? { who: [] } : {}), ...objectOf(ours['fresh']) },
   };
 }
 
-const foundOf = (value: JsonObject): Found => ({
+const outputOf = (value: JsonObject): StepOutput => ({
   path: stringOf(value['path']),
   type: stringOf(value['type']),
   label: textOf(value['label']),
   eachOf: stringOf(value['eachOf']),
-  columns: objectsOf(value['columns']).map(foundOf),
+  columns: objectsOf(value['columns']).map(outputOf),
 });
 
 const optionOf = (value: JsonObject): Option => ({ id: stringOf(value['id']), label: textOf(value['label']) });
@@ -197,7 +197,7 @@ function inputOf(input: JsonObject): Input {
 const editedOf = (ours: JsonObject, property: string): Input => ({
   property,
   typeName: '',
-  editor: editors.find((each) => each === ours['editor']) ?? 'json',
+  editor: editors.find((editor) => editor === ours['editor']) ?? 'json',
   label: textOf(ours['label']),
   help: textOf(ours['help']),
   options: objectsOf(ours['options']).map(optionOf),
@@ -205,24 +205,27 @@ const editedOf = (ours: JsonObject, property: string): Input => ({
   syntax: 'Literal',
   defaultValue: undefined,
   fields: objectsOf(ours['fields']).map((field) => editedOf(field, stringOf(field['property']))),
-  known: (['roles', 'bodies', 'connections'] as const).find((each) => each === ours['known']),
+  known: (['roles', 'bodies', 'connections'] as const).find((list) => list === ours['known']),
   isNamed: ours['isNamed'] === true,
-  asks: asked.find((each) => each === ours['asks']),
+  asks: inputScopes.find((scope) => scope === ours['asks']),
 });
 
 /** The values that a drawn step produces, including those for each of its motions, results and so on. */
-export const foundBy = (activity: Activity, kind: StepKind | undefined): readonly Found[] =>
-  (kind?.paths ?? []).flatMap((found) =>
-    found.eachOf === ''
-      ? [found]
-      : objectsOf(unwrapped(activity[found.eachOf])).map((item) => {
+export const outputsOf = (activity: Activity, kind: StepKind | undefined): readonly StepOutput[] =>
+  (kind?.paths ?? []).flatMap((output) =>
+    output.eachOf === ''
+      ? [output]
+      : objectsOf(unwrapped(activity[output.eachOf])).map((item) => {
           const [id, name] = [stringOf(item['id']), textOf(item)];
           const put = (words: string, by: string): string =>
             words.replace('{id}', () => id).replace('{name}', () => by || id);
           return {
-            ...found,
-            path: put(found.path, ''),
-            label: { vi: put(found.label.vi, name.vi), en: put(found.label.en ?? found.label.vi, name.en ?? name.vi) },
+            ...output,
+            path: put(output.path, ''),
+            label: {
+              vi: put(output.label.vi, name.vi),
+              en: put(output.label.en ?? output.label.vi, name.en ?? name.vi),
+            },
           };
         }),
   );
@@ -257,15 +260,15 @@ export const Overdue = 'overdue';
 
 const port = (kind: Port['kind'], id: string, label: Text, needsLine = true): Port => ({ kind, id, label, needsLine });
 
-/** The ports of a step as it is drawn, the straight way first. */
+/** The ports of a step as it is drawn, the straight path first. */
 export function portsOf(activity: Activity, kind: StepKind | undefined): readonly Port[] {
   switch (activity.type) {
     case 'Elsa.FlowDecision':
       return [port('yes', 'True', { vi: 'Đúng', en: 'Yes' }), port('no', 'False', { vi: 'Không', en: 'No' })];
     case 'Elsa.FlowSwitch':
       return [
-        ...objectsOf(unwrapped(activity['cases'])).map((each) =>
-          port('case', stringOf(each['label']), caseLabelOf(activity, stringOf(each['label']))),
+        ...objectsOf(unwrapped(activity['cases'])).map((switchCase) =>
+          port('case', stringOf(switchCase['label']), caseLabelOf(activity, stringOf(switchCase['label']))),
         ),
         port(
           'otherwise',
@@ -281,10 +284,12 @@ export function portsOf(activity: Activity, kind: StepKind | undefined): readonl
   }
   if (kind === undefined) return [port('on', 'Done', { vi: 'Xong', en: 'Done' })];
   if (kind.isTerminal) return [];
-  if (!kind.isHuman) return kind.ports.map((each) => port('on', each.id, each.label));
+  if (!kind.isHuman) return kind.ports.map((kindPort) => port('on', kindPort.id, kindPort.label));
   return [
     ...outcomesOf(activity, kind).map((outcome) => outcomePort(outcome, kind)),
-    ...kind.ports.map((each) => port(each.id === Overdue ? 'overdue' : 'on', each.id, each.label, false)),
+    ...kind.ports.map((kindPort) =>
+      port(kindPort.id === Overdue ? 'overdue' : 'on', kindPort.id, kindPort.label, false),
+    ),
   ];
 }
 
@@ -298,30 +303,30 @@ export function caseLabelOf(activity: Activity, label: string): Text {
 export function outcomesOf(activity: Activity, kind: StepKind): readonly JsonObject[] {
   const drawn = objectsOf(activity['outcomes']);
   if (kind.drawsOutcomes && drawn.length > 0) return drawn;
-  return kind.outcomes.map((each) => ({
-    id: each.id,
-    vi: each.label.vi,
+  return kind.outcomes.map((kindOutcome) => ({
+    id: kindOutcome.id,
+    vi: kindOutcome.label.vi,
     // an outcome that was renamed does not keep the English of its kind
-    en: drawn.some((outcome) => outcome['id'] === each.id && 'vi' in outcome) ? undefined : each.label.en,
-    ...each.content,
-    ...drawn.find((outcome) => outcome['id'] === each.id),
+    en: drawn.some((outcome) => outcome['id'] === kindOutcome.id && 'vi' in outcome) ? undefined : kindOutcome.label.en,
+    ...kindOutcome.content,
+    ...drawn.find((outcome) => outcome['id'] === kindOutcome.id),
   }));
 }
 
 /** The kind lets the case come back to the step by this outcome. */
 export const returnsToItself = (kind: StepKind | undefined, outcome: string): boolean =>
-  kind?.outcomes.some((each) => each.id === outcome && each.returnsToItself) === true;
+  kind?.outcomes.some((kindOutcome) => kindOutcome.id === outcome && kindOutcome.returnsToItself) === true;
 
 /** The outcome needs no line, because another outcome can replace it. */
 export const isOptional = (kind: StepKind | undefined, outcome: string): boolean =>
-  kind?.outcomes.some((each) => each.id === outcome && each.optional) === true;
+  kind?.outcomes.some((kindOutcome) => kindOutcome.id === outcome && kindOutcome.optional) === true;
 
 /** By this outcome the case is given back to whoever had it before, unless something else is drawn for it. */
 export const goesBack = (kind: StepKind | undefined, outcome: JsonObject): boolean =>
   stringsOf(outcome['returnsTo']).length === 0 &&
   outcome['suspendsUntil'] === undefined &&
   outcome['extendsHost'] === undefined &&
-  kind?.outcomes.some((each) => each.id === outcome['id'] && each.goesBack) === true;
+  kind?.outcomes.some((kindOutcome) => kindOutcome.id === outcome['id'] && kindOutcome.goesBack) === true;
 
 const outcomePort = (outcome: JsonObject, kind: StepKind): Port =>
   port(

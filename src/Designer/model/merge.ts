@@ -1,17 +1,17 @@
 import { storedChecksumOf } from './arranged';
 import { renameStep, resultsFollow } from './edits';
 import type { Json, JsonObject } from './json';
-import { isList, isObject, objectOf, objectsOf, same, stringOf, withValueAt } from './json';
-import type { Seen, Side } from './mergeLines';
+import { isList, isObject, objectOf, objectsOf, deepEqual, stringOf, withValueAt } from './json';
+import type { MergeBase, Side } from './mergeLines';
 import { mergedLines } from './mergeLines';
-import { free } from './text';
+import { uniqueId } from './text';
 import type { Activity, Workflow } from './workflow';
 import { activitiesOf, activityOf, connectionsOf } from './workflow';
 
 /** A place that both people have changed in different ways. `undefined` means that this side has removed it. */
-export interface Question {
+export interface Conflict {
   readonly key: string;
-  /** From the procedure down: `['name']`, `['steps', 'review', 'fields', 'day', 'vi']`, `['ways', 'review', 'done']`. */
+  /** From the procedure down: `['name']`, `['steps', 'review', 'fields', 'day', 'vi']`, `['connections', 'review', 'done']`. */
   readonly path: readonly string[];
   readonly mine: Json | undefined;
   readonly theirs: Json | undefined;
@@ -19,21 +19,21 @@ export interface Question {
 
 interface Merged {
   readonly workflow: Workflow;
-  readonly questions: readonly Question[];
+  readonly conflicts: readonly Conflict[];
   /** Our new steps that had to change their id: the old id, and the new one. */
   readonly renamed: ReadonlyMap<string, string>;
 }
 
-/** One value in the four drawings: the base on each side, and the current value on each side. */
-interface Four {
+/** One value in the four workflows: the base on each side, and the current value on each side. */
+interface Versions {
   readonly sent: Json | undefined;
   readonly stored: Json | undefined;
   readonly mine: Json | undefined;
   readonly theirs: Json | undefined;
 }
 
-/** These objects are merged property by property. Any other object, such as a condition, a term or a handler, is taken whole. */
-const holders = new Set([
+/** These objects are merged property by property. Any other object, such as a condition, a term or an assignee, is taken whole. */
+const mergedByProperty = new Set([
   'metadata',
   'ports',
   'en',
@@ -47,11 +47,11 @@ const holders = new Set([
   'customProperties',
 ]);
 /** The merge never asks about positions or technical properties. */
-const isUnasked = ([where, , property, inside]: readonly string[]): boolean =>
+const resolvesSilently = ([where, , property, inside]: readonly string[]): boolean =>
   where === 'root' ||
   (where === 'steps' &&
     (property === 'nodeId' || (property === 'metadata' && (inside === 'designer' || inside === 'original'))));
-const ofTheVersion = new Set([
+const versionProperties = new Set([
   'id',
   'version',
   'isLatest',
@@ -63,47 +63,47 @@ const ofTheVersion = new Set([
 ]);
 
 /**
- * Merges two drafts. A change that only one side has made is taken. If both sides changed the same thing, `answer` decides, and ours wins
- * by default. Without a common base, every difference becomes a question.
+ * Merges two drafts. A change that only one side has made is taken. If both sides changed the same thing, `resolve`
+ * decides, and ours wins by default. Without a common base, every difference is a conflict.
  */
-export function merged(
-  seen: Seen | undefined,
+export function mergeDrafts(
+  base: MergeBase | undefined,
   here: Workflow,
   theirs: Workflow,
-  answer: (question: Question) => Side = () => 'mine',
+  resolve: (conflict: Conflict) => Side = () => 'mine',
 ): Merged {
-  const renamed = seen === undefined ? new Map<string, string>() : doubled(seen, here, theirs);
-  const mine = [...renamed].reduce((drawing, [from, to]) => renameStep(from, to)(drawing), here);
-  const questions: Question[] = [];
+  const renamed = base === undefined ? new Map<string, string>() : renameDuplicates(base, here, theirs);
+  const mine = [...renamed].reduce((workflow, [from, to]) => renameStep(from, to)(workflow), here);
+  const conflicts: Conflict[] = [];
   // positions that a person chose go before those of the automatic layout
   const placer: Side =
     storedChecksumOf(mine) !== undefined && storedChecksumOf(theirs) === undefined ? 'theirs' : 'mine';
   const ask = (path: readonly string[], ours: Json | undefined, other: Json | undefined): Side => {
-    if (isUnasked(path)) return placer;
-    const question: Question = { key: path.join(' / '), path, mine: ours, theirs: other };
-    questions.push(question);
-    return answer(question);
+    if (resolvesSilently(path)) return placer;
+    const conflict: Conflict = { key: path.join(' / '), path, mine: ours, theirs: other };
+    conflicts.push(conflict);
+    return resolve(conflict);
   };
 
-  const value = (four: Four, path: readonly string[]): Json | undefined => {
-    if (same(four.stored, four.theirs)) return four.mine;
-    if (same(four.sent, four.mine) || same(four.mine, four.theirs)) return four.theirs;
+  const value = (versions: Versions, path: readonly string[]): Json | undefined => {
+    if (deepEqual(versions.stored, versions.theirs)) return versions.mine;
+    if (deepEqual(versions.sent, versions.mine) || deepEqual(versions.mine, versions.theirs)) return versions.theirs;
     const inside = path.at(-1) ?? '';
-    if (inside === 'comments' && path[2] === 'metadata') return comments(four);
-    if (isObject(four.mine) && isObject(four.theirs) && (holders.has(inside) || isItem(four.mine)))
-      return properties(four, path);
-    const keys = [four.sent, four.stored, four.mine, four.theirs].map(keysOf);
-    if (isList(four.mine) && isList(four.theirs) && keys.every((each) => each !== undefined))
-      return items(four, keys, path);
-    return ask(path, four.mine, four.theirs) === 'mine' ? four.mine : four.theirs;
+    if (inside === 'comments' && path[2] === 'metadata') return comments(versions);
+    if (isObject(versions.mine) && isObject(versions.theirs) && (mergedByProperty.has(inside) || isItem(versions.mine)))
+      return properties(versions, path);
+    const keys = [versions.sent, versions.stored, versions.mine, versions.theirs].map(keysOf);
+    if (isList(versions.mine) && isList(versions.theirs) && keys.every((sideKeys) => sideKeys !== undefined))
+      return items(versions, keys, path);
+    return ask(path, versions.mine, versions.theirs) === 'mine' ? versions.mine : versions.theirs;
   };
 
-  const properties = (four: Four, path: readonly string[]): JsonObject => {
+  const properties = (versions: Versions, path: readonly string[]): JsonObject => {
     const [sent, stored, ours, other] = [
-      objectOf(four.sent),
-      objectOf(four.stored),
-      objectOf(four.mine),
-      objectOf(four.theirs),
+      objectOf(versions.sent),
+      objectOf(versions.stored),
+      objectOf(versions.mine),
+      objectOf(versions.theirs),
     ];
     return Object.fromEntries(
       [...new Set([...Object.keys(ours), ...Object.keys(other)])].flatMap((name) => {
@@ -117,17 +117,17 @@ export function merged(
   };
 
   const items = (
-    four: Four,
+    versions: Versions,
     [sent = [], , ours = [], other = []]: readonly (readonly string[])[],
     path: readonly string[],
   ): readonly Json[] =>
     inOrder(sent, ours, other).flatMap((key) => {
       const found = value(
         {
-          sent: itemOf(four.sent, key),
-          stored: itemOf(four.stored, key),
-          mine: itemOf(four.mine, key),
-          theirs: itemOf(four.theirs, key),
+          sent: itemOf(versions.sent, key),
+          stored: itemOf(versions.stored, key),
+          mine: itemOf(versions.mine, key),
+          theirs: itemOf(versions.theirs, key),
         },
         [...path, key],
       );
@@ -136,11 +136,11 @@ export function merged(
 
   // steps: ask if one side has removed a step that the other has changed
   const settled = new Map<string, Side>();
-  const wired = { mine: newlyWired(seen?.sent, mine), theirs: newlyWired(seen?.stored, theirs) };
+  const wired = { mine: newlyWired(base?.sent, mine), theirs: newlyWired(base?.stored, theirs) };
   const step = (id: string): Activity | undefined => {
     const [sent, stored] = [
-      seen === undefined ? undefined : activityOf(seen.sent, id),
-      seen === undefined ? undefined : activityOf(seen.stored, id),
+      base === undefined ? undefined : activityOf(base.sent, id),
+      base === undefined ? undefined : activityOf(base.stored, id),
     ];
     const [ours, other] = [activityOf(mine, id), activityOf(theirs, id)];
     if (ours !== undefined && other !== undefined)
@@ -148,34 +148,34 @@ export function merged(
     const [keeps, was, kept]: readonly [Side, Activity | undefined, Activity | undefined] =
       ours === undefined ? ['theirs', stored, other] : ['mine', sent, ours];
     if (was === undefined || kept === undefined) return kept;
-    if (same(still(was), still(kept)) && !wired[keeps].has(id)) return undefined;
+    if (deepEqual(withoutPosition(was), withoutPosition(kept)) && !wired[keeps].has(id)) return undefined;
     const side = ask(['steps', id], ours, other);
     settled.set(id, side);
     return side === keeps ? kept : undefined;
   };
 
   const ids = inOrder(
-    seen === undefined ? [] : activitiesOf(seen.sent).map((each) => each.id),
-    activitiesOf(mine).map((each) => each.id),
-    activitiesOf(theirs).map((each) => each.id),
+    base === undefined ? [] : activitiesOf(base.sent).map((activity) => activity.id),
+    activitiesOf(mine).map((activity) => activity.id),
+    activitiesOf(theirs).map((activity) => activity.id),
   );
   const activities = ids.flatMap((id) => step(id) ?? []);
-  const connections = mergedLines(seen, mine, theirs, new Set(activities.map((each) => each.id)), settled, ask);
+  const connections = mergedLines(base, mine, theirs, new Set(activities.map((activity) => activity.id)), settled, ask);
   const top = [...new Set([...Object.keys(mine), ...Object.keys(theirs)])]
-    .filter((name) => !ofTheVersion.has(name))
+    .filter((name) => !versionProperties.has(name))
     .flatMap((name): readonly (readonly [string, Json])[] => {
       const found = value(
-        { sent: seen?.sent[name], stored: seen?.stored[name], mine: mine[name], theirs: theirs[name] },
+        { sent: base?.sent[name], stored: base?.stored[name], mine: mine[name], theirs: theirs[name] },
         [name],
       );
       return found === undefined ? [] : [[name, found]];
     });
   const root = properties(
-    { sent: bare(seen?.sent), stored: bare(seen?.stored), mine: bare(mine), theirs: bare(theirs) },
+    { sent: bare(base?.sent), stored: bare(base?.stored), mine: bare(mine), theirs: bare(theirs) },
     ['root'],
   );
   const version = Object.fromEntries(
-    [...ofTheVersion]
+    [...versionProperties]
       .filter((name) => name !== 'root' && theirs[name] !== undefined)
       .map((name) => [name, theirs[name]]),
   );
@@ -184,11 +184,11 @@ export function merged(
     ...Object.fromEntries(top),
     root: { ...root, activities, connections },
   } as unknown as Workflow;
-  return { workflow: resultsFollow(() => whole)(theirs), questions, renamed };
+  return { workflow: resultsFollow(() => whole)(theirs), conflicts, renamed };
 }
 
 /** A step without its position. Moving a step does not count as changing it. */
-const still = (step: Activity): Json =>
+const withoutPosition = (step: Activity): Json =>
   withValueAt(withValueAt(step as JsonObject, ['metadata', 'designer'], undefined), ['nodeId'], undefined);
 const bare = (workflow: Workflow | undefined): JsonObject => {
   const { activities: _, connections: __, ...others } = workflow?.root ?? {};
@@ -196,19 +196,19 @@ const bare = (workflow: Workflow | undefined): JsonObject => {
 };
 
 /** Both sides may add a step with the same id, such as “Thực hiện”. These are two steps, so ours gets a new id. */
-function doubled(seen: Seen, mine: Workflow, theirs: Workflow): ReadonlyMap<string, string> {
-  const taken = new Set([...activitiesOf(mine), ...activitiesOf(theirs)].map((each) => each.id));
+function renameDuplicates(base: MergeBase, mine: Workflow, theirs: Workflow): ReadonlyMap<string, string> {
+  const taken = new Set([...activitiesOf(mine), ...activitiesOf(theirs)].map((step) => step.id));
   const renamed = new Map<string, string>();
   for (const step of activitiesOf(mine)) {
     const other = activityOf(theirs, step.id);
     if (
       other === undefined ||
-      activityOf(seen.sent, step.id) !== undefined ||
-      activityOf(seen.stored, step.id) !== undefined ||
-      same(step, other)
+      activityOf(base.sent, step.id) !== undefined ||
+      activityOf(base.stored, step.id) !== undefined ||
+      deepEqual(step, other)
     )
       continue;
-    const id = free(step.id, taken);
+    const id = uniqueId(step.id, taken);
     taken.add(id);
     renamed.set(step.id, id);
   }
@@ -228,8 +228,9 @@ function newlyWired(was: Workflow | undefined, is: Workflow): ReadonlySet<string
 }
 
 /** Comments are only added and removed, so the merge keeps those of both sides. */
-function comments({ stored, mine, theirs }: Four): readonly Json[] {
-  const has = (list: Json | undefined, comment: Json): boolean => objectsOf(list).some((each) => same(each, comment));
+function comments({ stored, mine, theirs }: Versions): readonly Json[] {
+  const has = (list: Json | undefined, comment: Json): boolean =>
+    objectsOf(list).some((existing) => deepEqual(existing, comment));
   return [
     ...objectsOf(mine).filter((comment) => has(theirs, comment) || !has(stored, comment)),
     ...objectsOf(theirs).filter((comment) => !has(mine, comment) && !has(stored, comment)),
@@ -251,7 +252,7 @@ const itemOf = (list: Json | undefined, key: string): Json | undefined =>
 
 /** Lists the items of both sides, in the order of the side that reordered them. An item of the other side stays behind its predecessor. */
 function inOrder(was: readonly string[], mine: readonly string[], theirs: readonly string[]): readonly string[] {
-  const untouched = same(
+  const untouched = deepEqual(
     mine.filter((id) => was.includes(id)),
     was.filter((id) => mine.includes(id)),
   );

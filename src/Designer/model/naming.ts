@@ -11,7 +11,7 @@ const textsIn = (value: Json | undefined): readonly Text[] =>
 /** Whether these are still the words that a new step came with. */
 const isDefault = (name: Text, kinds: Kinds): boolean =>
   [...kinds.values()]
-    .flatMap((kind) => [kind.name, ...kind.outcomes.map((outcome) => outcome.label), ...textsIn(kind.fresh)])
+    .flatMap((kind) => [kind.name, ...kind.outcomes.map((outcome) => outcome.label), ...textsIn(kind.initial)])
     .some((given) => given.vi === name.vi && given.en === name.en);
 
 /** Whether somebody has written the text in each language. */

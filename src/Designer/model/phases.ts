@@ -18,5 +18,5 @@ export const withPhase = (step: Activity, name: Text | undefined): Activity =>
 export const hasPhases = (workflow: Workflow): boolean =>
   activitiesOf(workflow).some((step) => phaseAt(step) !== undefined);
 
-/** The port by which the main way leaves this step; empty when nobody has chosen one. */
-export const mainWayOf = (step: Activity): string => stringOf(objectOf(step.metadata)['mainWay']);
+/** The port by which the main path leaves this step; empty when nobody has chosen one. */
+export const mainPortOf = (step: Activity): string => stringOf(objectOf(step.metadata)['mainWay']);

@@ -22,7 +22,7 @@ const returns = (workflow: Workflow) =>
 const asked = after(emptyWorkflow('x', 'Thử', 'T'), 'start', 'Procedures.Task');
 const drawn = after(asked, 'thuc-hien', 'Procedures.Approval');
 
-it('gives a case back to the step before, with a reason, as soon as there is one', () => {
+it('returns a case to the previous step by default, and requires a reason', () => {
   expect(
     outcomesOf(approval(drawn), kinds.get('Procedures.Approval')!).find((outcome) => outcome['id'] === 'return'),
   ).toMatchObject({ vi: 'Trả lại', commentRequired: true });
@@ -35,6 +35,6 @@ it('gives a case back to the step before, with a reason, as soon as there is one
   expect(returns(add(stepOf(asked, kinds.get('Procedures.Approval')!, { x: 0, y: 0 }))(asked))).toEqual([]);
 });
 
-it('goes where a line is drawn instead', () => {
+it('has no default return when the outcome is connected', () => {
   expect(returns(connect('phe-duyet', 'return', 'thuc-hien')(drawn))).toEqual([]);
 });

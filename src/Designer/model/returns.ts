@@ -4,7 +4,7 @@ import { Overdue, goesBack, outcomesOf } from './kinds';
 import type { Activity, Workflow } from './workflow';
 import { activityOf, connectionsOf, portOf, unwrapped } from './workflow';
 
-/** The last human step on each way to a step. The search stops at a join, because several people had the case there. */
+/** The last human step on each path to a step. The search stops at a join, because several people had the case there. */
 export function stepsBefore(workflow: Workflow, step: string, kinds: Kinds): readonly string[] {
   const before: string[] = [];
   const seen = new Set([step]);

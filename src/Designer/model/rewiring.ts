@@ -2,7 +2,7 @@ import type { Edit } from './edits';
 import { add, connect, remove, withProperty } from './edits';
 import type { Kinds, Port } from './kinds';
 import { portsOf } from './kinds';
-import { mainWayOf, withPhase } from './phases';
+import { mainPortOf, withPhase } from './phases';
 import type { Workflow } from './workflow';
 import { activitiesOf, activityOf, connectionsOf, portOf } from './workflow';
 
@@ -21,7 +21,7 @@ function usualPortOf(workflow: Workflow, id: string, kinds: Kinds): Port | undef
   const ports = portsOf(step, kinds.get(step.type));
   const leadsOn = (port: Port): boolean =>
     port.needsLine || targetOf(workflow, { step: id, port: port.id }) !== undefined;
-  return ports.find((port) => port.id === mainWayOf(step)) ?? ports.find(leadsOn) ?? ports[0];
+  return ports.find((port) => port.id === mainPortOf(step)) ?? ports.find(leadsOn) ?? ports[0];
 }
 
 /** The outcome by which a case usually leaves a step. An end has none. */
@@ -68,7 +68,7 @@ export const keepingMainPath =
   };
 
 /** Connects an outcome. If a decision thereby skips steps, they stay on the main path, so no card moves. */
-export const connectCalmly =
+export const connectKeepingMainPath =
   ({ step, port }: Outlet, to: string, kinds: Kinds): Edit =>
   (workflow) => {
     const connected = connect(step, port, to)(workflow);

@@ -5,7 +5,7 @@ import { text, textOf } from './text';
 import type { Workflow } from './workflow';
 import { procedureOf, withProcedure } from './workflow';
 
-/** What a named value is called. Without a name its key stands in. */
+/** The name of a named value, or its key if it has none. */
 export function termNameOf(procedure: JsonObject, key: string): Text {
   const name = textOf(objectOf(procedure['termNames'])[key]);
   return name.vi === '' ? text(key) : name;

@@ -9,7 +9,7 @@ export interface Text {
 export type Language = 'vi' | 'en';
 
 export const text = (vi: string, en?: string): Text => (en === undefined ? { vi } : { vi, en });
-export const say = (words: Text, language: Language): string =>
+export const inLanguage = (words: Text, language: Language): string =>
   language === 'en' && words.en ? words.en : words.vi || words.en || '';
 
 /** Reads the properties `vi` and `en` of an object. */
@@ -37,12 +37,12 @@ export const withBothIn = <T extends JsonObject>(owner: T, property: string, { v
   withTextIn(withTextIn(owner, property, 'vi', vi), property, 'en', en);
 
 /** Folds accents and case, as every search of the product does: "Đảng uỷ" → "dang uy". */
-export const folded = (words: string): string =>
+export const foldAccents = (words: string): string =>
   words.normalize('NFD').replace(/\p{M}/gu, '').replace(/đ/g, 'd').replace(/Đ/g, 'd').toLowerCase();
 
 /** ASCII kebab-case for ids. */
 export const kebab = (words: string): string =>
-  folded(words)
+  foldAccents(words)
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-+|-+$/g, '')
     .slice(0, 40)
@@ -55,7 +55,7 @@ export const camel = (words: string): string =>
     : kebab(words).replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 
 /** An id that is not taken: `tham-dinh`, `tham-dinh-2`. */
-export function free(wanted: string, taken: ReadonlySet<string>): string {
+export function uniqueId(wanted: string, taken: ReadonlySet<string>): string {
   const base = wanted || 'x';
   for (let number = 1; ; number++) {
     const id = number === 1 ? base : `${base}-${number}`;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { JsonObject } from './json';
-import { objectsOf, pathOf, same, valueAt, withValueAt, written } from './json';
+import { objectsOf, pathOf, deepEqual, valueAt, withValueAt, formatPath } from './json';
 import type { Kinds } from './kinds';
 import { kindsOf, portsOf } from './kinds';
 import {
@@ -22,7 +22,7 @@ import {
   withProperty,
 } from './edits';
 import { begin, edited, paused, redone, undone } from './history';
-import { folded, kebab, textIn, withTextIn } from './text';
+import { foldAccents, kebab, textIn, withTextIn } from './text';
 import type { Activity, Workflow } from './workflow';
 import { activityOf, connectionsOf, labelOf, lineId } from './workflow';
 
@@ -72,8 +72,8 @@ const lines = (workflow: Workflow) => connectionsOf(workflow).map(lineId);
 const task = (workflow: Workflow, name: string) =>
   stepOf(workflow, kind('Procedures.Task'), { x: 0, y: 0 }, { vi: name });
 
-describe('a procedure as drawn', () => {
-  it('keeps what nobody edited as it came, and shares it', () => {
+describe('editing a workflow', () => {
+  it('leaves the original unchanged and shares the unedited parts', () => {
     const before = JSON.stringify(admission);
     const after = withProperty('cell-vote', ['threshold'], 'vote.other')(admission);
     expect(JSON.stringify(admission)).toBe(before);
@@ -82,7 +82,7 @@ describe('a procedure as drawn', () => {
     expect(after.customProperties).toBe(admission.customProperties);
   });
 
-  it('keeps properties that nobody knows', () => {
+  it('keeps unknown properties', () => {
     const strange = withProperty('cv', ['strange'], { of: ['another', 'program'] })(admission);
     const edited = withProperty('cv', ['outcomes', 0, 'vi'], 'Đã nhận')(strange);
     expect(valueAt(step(edited, 'cv'), ['strange', 'of', 1])).toBe('program');
@@ -101,7 +101,7 @@ describe('a procedure as drawn', () => {
     expect(connect('start', 'Done', 'nobody')(admission)).toBe(admission);
   });
 
-  it('puts a step on a line, the straight way going on', () => {
+  it('inserts a step into a connection', () => {
     const line = connectionsOf(admission)[0]!;
     const after = insertOn(line, task(admission, 'Xem trước'), kinds)(admission);
     expect(lines(after)).toEqual(expect.arrayContaining(['start:Done>xem-truoc', 'xem-truoc:done>open-dossier']));
@@ -110,21 +110,21 @@ describe('a procedure as drawn', () => {
 
   it('adds after a step on the first port that leads nowhere', () => {
     const empty = emptyWorkflow('x', 'Thử', 'T');
-    const one = addAfter('start', task(empty, 'Một'), kinds)(empty);
-    const two = addAfter('mot', task(one, 'Hai'), kinds)(one);
+    const oneStep = addAfter('start', task(empty, 'Một'), kinds)(empty);
+    const two = addAfter('mot', task(oneStep, 'Hai'), kinds)(oneStep);
     expect(lines(two)).toEqual(['start:Done>mot', 'mot:done>hai']);
     const between = addAfter('start', task(two, 'Giữa'), kinds)(two);
     expect(lines(between)).toEqual(['start:Done>giua', 'giua:done>mot', 'mot:done>hai']);
   });
 
-  it('closes the gap when one step with one way on is removed, and takes lines with several', () => {
-    const gone = remove(new Set(['record-decision']))(admission);
-    expect(lines(gone)).toContain('decision:issued>decision-notice');
+  it('reconnects the neighbours of one removed step, and drops the connections of several', () => {
+    const removed = remove(new Set(['record-decision']))(admission);
+    expect(lines(removed)).toContain('decision:issued>decision-notice');
     const many = remove(new Set(['decision', 'record-decision']))(admission);
     expect(lines(many).some((line) => line.includes('decision:') || line.endsWith('>decision'))).toBe(false);
   });
 
-  it('pastes steps under ids of their own that speak of one another', () => {
+  it('gives pasted steps new ids and updates their references to each other', () => {
     const clip = readClip(JSON.stringify(copied(admission, new Set(['cell-committee-check', 'cell-vote']))))!;
     const { workflow, ids } = paste(admission, clip, { x: 40, y: 40 });
     expect(ids).toEqual(['cell-committee-check-2', 'cell-vote-2']);
@@ -135,14 +135,14 @@ describe('a procedure as drawn', () => {
     expect(readClip('<b>no</b>')).toBeUndefined();
   });
 
-  it('renames the id of a step wherever it is spoken of, and back without a trace', () => {
+  it('renames a step in every reference, reversibly', () => {
     const renamed = renameStep('cell-vote', 'vote-of-cell')(admission);
     expect(JSON.stringify(renamed)).not.toMatch(/"cell-vote["./]|\{cell-vote\.|visits\.cell-vote|opened\.cell-vote/);
     expect(step(renamed, 'vote-of-cell').name).toBe('VoteOfCell');
-    expect(same(renameStep('vote-of-cell', 'cell-vote')(renamed), admission)).toBe(true);
+    expect(deepEqual(renameStep('vote-of-cell', 'cell-vote')(renamed), admission)).toBe(true);
   });
 
-  it('keeps the words of a way whose id changes', () => {
+  it('keeps the label of a branch whose id changes', () => {
     const renamed = portsFollow(
       'prepare',
       kinds,
@@ -189,8 +189,8 @@ describe('ports', () => {
     );
     expect(unclear?.needsLine).toBe(false);
   });
-  it('every line of the drawing leaves a port that is there', () => {
-    const all = kindsOf([...kinds.values()].map((each) => ({ typeName: each.type })));
+  it('every line of the workflow leaves a port that is there', () => {
+    const all = kindsOf([...kinds.values()].map((stepKind) => ({ typeName: stepKind.type })));
     expect(all.size).toBe(kinds.size);
     for (const line of connectionsOf(admission)) {
       const source = step(admission, line.source.activity);
@@ -220,10 +220,10 @@ describe('history', () => {
 
 describe('words and paths', () => {
   it('fold accents', () => {
-    expect(folded('Đảng uỷ CƠ SỞ')).toBe('dang uy co so');
+    expect(foldAccents('Đảng uỷ CƠ SỞ')).toBe('dang uy co so');
     expect(kebab('Đảng uỷ <b>cơ sở</b>')).toBe('dang-uy-b-co-so-b');
   });
-  it('keep Vietnamese in the field and English beside it', () => {
+  it('store Vietnamese in the property and English under "en"', () => {
     const vote = step(admission, 'cell-vote');
     expect(labelOf(vote)).toEqual({
       vi: 'Chi bộ xét, biểu quyết từng người một',
@@ -233,7 +233,7 @@ describe('words and paths', () => {
     expect(textIn(withTextIn(vote, 'instructions', 'vi', 'Đọc kỹ'), 'instructions').vi).toBe('Đọc kỹ');
   });
   it('are written as the checks write them', () => {
-    expect(written(pathOf('outcomes[1].returnsTo'))).toBe('outcomes[1].returnsTo');
+    expect(formatPath(pathOf('outcomes[1].returnsTo'))).toBe('outcomes[1].returnsTo');
     expect(pathOf('fields[3].id')).toEqual(['fields', 3, 'id']);
     expect(withValueAt({ a: [1, 2, 3] }, ['a', 1], undefined)).toEqual({ a: [1, 3] });
     expect(objectsOf([1, { a: 1 }, null])).toEqual([{ a: 1 }]);

@@ -25,7 +25,7 @@ interface Flowchart {
   readonly [property: string]: Json | undefined;
 }
 
-/** A step of the drawing. Its id is ASCII kebab-case and unique; its name on screen is `metadata.displayText`. */
+/** A step of the workflow. Its id is ASCII kebab-case and unique; its name on screen is `metadata.displayText`. */
 export interface Activity {
   readonly id: string;
   readonly type: string;
@@ -62,13 +62,13 @@ export const withProcedure = (workflow: Workflow, procedure: JsonObject): Workfl
   customProperties: { ...objectOf(workflow.customProperties), procedure },
 });
 
-/** Drops the rules and templates of a bundle that wait for the publication of this drawing. */
+/** Drops the rules and templates of a bundle that wait for the publication of this workflow. */
 export function withoutOverrides(workflow: Workflow): Workflow {
   const { overrides, ...procedure } = procedureOf(workflow);
   return overrides === undefined ? workflow : withProcedure(workflow, procedure);
 }
 
-/** The matter to look up in the competence table. A drawing that names no matter uses its own id. */
+/** The matter to look up in the competence table. A workflow that names no matter uses its own id. */
 export const matterOf = (workflow: Workflow): string =>
   stringOf(procedureOf(workflow)['matter']) || workflow.definitionId;
 export const nameOf = (workflow: Workflow): Text => ({

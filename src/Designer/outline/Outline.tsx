@@ -1,33 +1,33 @@
 import type { CSSProperties, HTMLAttributes, KeyboardEvent, MouseEvent } from 'react';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { useSession, useSessionState, useSurroundings, useWorkflow } from '../editor/context';
-import type { Found } from '../editor/problems';
+import { useSession, useSessionState, useCatalogue, useWorkflow } from '../editor/context';
+import type { ProblemIndex } from '../editor/problems';
 import { disconnect } from '../model/edits';
-import { t } from '../words/say';
-import { StepContent, WayContent } from './RowContent';
-import type { Row, StepRow, WayRow } from './rows';
+import { t } from '../words/locale';
+import { StepContent, ExitContent } from './RowContent';
+import type { Row, StepRow, ExitRow } from './rows';
 import { firstChildOf, parentOf, rowOfStep, rowsOf, visibleRows } from './rows';
 
 /** The row that has the focus, and the step that was chosen when it got the focus. */
 interface Focus {
   readonly key: string;
-  readonly chosen: string | undefined;
+  readonly selection: string | undefined;
 }
 
 interface OutlineProps {
-  readonly found: Found;
+  readonly problemIndex: ProblemIndex;
   /** Moves the focus to the name in the inspector. */
   readonly open: (id: string) => void;
-  /** Asks where a way leads to. */
+  /** Asks for the target of an exit. */
   readonly connect: (from: string, port: string) => void;
 }
 
 /** Shows the procedure as an indented list. It can do everything that the canvas can, by keyboard. A screen reader reads it in the order of the work. */
-export function Outline({ found, open, connect }: OutlineProps) {
+export function Outline({ problemIndex, open, connect }: OutlineProps) {
   const session = useSession();
-  const { kinds } = useSurroundings();
+  const { kinds } = useCatalogue();
   const workflow = useWorkflow();
-  const chosen = useSessionState((state) => state.chosen);
+  const selection = useSessionState((state) => state.selection);
   const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
   const [focus, setFocus] = useState<Focus>();
   const tree = useRef<HTMLUListElement>(null);
@@ -36,13 +36,13 @@ export function Outline({ found, open, connect }: OutlineProps) {
   const shown = useMemo(() => visibleRows(rows, closed), [rows, closed]);
 
   // when a step is chosen elsewhere, the outline follows that choice
-  const onlyChosen = chosen.length === 1 ? chosen[0] : undefined;
-  const focused = focus?.chosen === onlyChosen ? shown.find((row) => row.key === focus?.key) : undefined;
-  const current = focused ?? rowOfStep(shown, chosen[0]) ?? shown[0];
+  const onlySelected = selection.length === 1 ? selection[0] : undefined;
+  const focused = focus?.selection === onlySelected ? shown.find((row) => row.key === focus?.key) : undefined;
+  const current = focused ?? rowOfStep(shown, selection[0]) ?? shown[0];
 
   useEffect(() => {
-    if (onlyChosen !== undefined) elementOf(tree.current, onlyChosen)?.scrollIntoView({ block: 'nearest' });
-  }, [onlyChosen]);
+    if (onlySelected !== undefined) elementOf(tree.current, onlySelected)?.scrollIntoView({ block: 'nearest' });
+  }, [onlySelected]);
 
   // when the focused row is removed, the row that takes its place gets the focus
   const hadFocus = useRef(false);
@@ -54,8 +54,8 @@ export function Outline({ found, open, connect }: OutlineProps) {
   const goTo = (row: Row | undefined): void => {
     if (row === undefined) return;
     const step = row.kind === 'step' ? row.id : row.from;
-    setFocus({ key: row.key, chosen: step });
-    session.choose([step]);
+    setFocus({ key: row.key, selection: step });
+    session.select([step]);
     requestAnimationFrame(() => elementOf(tree.current, row.key)?.focus());
   };
 
@@ -68,8 +68,8 @@ export function Outline({ found, open, connect }: OutlineProps) {
     else goTo(rowOfStep(shown, row.to));
   };
 
-  const removeLine = (way: WayRow): void => {
-    const line = `${way.from}:${way.port.id}>${way.to}`;
+  const removeLine = (exit: ExitRow): void => {
+    const line = `${exit.from}:${exit.port.id}>${exit.to}`;
     session.edit(disconnect(new Set([line])), t('Đã bỏ đường nối', 'Removed the line'));
   };
 
@@ -94,10 +94,10 @@ export function Outline({ found, open, connect }: OutlineProps) {
       case ' ':
         return () => activate(row);
       case 'Delete':
-        return row.kind === 'way' && row.to !== undefined ? () => removeLine(row) : undefined;
+        return row.kind === 'exit' && row.to !== undefined ? () => removeLine(row) : undefined;
       case 'c':
       case 'C':
-        return row.kind === 'way' ? () => connect(row.from, row.port.id) : undefined;
+        return row.kind === 'exit' ? () => connect(row.from, row.port.id) : undefined;
       default:
         return undefined;
     }
@@ -114,9 +114,9 @@ export function Outline({ found, open, connect }: OutlineProps) {
 
   const onStepClick = (event: MouseEvent, row: StepRow): void => {
     const addsToChoice = event.ctrlKey || event.metaKey;
-    const next = addsToChoice ? [...new Set([...chosen, row.id])] : [row.id];
-    setFocus({ key: row.key, chosen: next.length === 1 ? row.id : undefined });
-    session.choose(next);
+    const next = addsToChoice ? [...new Set([...selection, row.id])] : [row.id];
+    setFocus({ key: row.key, selection: next.length === 1 ? row.id : undefined });
+    session.select(next);
   };
 
   const attributesOf = (row: Row): HTMLAttributes<HTMLLIElement> => ({
@@ -125,7 +125,7 @@ export function Outline({ found, open, connect }: OutlineProps) {
     'aria-expanded': row.hasChildren ? !closed.has(row.key) : undefined,
     style: { '--level': row.level } as CSSProperties,
     tabIndex: row === current ? 0 : -1,
-    onFocus: () => setFocus({ key: row.key, chosen: onlyChosen }),
+    onFocus: () => setFocus({ key: row.key, selection: onlySelected }),
     onDoubleClick: () => activate(row),
   });
 
@@ -144,7 +144,7 @@ export function Outline({ found, open, connect }: OutlineProps) {
         }}
       >
         {shown.map((row) =>
-          row.kind === 'way' ? (
+          row.kind === 'exit' ? (
             <li
               key={row.key}
               data-row={row.key}
@@ -153,18 +153,18 @@ export function Outline({ found, open, connect }: OutlineProps) {
               className={`way ${row.to === undefined && row.port.needsLine ? 'open' : ''}`}
               onClick={() => goTo(row)}
             >
-              <WayContent row={row} rows={rows} />
+              <ExitContent row={row} rows={rows} />
             </li>
           ) : (
             <li
               key={row.key}
               data-row={row.key}
               {...attributesOf(row)}
-              aria-selected={chosen.includes(row.id)}
-              className={`step ${chosen.includes(row.id) ? 'chosen' : ''}`}
+              aria-selected={selection.includes(row.id)}
+              className={`step ${selection.includes(row.id) ? 'chosen' : ''}`}
               onClick={(event) => onStepClick(event, row)}
             >
-              <StepContent row={row} found={found} />
+              <StepContent row={row} problemIndex={problemIndex} />
             </li>
           ),
         )}

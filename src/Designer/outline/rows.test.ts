@@ -27,18 +27,18 @@ const kinds = kindsOf([
   { typeName: 'Elsa.End', isTerminal: true },
 ]);
 
-it('names every step once, and every way that leads somewhere', () => {
+it('lists every step once, with unique row keys', () => {
   const rows = rowsOf(admission, kinds);
   const steps = rows.filter((row) => row.kind === 'step');
   expect(steps.map((row) => row.id).toSorted()).toEqual(
     activitiesOf(admission)
-      .map((each) => each.id)
+      .map((step) => step.id)
       .toSorted(),
   );
   expect(new Set(rows.map((row) => row.key)).size).toBe(rows.length);
 });
 
-it('keeps the straight way on one level, branches of a fork below it and what they meet at on its level', () => {
+it('keeps the main path on one level, and indents the branches of a fork', () => {
   const rows = rowsOf(admission, kinds);
   const level = (id: string) => rows.find((row) => row.kind === 'step' && row.id === id)?.level;
   expect([
@@ -53,18 +53,18 @@ it('keeps the straight way on one level, branches of a fork below it and what th
   expect(level('sponsor-statements')).toBe(3);
 });
 
-it('shows a way that leads nowhere, and steps that nothing leads to', () => {
+it('shows unconnected exits and unreachable steps', () => {
   const cut = disconnect(new Set(['application:accept>cv']))(admission);
   const rows = rowsOf(cut, kinds);
-  expect(rows.find((row) => row.key === 'application:accept')).toMatchObject({ kind: 'way', to: undefined });
+  expect(rows.find((row) => row.key === 'application:accept')).toMatchObject({ kind: 'exit', to: undefined });
   expect(rows.some((row) => row.kind === 'step' && row.id === 'cv')).toBe(true);
 });
 
-it('does not run in circles', () => {
+it('terminates on a loop', () => {
   expect(rowsOf(connect('cv', 'accept', 'start')(admission), kinds).length).toBeGreaterThan(0);
 });
 
-it('keeps the main way when an exception leads to a side way', () => {
+it('keeps the main path when an exception leads to a side path', () => {
   const changed = connect('cell-decision', 'overdue', 'conclusion')(shipped('member-discipline'));
   expect(rowsOf(changed, shippedKinds).find((row) => row.key === 'disciplined')?.level).toBe(1);
 });
@@ -73,11 +73,11 @@ it.each([
   ['recognition', 'recognised'],
   ['member-rating', 'rated'],
   ['badge', 'awarded'],
-])('leads the main way of %s to its first result', (id, end) => {
+])('leads the main path of %s to its first result', (id, end) => {
   expect(rowsOf(shipped(id), shippedKinds).find((row) => row.key === end)?.level).toBe(1);
 });
 
-it('numbers the main way first', () => {
+it('numbers the main path first', () => {
   const steps = rowsOf(shipped('member-discipline'), shippedKinds).filter((row) => row.kind === 'step');
   const main = steps.slice(0, steps.findIndex((row) => row.id === 'disciplined') + 1).filter((row) => row.level === 1);
   expect(main.map((row) => row.id)).toContain('verify');

@@ -1,28 +1,28 @@
 import { stringsOf } from '../model/json';
 import type { Kinds, Port } from '../model/kinds';
 import { portsOf } from '../model/kinds';
-import { mainWayOf } from '../model/phases';
+import { mainPortOf } from '../model/phases';
 import { openEndOf } from '../model/rewiring';
 import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, portOf, unwrapped } from '../model/workflow';
 
-/** A row of the outline is a step, or a way. A way may lead to a step that is listed elsewhere. */
+/** A row of the outline is a step or an exit. An exit may lead to a step that is listed elsewhere. */
 export type Row =
   | {
       readonly kind: 'step';
       readonly key: string;
       readonly id: string;
       readonly level: number;
-      /** "8" on the main way, "8a" beside it. The start has none. */
+      /** "8" on the main path, "8a" on a side path. The start has none. */
       readonly number: string;
-      /** The step that follows on the same way. */
+      /** The next step on the same path. */
       readonly next: string | undefined;
-      /** For a lettered step: the line by which its branch leaves the main way. */
+      /** For a lettered step: the line by which its branch leaves the main path. */
       readonly branch: { readonly from: string; readonly to: string } | undefined;
       readonly hasChildren: boolean;
     }
   | {
-      readonly kind: 'way';
+      readonly kind: 'exit';
       readonly key: string;
       readonly from: string;
       readonly port: Port;
@@ -32,9 +32,9 @@ export type Row =
     };
 
 export type StepRow = Extract<Row, { kind: 'step' }>;
-export type WayRow = Extract<Row, { kind: 'way' }>;
+export type ExitRow = Extract<Row, { kind: 'exit' }>;
 
-/** The rows without those that stand below a closed one. */
+/** Leaves out the rows under a collapsed row. */
 export function visibleRows(rows: readonly Row[], closed: ReadonlySet<string>): readonly Row[] {
   const visible: Row[] = [];
   let hiddenBelow = Infinity;
@@ -60,71 +60,74 @@ export function parentOf(rows: readonly Row[], row: Row): Row | undefined {
 }
 
 /**
- * Lists the procedure from top to bottom. The straight way stays on one level. Every other way gets a row, and its steps stand one level
- * deeper. The steps of the straight way get numbers, and the others get letters. Each step is listed once, and later ways refer to it.
- * Steps that nothing leads to come last.
+ * Lists the procedure from top to bottom. The main path stays on one level. Every other exit gets a row, and its
+ * steps are indented. Steps on the main path get numbers, and the others get letters. Each step is listed once, and
+ * later exits refer to it. Unreachable steps come last.
  */
 export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
   const rows: Row[] = [];
-  const met = new Set<string>();
-  const ways = new Map<string, Map<string, string>>();
+  const visited = new Set<string>();
+  const targetsByStep = new Map<string, Map<string, string>>();
   for (const line of connectionsOf(workflow)) {
-    const own = ways.get(line.source.activity) ?? new Map<string, string>();
+    const own = targetsByStep.get(line.source.activity) ?? new Map<string, string>();
     own.set(portOf(line), line.target.activity);
-    ways.set(line.source.activity, own);
+    targetsByStep.set(line.source.activity, own);
   }
   const activities = activitiesOf(workflow);
   const target = (activity: Activity, port: Port): string | undefined => {
-    const to = ways.get(activity.id)?.get(port.id);
+    const to = targetsByStep.get(activity.id)?.get(port.id);
     return to !== undefined && activityOf(workflow, to) !== undefined ? to : undefined;
   };
 
-  const waysOf = (activity: Activity): readonly Port[] =>
+  const exitsOf = (activity: Activity): readonly Port[] =>
     portsOf(activity, kinds.get(activity.type)).filter(
       (port) => port.kind !== 'overdue' || target(activity, port) !== undefined,
     );
   const splits = (activity: Activity): boolean =>
     activity.type === 'Elsa.FlowFork' || activity.type === 'Elsa.FlowSwitch' || activity.type === 'Elsa.FlowDecision';
-  // the straight way follows the first port; after a split, it goes on where all branches meet
+  // the straight path follows the first port; after a split, it goes on where all branches meet
   const onwards = (activity: Activity): string | undefined => {
-    const ports = waysOf(activity);
+    const ports = exitsOf(activity);
     const first = ports[0] === undefined ? undefined : target(activity, ports[0]);
     if (!splits(activity)) return first;
     return (
-      meeting(
+      mergePoint(
         workflow,
         ports.map((port) => target(activity, port)),
-        met,
+        visited,
       ) ?? (activity.type === 'Elsa.FlowFork' ? undefined : first)
     );
   };
 
-  // the main way takes another port where the straight one would miss the procedure's first result, or a draft's open end
+  // the main path takes another port where the straight one would miss the procedure's first result, or a draft's open end
   const end = openEndOf(workflow, kinds) ?? mainEndOf(workflow);
   const towardsEnd = (activity: Activity): string | undefined => {
-    const port = waysOf(activity).find((way) => way.id === mainWayOf(activity));
+    const port = exitsOf(activity).find((exit) => exit.id === mainPortOf(activity));
     const chosen = port && target(activity, port);
-    if (chosen !== undefined && !met.has(chosen)) return chosen;
+    if (chosen !== undefined && !visited.has(chosen)) return chosen;
     const straight = onwards(activity);
-    if (end === undefined || met.has(end)) return straight;
-    const candidates = [straight, ...waysOf(activity).map((port) => target(activity, port))];
+    if (end === undefined || visited.has(end)) return straight;
+    const candidates = [straight, ...exitsOf(activity).map((port) => target(activity, port))];
     if (candidates.every((id) => id === undefined || id === straight)) return straight;
-    return candidates.find((id) => id !== undefined && !met.has(id) && reach(workflow, id, met).has(end)) ?? straight;
+    return (
+      candidates.find((id) => id !== undefined && !visited.has(id) && reachableFrom(workflow, id, visited).has(end)) ??
+      straight
+    );
   };
 
   const numberOf = numbering();
   const walk = (first: string, level: number, branch?: StepRow['branch']): void => {
     const trunk: Activity[] = [];
-    for (let id: string | undefined = first; id !== undefined && !met.has(id);) {
+    for (let id: string | undefined = first; id !== undefined && !visited.has(id);) {
       const activity = activityOf(workflow, id);
       if (activity === undefined) break;
-      met.add(id);
+      visited.add(id);
       trunk.push(activity);
       id = towardsEnd(activity);
     }
     trunk.forEach((activity, index) => {
       const { id } = activity;
-      const ports = waysOf(activity);
+      const ports = exitsOf(activity);
       const after = trunk[index + 1]?.id;
       const straight = splits(activity) ? undefined : ports[0];
       const shown = ports.filter(
@@ -142,18 +145,18 @@ export function rowsOf(workflow: Workflow, kinds: Kinds): readonly Row[] {
       });
       for (const port of shown) {
         const to = target(activity, port);
-        const opens = to !== undefined && !met.has(to);
-        rows.push({ kind: 'way', key: `${id}:${port.id}`, from: id, port, to, level: level + 1, hasChildren: opens });
+        const opens = to !== undefined && !visited.has(to);
+        rows.push({ kind: 'exit', key: `${id}:${port.id}`, from: id, port, to, level: level + 1, hasChildren: opens });
         if (opens) walk(to, level + 2, branch ?? { from: id, to });
       }
     });
   };
 
-  const start = activities.find((each) => each.type === 'Elsa.Start') ?? activities[0];
+  const start = activities.find((step) => step.type === 'Elsa.Start') ?? activities[0];
   if (start !== undefined) walk(start.id, 1);
   const targets = new Set(connectionsOf(workflow).map((line) => line.target.activity));
-  const ids = activities.map((each) => each.id).toSorted();
-  for (const id of [...ids.filter((each) => !targets.has(each)), ...ids]) if (!met.has(id)) walk(id, 1);
+  const ids = activities.map((step) => step.id).toSorted();
+  for (const id of [...ids.filter((id) => !targets.has(id)), ...ids]) if (!visited.has(id)) walk(id, 1);
   return rows;
 }
 
@@ -162,14 +165,14 @@ const Letters = 'abcdefghijklmnopqrstuvwxyz';
 /** Numbers steps in the order in which they are read. */
 function numbering(): (step: Activity, level: number) => string {
   let main = 0;
-  let beside = 0;
+  let side = 0;
   return (step, level) => {
     if (step.type === 'Elsa.Start') return '';
     if (level === 1) {
-      beside = 0;
+      side = 0;
       return `${++main}`;
     }
-    const index = beside++;
+    const index = side++;
     return `${main}${Letters.charAt(index % Letters.length)}${Math.floor(index / Letters.length) || ''}`;
   };
 }
@@ -181,24 +184,24 @@ function mainEndOf(workflow: Workflow): string | undefined {
 }
 
 /** The first step that every branch comes to; a branch may lead straight to it. */
-function meeting(
+function mergePoint(
   workflow: Workflow,
   starts: readonly (string | undefined)[],
-  met: ReadonlySet<string>,
+  visited: ReadonlySet<string>,
 ): string | undefined {
-  const known = starts.filter((each) => each !== undefined);
+  const known = starts.filter((start) => start !== undefined);
   if (known.length < 2) return undefined;
-  const reached = known.map((start) => reach(workflow, start, met));
-  return [...(reached[0] ?? [])].find((id) => reached.every((each) => each.has(id)));
+  const reached = known.map((start) => reachableFrom(workflow, start, visited));
+  return [...(reached[0] ?? [])].find((id) => reached.every((steps) => steps.has(id)));
 }
 
-function reach(workflow: Workflow, start: string, met: ReadonlySet<string>): ReadonlySet<string> {
+function reachableFrom(workflow: Workflow, start: string, visited: ReadonlySet<string>): ReadonlySet<string> {
   const targets = new Map<string, readonly string[]>();
   for (const { source, target } of connectionsOf(workflow))
     targets.set(source.activity, [...(targets.get(source.activity) ?? []), target.activity]);
   const found = new Set([start]);
   for (const id of found) {
-    for (const to of targets.get(id) ?? []) if (!met.has(to)) found.add(to);
+    for (const to of targets.get(id) ?? []) if (!visited.has(to)) found.add(to);
   }
   return found;
 }

@@ -1,16 +1,16 @@
 import { useState } from 'react';
 import type { PaperPlace, Problem } from '../api/designer';
 import { useSession } from '../editor/context';
-import type { Found } from '../editor/problems';
+import type { ProblemIndex } from '../editor/problems';
 import { Icon } from '../icons/Icon';
-import type { Edits } from '../inspector/frame';
-import { useFrame } from '../inspector/frame';
+import type { Edits } from '../inspector/context';
+import { useInspector } from '../inspector/context';
 import type { JsonObject, Path } from '../model/json';
-import { isObject, objectOf, objectsOf, stringsOf, valueAt, withValueAt, written } from '../model/json';
+import { isObject, objectOf, objectsOf, stringsOf, valueAt, withValueAt, formatPath } from '../model/json';
 import { textOf } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, procedureOf } from '../model/workflow';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import { PaperDialog } from './PaperDialog';
 
 /** The papers that a step issues or prints. Without a step, all printed papers, since interrupts have some too. */
@@ -26,25 +26,25 @@ const pathOf = (workflow: Workflow, place: PaperPlace): Path =>
     ? ['root', 'activities', activitiesOf(workflow).findIndex((step) => step.id === place.step), 'document']
     : ['customProperties', 'procedure', 'papers', place.index];
 
-/** A button for each paper of the chosen step. It opens the paper's words beside a preview. */
-export function PaperButtons({ found }: { readonly found: Found }) {
+/** A button for each paper of the selected step. It opens the paper's words beside a preview. */
+export function PaperButtons({ problemIndex }: { readonly problemIndex: ProblemIndex }) {
   const session = useSession();
-  const { workflow, step } = useFrame();
+  const { workflow, step } = useInspector();
   const [opened, setOpened] = useState<PaperPlace>();
 
   const editsOf = (place: PaperPlace): Edits<JsonObject> => ({
     value: objectOf(valueAt(workflow, pathOf(workflow, place))),
     path: 'step' in place ? 'document' : `papers[${place.index}]`,
-    change: (paper, burst) =>
+    change: (paper, undoGroup) =>
       session.edit(
         (before) => withValueAt(before, pathOf(before, place), paper),
         '',
-        burst && `${written(pathOf(workflow, place))}.${burst}`,
+        undoGroup && `${formatPath(pathOf(workflow, place))}.${undoGroup}`,
       ),
   });
   const problemsOf = (place: PaperPlace): readonly Problem[] => {
     const { path } = editsOf(place);
-    const problems = found.of.get('step' in place ? place.step : null) ?? [];
+    const problems = problemIndex.of.get('step' in place ? place.step : null) ?? [];
     return problems.filter((problem) => problem.path === `${path}.html` || problem.path === `${path}.template`);
   };
 
@@ -61,7 +61,7 @@ export function PaperButtons({ found }: { readonly found: Found }) {
             onClick={() => setOpened(place)}
           >
             <Icon name={problemsOf(place).length > 0 ? 'triangleAlert' : 'fileBadge'} size={16} />
-            {t('Xem, sửa lời văn', 'See and reword')}: {words(textOf(value))}
+            {t('Xem, sửa lời văn', 'See and reword')}: {localise(textOf(value))}
           </button>
         );
       })}

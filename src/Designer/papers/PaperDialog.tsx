@@ -2,12 +2,12 @@ import { useEffect, useMemo, useState } from 'react';
 import type { PaperPlace, PaperPreview, Problem } from '../api/designer';
 import { previewPaper } from '../api/designer';
 import { Dialog } from '../editor/Dialog';
-import { ErrorLine, sentenceOf } from '../editor/states';
-import type { Edits } from '../inspector/frame';
-import { asObject, at, useFrame } from '../inspector/frame';
+import { ErrorLine, errorMessageOf } from '../editor/states';
+import type { Edits } from '../inspector/context';
+import { asObject, at, useInspector } from '../inspector/context';
 import type { JsonObject } from '../model/json';
 import { textOf } from '../model/text';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import './papers.css';
 import { shownContent, tokenMarks } from './passages';
 import { PassagesEditor } from './PassagesEditor';
@@ -22,13 +22,13 @@ interface PaperDialogProps {
 
 /** The words of a paper, beside the paper as it prints. Every edit goes into the draft at once. */
 export function PaperDialog({ paper, place, problems, close }: PaperDialogProps) {
-  const { preview, fault } = usePreview(place);
+  const { preview, failure } = usePreview(place);
   // the host names conditions and tags as the template writes them
   const marks = useMemo(() => tokenMarks(preview?.template ?? '', preview?.fields ?? []), [preview]);
   const wording = at(paper, 'wording');
   return (
-    <Dialog title={words(textOf(paper.value))} close={close} wide>
-      <ErrorLine text={fault} />
+    <Dialog title={localise(textOf(paper.value))} close={close} wide>
+      <ErrorLine text={failure} />
       <div className="paper-desk">
         <div>
           {wording.value !== undefined && <WordingParts wording={asObject(wording)} />}
@@ -38,7 +38,7 @@ export function PaperDialog({ paper, place, problems, close }: PaperDialogProps)
         </div>
         <div className="paper-side">
           {problems.map((problem) => (
-            <ErrorLine key={problem.text.vi} text={shownContent(words(problem.text), marks)} />
+            <ErrorLine key={problem.text.vi} text={shownContent(localise(problem.text), marks)} />
           ))}
           {preview === undefined && <p role="status">{t('Đang in thử…', 'Printing an example…')}</p>}
           {/* the host has checked the template and escaped every value */}
@@ -66,25 +66,25 @@ export function PaperDialog({ paper, place, problems, close }: PaperDialogProps)
 }
 
 /** The last preview stays until the host has printed the next one. */
-function usePreview(place: PaperPlace): { readonly preview: PaperPreview | undefined; readonly fault: string } {
-  const { workflow } = useFrame();
+function usePreview(place: PaperPlace): { readonly preview: PaperPreview | undefined; readonly failure: string } {
+  const { workflow } = useInspector();
   const [firstDraft] = useState(workflow);
   const [preview, setPreview] = useState<PaperPreview>();
-  const [fault, setFault] = useState('');
+  const [failure, setFailure] = useState('');
   useEffect(() => {
     let isOutdated = false;
     const show = (next: PaperPreview): void => {
       if (isOutdated) return;
       setPreview(next);
-      setFault('');
+      setFailure('');
     };
     const ask = (): void =>
-      void previewPaper(workflow, place).then(show, (reason: unknown) => setFault(sentenceOf(reason)));
+      void previewPaper(workflow, place).then(show, (reason: unknown) => setFailure(errorMessageOf(reason)));
     const timer = setTimeout(ask, workflow === firstDraft ? 0 : Pause);
     return () => {
       isOutdated = true;
       clearTimeout(timer);
     };
   }, [workflow, firstDraft, place]);
-  return { preview, fault };
+  return { preview, failure };
 }

@@ -3,9 +3,9 @@ import { flushSync } from 'react-dom';
 import type { PaperPreview } from '../api/designer';
 import { AddButton } from '../inspector/buttons';
 import { FieldPicker, insertField } from '../inspector/FieldPicker';
-import type { Edits } from '../inspector/frame';
-import { useFrame } from '../inspector/frame';
-import { t } from '../words/say';
+import type { Edits } from '../inspector/context';
+import { useInspector } from '../inspector/context';
+import { t } from '../words/locale';
 import {
   contentOf,
   passagesOf,
@@ -17,12 +17,12 @@ import {
   withPassageAfter,
 } from './passages';
 
-/** Rewords a template passage by passage. The first edit copies the text in force into the drawing. */
+/** Rewords a template passage by passage. The first edit copies the text in force into the workflow. */
 export function PassagesEditor({ edits, preview }: { readonly edits: Edits; readonly preview: PaperPreview }) {
-  const { locked } = useFrame();
+  const { locked } = useInspector();
   const { template, fields } = preview;
   const html = typeof edits.value === 'string' ? edits.value : template;
-  // the names stay the same while somebody types, also that of a token which he has half deleted
+  // the names stay the same during typing, even for a half-deleted token
   const [firstText] = useState(html);
   const marks = useMemo(() => tokenMarks(firstText + template, fields), [firstText, template, fields]);
   const [chosen, setChosen] = useState(-1);
@@ -32,11 +32,12 @@ export function PassagesEditor({ edits, preview }: { readonly edits: Edits; read
   const passage = passages[chosen];
   const isLine = passage?.tag === 'p' || passage?.tag === 'li';
   const areaAt = (index: number): HTMLTextAreaElement | undefined => list.current?.querySelectorAll('textarea')[index];
-  const change = (next: string, burst?: string): void => edits.change(next === template ? undefined : next, burst);
+  const change = (next: string, undoGroup?: string): void =>
+    edits.change(next === template ? undefined : next, undoGroup);
 
   const insert = (path: string): void => {
     const area = areaAt(chosen);
-    const field = fields.find((each) => each.path === path);
+    const field = fields.find((candidate) => candidate.path === path);
     if (area === undefined || passage === undefined || field === undefined) return;
     const before = area.value.slice(0, area.selectionStart) + shownContent(contentOf(field), marks);
     const after = area.value.slice(area.selectionEnd);
@@ -76,16 +77,16 @@ export function PassagesEditor({ edits, preview }: { readonly edits: Edits; read
           'Click the passage to change. Words in [ ] come from the case.',
         )}
       </p>
-      {passages.map((each, index) => (
+      {passages.map((listed, index) => (
         <textarea
           key={index}
           lang="vi"
           className={index === chosen ? 'chosen' : undefined}
           aria-label={t(`Đoạn ${index + 1}`, `Passage ${index + 1}`)}
-          value={shownContent(each.content, marks)}
+          value={shownContent(listed.content, marks)}
           readOnly={locked}
           onFocus={() => setChosen(index)}
-          onChange={(event) => change(withContent(html, each, storedContent(event.target.value, marks)), `${index}`)}
+          onChange={(event) => change(withContent(html, listed, storedContent(event.target.value, marks)), `${index}`)}
         />
       ))}
       {html !== template && (

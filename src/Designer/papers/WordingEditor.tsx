@@ -2,14 +2,14 @@ import { useEffect, useState } from 'react';
 import type { PaperField } from '../api/designer';
 import { paperFields } from '../api/designer';
 import { SelectField } from '../inspector/fields';
-import type { Edits } from '../inspector/frame';
-import { at, useFrame, withProperty } from '../inspector/frame';
+import type { Edits } from '../inspector/context';
+import { at, useInspector, withProperty } from '../inspector/context';
 import { MergeText } from '../inspector/MergeText';
 import type { Json, JsonObject } from '../model/json';
-import { objectOf, objectsOf, same } from '../model/json';
+import { objectOf, objectsOf, deepEqual } from '../model/json';
 import type { Activity } from '../model/workflow';
 import { activityOf } from '../model/workflow';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import type { Pattern } from './wording';
 import { patterns } from './wording';
 
@@ -34,7 +34,7 @@ function symbolOf(step: Activity | undefined): string {
 function withPattern(paper: JsonObject, next: Pattern, symbol: string): JsonObject {
   const wording = objectOf(paper['wording']);
   const before = patterns.find((pattern) => pattern.id === wording['pattern']);
-  const isUntouched = before === undefined || same(wording, wordingOf(before));
+  const isUntouched = before === undefined || deepEqual(wording, wordingOf(before));
   const typed = (property: string, preset: string | undefined): Json | undefined =>
     paper[property] === preset ? undefined : paper[property];
   return {
@@ -49,10 +49,10 @@ function withPattern(paper: JsonObject, next: Pattern, symbol: string): JsonObje
 /** Writes the paper of a step, beginning from a pattern. */
 export function WordingEditor({ paper }: { readonly paper: Edits<JsonObject> }) {
   const wording: Edits<JsonObject> = { ...at(paper, 'wording'), value: objectOf(paper.value?.['wording']) };
-  const { workflow, step = '' } = useFrame();
+  const { workflow, step = '' } = useInspector();
   const pattern = at(wording, 'pattern');
   const choose = (id: Json | undefined): void => {
-    const next = patterns.find((each) => each.id === id);
+    const next = patterns.find((candidate) => candidate.id === id);
     if (next === undefined) wording.change(undefined);
     else paper.change(withPattern(paper.value ?? {}, next, symbolOf(activityOf(workflow, step))));
   };
@@ -97,7 +97,7 @@ export function WordingParts({ wording }: { readonly wording: Edits<JsonObject> 
 
 /** The host knows what the paper of this step may print. It is asked about the draft as it stands. */
 function usePaperFields(): readonly PaperField[] {
-  const { workflow, step = '' } = useFrame();
+  const { workflow, step = '' } = useInspector();
   const [fields, setFields] = useState<readonly PaperField[]>([]);
   const isFirst = fields.length === 0;
   useEffect(() => {

@@ -2,7 +2,7 @@ import type { PaperField } from '../api/designer';
 import { text } from '../model/text';
 import type { Marks } from '../words/marks';
 import { namedMarks } from '../words/marks';
-import { words } from '../words/say';
+import { localise } from '../words/locale';
 
 /** What a paper begins with. Its head and its signature come from the host. */
 export const patterns = [
@@ -48,4 +48,4 @@ export const patterns = [
 export type Pattern = (typeof patterns)[number];
 
 export const marksOf = (fields: readonly PaperField[]): Marks =>
-  namedMarks(fields.map(({ path, label, group }) => ({ path, label: words(label), group: words(group) })));
+  namedMarks(fields.map(({ path, label, group }) => ({ path, label: localise(label), group: localise(group) })));

@@ -1,14 +1,14 @@
 import { SelectField, TextObject } from '../inspector/fields';
-import type { Edits } from '../inspector/frame';
-import { useFrame } from '../inspector/frame';
+import type { Edits } from '../inspector/context';
+import { useInspector } from '../inspector/context';
 import { Section } from '../inspector/Section';
 import type { Path } from '../model/json';
 import { portsOf } from '../model/kinds';
 import { phaseAt } from '../model/phases';
 import type { Activity } from '../model/workflow';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 
-/** The properties of a step that say how the drawing is read. They change nothing in a case. */
+/** The properties of a step that say how the diagram is read. They change nothing in a case. */
 export function PhaseSection({
   activity,
   edits,
@@ -16,7 +16,7 @@ export function PhaseSection({
   readonly activity: Activity;
   readonly edits: (path: Path) => Edits;
 }) {
-  const { kinds } = useFrame();
+  const { kinds } = useInspector();
   if (activity.type === 'Elsa.Start') return null;
   const ports = portsOf(activity, kinds.get(activity.type)).filter((port) => port.kind !== 'overdue');
   return (

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { checksumOf, placedByLayout, storedChecksumOf } from '../model/arranged';
 import { copied, move, paste, remove } from '../model/edits';
-import { merged } from '../model/merge';
+import { mergeDrafts } from '../model/merge';
 import { phaseAt } from '../model/phases';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, positionOf } from '../model/workflow';
@@ -13,7 +13,7 @@ const discipline = shipped('member-discipline');
 const titles = (workflow: Workflow) => phasesOf(workflow, shippedKinds).map(titleOf);
 
 /** FlowchartTests compares the host with the same file. After an intended change, run: npx vitest run order -u. */
-it('numbers the shipped drawings as the host does', async () => {
+it('numbers the shipped workflows as the host does', async () => {
   const lines = shippedIds.flatMap((id) =>
     phasesOf(shipped(id), shippedKinds).map(
       (phase) => `${id} ${titleOf(phase)}: ${phase.steps.map((step) => `${step.number} ${step.id}`).join(', ')}\n`,
@@ -25,13 +25,13 @@ it('numbers the shipped drawings as the host does', async () => {
 });
 
 it.each(shippedIds)('finds every phase that %s names, and its automatic layout', (id) => {
-  const drawing = shipped(id);
-  const starts = activitiesOf(drawing)
+  const workflow = shipped(id);
+  const starts = activitiesOf(workflow)
     .filter(phaseAt)
     .map((step) => step.id);
   expect(starts).not.toEqual([]);
-  expect(phasesOf(drawing, shippedKinds).map((phase) => phase.id)).toEqual(expect.arrayContaining(starts));
-  expect(storedChecksumOf(drawing)).toBe(checksumOf(drawing));
+  expect(phasesOf(workflow, shippedKinds).map((phase) => phase.id)).toEqual(expect.arrayContaining(starts));
+  expect(storedChecksumOf(workflow)).toBe(checksumOf(workflow));
 });
 
 it('keeps a phase whose first step is removed', () => {
@@ -48,8 +48,8 @@ it('keeps what one editor moved by hand when the layout moved it for the other',
   const byHand = { ...moved, root: { ...moved.root, metadata: {} } };
   const byLayout = placedByLayout(move(new Map([['verify', { x: 0, y: 5000 }]]))(discipline));
   const seen = { sent: discipline, stored: discipline };
-  for (const { workflow, questions } of [merged(seen, byHand, byLayout), merged(seen, byLayout, byHand)]) {
-    expect(questions).toEqual([]);
+  for (const { workflow, conflicts } of [mergeDrafts(seen, byHand, byLayout), mergeDrafts(seen, byLayout, byHand)]) {
+    expect(conflicts).toEqual([]);
     expect(positionOf(activityOf(workflow, 'verify')!)).toEqual({ x: 900, y: 900 });
     expect(storedChecksumOf(workflow)).toBeUndefined();
   }

@@ -6,7 +6,7 @@ import type { Activity, Workflow } from '../model/workflow';
 import { activityOf } from '../model/workflow';
 import type { StepRow } from '../outline/rows';
 import { rowsOf } from '../outline/rows';
-import { words } from '../words/say';
+import { localise } from '../words/locale';
 
 export type NumberedStep = StepRow & { readonly activity: Activity };
 
@@ -16,7 +16,7 @@ export interface Phase {
   /** "IV" */
   readonly numeral: string;
   readonly name: Text;
-  /** Each step of the main way is followed by the steps beside it. */
+  /** Each step of the main path is followed by the steps on its side paths. */
   readonly steps: readonly NumberedStep[];
 }
 
@@ -48,7 +48,7 @@ export function phasesOf(workflow: Workflow, kinds: Kinds, rows = rowsOf(workflo
   return phases;
 }
 
-export const titleOf = (phase: Phase): string => `${phase.numeral}. ${words(phase.name)}`;
+export const titleOf = (phase: Phase): string => `${phase.numeral}. ${localise(phase.name)}`;
 
 const Units = ['', 'I', 'II', 'III', 'IV', 'V', 'VI', 'VII', 'VIII', 'IX'];
 const roman = (number: number): string => 'X'.repeat(Math.floor(number / 10)) + (Units[number % 10] ?? '');

@@ -1,11 +1,11 @@
 import { bundleOf } from '../api/bundles';
-import type { Surroundings } from '../api/vocabulary';
+import type { Catalogue } from '../api/vocabulary';
 import { deadlineCaption } from '../diagram/captions';
 import { diagramOf } from '../diagram/diagram';
 import { pathTreeOf } from '../diagram/paths';
 import type { Workflow } from '../model/workflow';
 import { nameOf } from '../model/workflow';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import { svgOf } from './svg';
 
 function save(content: Blob, name: string): void {
@@ -22,7 +22,7 @@ const fileName = (workflow: Workflow, ending: string): string =>
 
 const ElsaSchema = 'https://elsaworkflows.io/schemas/workflow-definition/v3.0.0/schema.json';
 
-/** Saves the drawing with its bundle. Without the server, the drawing alone can still be saved. */
+/** Saves the workflow with its bundle. Without the server, the workflow alone can still be saved. */
 export async function exportJson(workflow: Workflow): Promise<void> {
   const procedureBundle = await bundleOf(workflow).catch(() => undefined);
   const question = t(
@@ -34,9 +34,9 @@ export async function exportJson(workflow: Workflow): Promise<void> {
   save(new Blob([json], { type: 'application/json' }), fileName(workflow, 'json'));
 }
 
-export async function exportBpmn(workflow: Workflow, surroundings: Surroundings): Promise<void> {
+export async function exportBpmn(workflow: Workflow, catalogue: Catalogue): Promise<void> {
   const { toBpmn } = await import('../bpmn/toBpmn');
-  save(new Blob([toBpmn(workflow, surroundings)], { type: 'application/xml' }), fileName(workflow, 'bpmn'));
+  save(new Blob([toBpmn(workflow, catalogue)], { type: 'application/xml' }), fileName(workflow, 'bpmn'));
 }
 
 const PictureWidth = 1280;
@@ -44,19 +44,19 @@ const PictureWidth = 1280;
 /** The diagram with every side path. */
 function pictureOf(
   workflow: Workflow,
-  surroundings: Surroundings,
+  catalogue: Catalogue,
 ): { readonly svg: string; readonly width: number; readonly height: number } {
-  const options = { width: PictureWidth, isUnfolded: () => true, caption: deadlineCaption(surroundings) };
-  const diagram = diagramOf(pathTreeOf(workflow, surroundings.kinds), options);
-  return { svg: svgOf(diagram, words(nameOf(workflow))), width: diagram.width, height: diagram.height };
+  const options = { width: PictureWidth, isUnfolded: () => true, caption: deadlineCaption(catalogue) };
+  const diagram = diagramOf(pathTreeOf(workflow, catalogue.kinds), options);
+  return { svg: svgOf(diagram, localise(nameOf(workflow))), width: diagram.width, height: diagram.height };
 }
 
-export const exportSvg = (workflow: Workflow, surroundings: Surroundings): void =>
-  save(new Blob([pictureOf(workflow, surroundings).svg], { type: 'image/svg+xml' }), fileName(workflow, 'svg'));
+export const exportSvg = (workflow: Workflow, catalogue: Catalogue): void =>
+  save(new Blob([pictureOf(workflow, catalogue).svg], { type: 'image/svg+xml' }), fileName(workflow, 'svg'));
 
 /** Exports twice as many pixels as on screen, or fewer if a browser could not hold so large a picture. */
-export async function exportPng(workflow: Workflow, surroundings: Surroundings): Promise<void> {
-  const { svg, width, height } = pictureOf(workflow, surroundings);
+export async function exportPng(workflow: Workflow, catalogue: Catalogue): Promise<void> {
+  const { svg, width, height } = pictureOf(workflow, catalogue);
   const image = new Image();
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
   await image.decode();

@@ -16,7 +16,7 @@ const escape = (value: string): string =>
 
 /** A mark on a step: a border, and a short word in its corner. */
 export interface Mark {
-  readonly tone: 'now' | 'passed' | 'changed' | 'added' | 'gone' | 'missed' | 'target';
+  readonly tone: 'now' | 'passed' | 'changed' | 'added' | 'removed' | 'missed' | 'target';
   readonly note?: string;
 }
 const tones = {
@@ -24,7 +24,7 @@ const tones = {
   passed: ['#2b6a4b', '#e8f2ec'],
   changed: ['#8a5a00', '#fbf1dc'],
   added: ['#2b6a4b', '#e8f2ec'],
-  gone: ['#a4161a', '#fbeaea'],
+  removed: ['#a4161a', '#fbeaea'],
   missed: ['#8a5a00', '#fff'],
   target: ['#1d1b19', '#ffd166'],
 } as const;
@@ -33,7 +33,7 @@ const Ink = '#1d1b19';
 const Soft = '#5b5651';
 const Baseline = 11;
 
-/** The border and the ground of a card without a mark. */
+/** The border and the background of a card without a mark. */
 const shapes = {
   step: ['#bdb5ab', '#fff'],
   control: ['#bdb5ab', '#ece7e0'],
@@ -49,11 +49,11 @@ function element(name: string, attributes: Attributes, ...children: readonly str
   return `<${name}${written.join('')}>${children.join('')}</${name}>`;
 }
 
-const rect = ({ x, y, width, height }: Box, look: Attributes): string =>
-  element('rect', { x, y, width, height, ...look });
+const rect = ({ x, y, width, height }: Box, style: Attributes): string =>
+  element('rect', { x, y, width, height, ...style });
 
-function text(lines: readonly string[], { x, y }: Point, font: Font, look: Attributes = {}): string {
-  const shared = { x, 'font-size': font.size, 'font-weight': font.weight, ...look };
+function text(lines: readonly string[], { x, y }: Point, font: Font, style: Attributes = {}): string {
+  const shared = { x, 'font-size': font.size, 'font-weight': font.weight, ...style };
   return lines
     .map((line, row) => element('text', { ...shared, y: y + Baseline + row * LineHeight }, escape(line)))
     .join('');

@@ -5,11 +5,11 @@ import type { Point, Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, positionOf, verticesOf } from '../model/workflow';
 import { phasesOf } from '../phases/order';
 import { shipped, shippedKinds as kinds } from '../test/shipped';
-import { surroundings } from '../test/surroundings';
+import { catalogue } from '../test/catalogue';
 import { StepSize, graphOf, layout } from './layout';
 
 const admission = shipped('admission');
-const around = { ...surroundings, kinds };
+const around = { ...catalogue, kinds };
 const heaped = move(new Map(activitiesOf(admission).map((step) => [step.id, { x: 7, y: 7 }])))(admission);
 const laid = (await layout(graphOf(heaped, around)))(heaped);
 
@@ -36,7 +36,7 @@ describe('layout', () => {
       expect(points.slice(1).flatMap((to, index) => touched(points[index]!, to))).toEqual([]);
   });
 
-  it('keeps the main way straight and the phases below each other', () => {
+  it('keeps the main path straight and the phases below each other', () => {
     const phases = phasesOf(laid, kinds);
     const main = phases.flatMap((phase) => phase.steps).filter((step) => step.level === 1);
     expect(new Set(main.map((step) => positionOf(step.activity).x))).toEqual(new Set([0]));
@@ -58,10 +58,10 @@ describe('layout', () => {
       });
     expect(bare(laid)).toBe(bare(admission));
   });
-  it('lets bends go with both ends, and forgets them when one end goes alone', () => {
-    const line = connectionsOf(laid).find((each) => verticesOf(each).length > 0)!;
+  it('moves bends with both ends of a connection, and drops them when only one end moves', () => {
+    const line = connectionsOf(laid).find((candidate) => verticesOf(candidate).length > 0)!;
     const [from, to] = [activityOf(laid, line.source.activity)!, activityOf(laid, line.target.activity)!];
-    const by = (each: typeof from) => ({ x: positionOf(each).x + 50, y: positionOf(each).y - 10 });
+    const by = (step: typeof from) => ({ x: positionOf(step).x + 50, y: positionOf(step).y - 10 });
     const both = move(
       new Map([
         [from.id, by(from)],

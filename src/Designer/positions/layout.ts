@@ -1,5 +1,5 @@
 import type { ElkExtendedEdge, ElkNode, LayoutOptions } from 'elkjs/lib/elk-api';
-import type { Surroundings } from '../api/vocabulary';
+import type { Catalogue } from '../api/vocabulary';
 import { placedByLayout } from '../model/arranged';
 import type { Edit } from '../model/edits';
 import { arrange } from '../model/edits';
@@ -16,11 +16,11 @@ const Options: LayoutOptions = {
   'elk.algorithm': 'layered',
   'elk.direction': 'DOWN',
   'elk.separateConnectedComponents': 'false',
-  // phases stand below each other
+  // phases are below each other
   'elk.partitioning.activate': 'true',
   // only a line to an earlier number runs upwards
   'elk.layered.cycleBreaking.strategy': 'MODEL_ORDER',
-  // beside a step of the main way, lettered steps stand to the right
+  // beside a step of the main path, lettered steps are to the right
   'elk.layered.crossingMinimization.semiInteractive': 'true',
   'elk.layered.nodePlacement.favorStraightEdges': 'false',
   'elk.spacing.nodeNode': '56',
@@ -31,11 +31,11 @@ const Options: LayoutOptions = {
   'elk.layered.spacing.edgeNodeBetweenLayers': '24',
 };
 
-/** The placement that keeps the main way straight is too slow for more steps. */
-const MostStraightened = 150;
+/** The placement that keeps the main path straight is too slow for more steps. */
+const MaxStraightened = 150;
 
-/** The input for ELK. Drawings with equal graphs get equal layouts. */
-export function graphOf(workflow: Workflow, { kinds }: Surroundings): ElkNode {
+/** The input for ELK. Workflows with equal graphs get equal layouts. */
+export function graphOf(workflow: Workflow, { kinds }: Catalogue): ElkNode {
   const exitsOf = (step: Activity): readonly Port[] => portsOf(step, kinds.get(step.type));
   const steps = phasesOf(workflow, kinds).flatMap((phase, index) =>
     phase.steps.map((step) => ({ ...step, phase: index + 1 })),
@@ -52,13 +52,13 @@ export function graphOf(workflow: Workflow, { kinds }: Surroundings): ElkNode {
     targets: [topPort(line.target.activity)],
   }));
   const drawable = lines.filter((line) => [...line.sources, ...line.targets].every((port) => ports.has(port)));
-  const mainWay = [...starts, ...steps.filter((step) => step.level === 1)].map((step) => step.id);
-  const placement = children.length > MostStraightened ? 'BRANDES_KOEPF' : 'NETWORK_SIMPLEX';
+  const mainPath = [...starts, ...steps.filter((step) => step.level === 1)].map((step) => step.id);
+  const placement = children.length > MaxStraightened ? 'BRANDES_KOEPF' : 'NETWORK_SIMPLEX';
   return {
     id: 'the drawing',
     layoutOptions: { ...Options, 'elk.layered.nodePlacement.strategy': placement },
     children,
-    edges: [...drawable, ...spineOf(mainWay)],
+    edges: [...drawable, ...spineOf(mainPath)],
   };
 }
 

@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import type { Bundled, BundleItem } from '../api/bundles';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 
 /** Only these items are ticked at first, so an import replaces nothing unasked. */
 export const isHarmless = (item: BundleItem): boolean => !item.exists && !item.fault && !item.warning;
@@ -10,7 +10,7 @@ interface Choosing {
   readonly choose: (items: BundleItem[]) => void;
 }
 
-/** Lists what comes with a drawing, grouped by what importing it would do. */
+/** Lists what comes with a workflow, grouped by what importing it would do. */
 export function BundleChoice({ bundled: { items, fault }, ...choosing }: Choosing & { readonly bundled: Bundled }) {
   if (fault !== undefined)
     return (
@@ -60,7 +60,7 @@ function Item({ item, chosen, choose }: Choosing & { readonly item: BundleItem }
         {item.fault && <small>{item.fault}</small>}
       </p>
     );
-  const others = chosen.filter((each) => each !== item);
+  const others = chosen.filter((other) => other !== item);
   return (
     <div className="choice">
       <input

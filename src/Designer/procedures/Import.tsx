@@ -3,73 +3,73 @@ import type { Imported } from '../api/bundles';
 import { importBundle } from '../api/bundles';
 import { importDefinition } from '../api/definitions';
 import { Dialog } from '../editor/Dialog';
-import { ErrorLine, sentenceOf } from '../editor/states';
+import { ErrorLine, errorMessageOf } from '../editor/states';
 import { withoutIdle } from '../elsa/fromElsa';
 import { summaryOf } from '../elsa/summary';
 import type { Kinds } from '../model/kinds';
 import { activitiesOf, nameOf } from '../model/workflow';
-import { number, t, words } from '../words/say';
+import { formatNumber, t, localise } from '../words/locale';
 import { BundleChoice, isHarmless } from './BundleChoice';
-import type { Importing } from './importing';
+import type { PendingImport } from './importing';
 
-/** Before an import, shows the file, what it would overwrite and what becomes of its steps. Afterwards it shows the result, with a link to the drawing. */
+/** Before an import, shows the file, what it would overwrite and what becomes of its steps. Afterwards it shows the result, with a link to the workflow. */
 export function Import({
   importing,
   kinds,
   close,
   done,
 }: {
-  readonly importing: Importing;
+  readonly importing: PendingImport;
   readonly kinds: Kinds;
   readonly close: () => void;
   readonly done: (name: string) => void;
 }) {
-  const { workflow, over, changes, file, became, bundled } = importing;
-  const [wrong, setWrong] = useState('');
+  const { workflow, existingDraft, changes, file, convertedSteps, bundled } = importing;
+  const [error, setError] = useState('');
   const [busy, setBusy] = useState(false);
-  const [lean, setLean] = useState(false);
+  const [dropsIdleSteps, setDropsIdleSteps] = useState(false);
   const [chosen, setChosen] = useState(bundled?.items.filter(isHarmless) ?? []);
-  const [drawn, setDrawn] = useState<Imported>();
-  const name = words(nameOf(workflow)) || workflow.definitionId;
-  const idle = became.filter((each) => each.how === 'idle').length;
-  const go = () => {
+  const [result, setResult] = useState<Imported>();
+  const name = localise(nameOf(workflow)) || workflow.definitionId;
+  const idle = convertedSteps.filter((converted) => converted.how === 'idle').length;
+  const submit = () => {
     setBusy(true);
-    const drawing = lean ? withoutIdle(workflow, became) : workflow;
-    const overwrite = over !== undefined;
+    const toImport = dropsIdleSteps ? withoutIdle(workflow, convertedSteps) : workflow;
+    const overwrite = existingDraft !== undefined;
     const imported: Promise<Imported> =
       bundled === undefined || chosen.length === 0
-        ? importDefinition(drawing, overwrite)
-        : importBundle(drawing, bundled.bundle, chosen, overwrite);
+        ? importDefinition(toImport, overwrite)
+        : importBundle(toImport, bundled.bundle, chosen, overwrite);
     imported.then(
       (made) => {
-        if (became.length === 0 && !made.awaitsApproval) done(name);
-        else setDrawn(made);
+        if (convertedSteps.length === 0 && !made.awaitsApproval) done(name);
+        else setResult(made);
       },
       (reason: unknown) => {
-        setWrong(sentenceOf(reason));
+        setError(errorMessageOf(reason));
         setBusy(false);
       },
     );
   };
-  if (drawn !== undefined)
+  if (result !== undefined)
     return (
       <Dialog title={t('Đã nhập quy trình', 'The procedure was taken in')} close={() => done(name)} wide>
         <p role="status">
           {t(`“${name}” đã thành bản nháp.`, `“${name}” is a draft now.`)}
-          {became.length > 0 &&
+          {convertedSteps.length > 0 &&
             t(
               ' Mỗi bước đã đổi có ghi chú nói trước đây bước làm gì.',
               ' Each step that changed has a note of what it did.',
             )}
-          {drawn.awaitsApproval &&
+          {result.awaitsApproval &&
             t(
               ' Các mẫu và quy định kèm theo đang chờ người thứ hai duyệt; đồng chí theo dõi ở mục Duyệt quyền.',
               ' Its templates and rules wait for a second person; follow them under Approvals.',
             )}
         </p>
-        <Became importing={importing} kinds={kinds} without={lean} />
+        <ConversionSummary importing={importing} kinds={kinds} without={dropsIdleSteps} />
         <div className="acts">
-          <a className="button main" href={`/designer/${encodeURIComponent(drawn.definitionId)}`}>
+          <a className="button main" href={`/designer/${encodeURIComponent(result.definitionId)}`}>
             {t('Mở quy trình', 'Open the procedure')}
           </a>
           <button type="button" className="button" onClick={() => done(name)}>
@@ -86,7 +86,7 @@ export function Import({
           `File ${file}: “${name}”, ${activitiesOf(workflow).length} steps.`,
         )}
       </p>
-      {over === undefined ? (
+      {existingDraft === undefined ? (
         <p>
           {t(
             'Quy trình này chưa có; sẽ tạo thành bản nháp mới.',
@@ -111,20 +111,30 @@ export function Import({
           ) : (
             <ul className="changes">
               {changes.slice(0, 60).map((change, index) => (
-                <li key={index}>{words(change.text)}</li>
+                <li key={index}>{localise(change.text)}</li>
               ))}
               {changes.length > 60 && (
-                <li>{t(`và ${number(changes.length - 60)} điểm khác`, `and ${number(changes.length - 60)} more`)}</li>
+                <li>
+                  {t(
+                    `và ${formatNumber(changes.length - 60)} điểm khác`,
+                    `and ${formatNumber(changes.length - 60)} more`,
+                  )}
+                </li>
               )}
             </ul>
           )}
         </>
       )}
-      {became.length > 0 && <Became importing={importing} kinds={kinds} without={false} />}
+      {convertedSteps.length > 0 && <ConversionSummary importing={importing} kinds={kinds} without={false} />}
       {bundled !== undefined && <BundleChoice bundled={bundled} chosen={chosen} choose={setChosen} />}
       {idle > 0 && (
         <div className="choice">
-          <input type="checkbox" id="import-lean" checked={lean} onChange={(event) => setLean(event.target.checked)} />
+          <input
+            type="checkbox"
+            id="import-lean"
+            checked={dropsIdleSteps}
+            onChange={(event) => setDropsIdleSteps(event.target.checked)}
+          />
           <label htmlFor="import-lean">
             {t(
               `Bỏ ${idle} bước chỉ máy tính làm và nối liền đường đi`,
@@ -133,10 +143,12 @@ export function Import({
           </label>
         </div>
       )}
-      <ErrorLine text={wrong} />
+      <ErrorLine text={error} />
       <div className="acts">
-        <button type="button" className="button main" disabled={busy} onClick={go}>
-          {over === undefined ? t('Nhập thành bản nháp', 'Take it in') : t('Ghi đè bản nháp', 'Overwrite the draft')}
+        <button type="button" className="button main" disabled={busy} onClick={submit}>
+          {existingDraft === undefined
+            ? t('Nhập thành bản nháp', 'Take it in')
+            : t('Ghi đè bản nháp', 'Overwrite the draft')}
         </button>
         <button type="button" className="button" onClick={close}>
           {t('Thôi', 'Cancel')}
@@ -146,39 +158,39 @@ export function Import({
   );
 }
 
-function Became({
-  importing: { became, also },
+function ConversionSummary({
+  importing: { convertedSteps, remarks },
   kinds,
   without,
 }: {
-  readonly importing: Importing;
+  readonly importing: PendingImport;
   readonly kinds: Kinds;
   readonly without: boolean;
 }) {
   return (
     <section className="became" aria-label={t('Các bước trong tệp', 'The steps of the file')}>
-      {summaryOf(became, kinds)
+      {summaryOf(convertedSteps, kinds)
         .filter((part) => !without || part.how !== 'idle')
         .map((part) => (
           <div key={part.how}>
             <h3>{part.title}</h3>
             <ul>
-              {part.lots.map((lot, index) => (
+              {part.groups.map((group, index) => (
                 <li key={index}>
-                  {lot.now !== '' && (
+                  {group.kindName !== '' && (
                     <>
-                      <strong>{lot.now}</strong>:{' '}
+                      <strong>{group.kindName}</strong>:{' '}
                     </>
                   )}
-                  {lot.names.join('; ')}.{lot.open !== '' && <small>{lot.open}</small>}
+                  {group.names.join('; ')}.{group.open !== '' && <small>{group.open}</small>}
                 </li>
               ))}
             </ul>
           </div>
         ))}
-      {also.map((each, index) => (
+      {remarks.map((remark, index) => (
         <p key={index} className="hint">
-          {words(each)}
+          {localise(remark)}
         </p>
       ))}
     </section>

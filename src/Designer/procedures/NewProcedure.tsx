@@ -3,13 +3,13 @@ import { createDefinition, openDraft } from '../api/definitions';
 import { patterns } from '../api/designer';
 import { vocabulary } from '../api/vocabulary';
 import { Dialog } from '../editor/Dialog';
-import { sentenceOf } from '../editor/states';
+import { errorMessageOf } from '../editor/states';
 import { copyOf, descriptionOf, initialsOf } from '../model/copying';
 import { emptyWorkflow } from '../model/edits';
-import { free, kebab } from '../model/text';
+import { uniqueId, kebab } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { nameOf } from '../model/workflow';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 
 const subjects = [
   {
@@ -21,9 +21,9 @@ const subjects = [
 ];
 
 /** What a new procedure begins from: nothing, a pattern, or another procedure. */
-type Begun = { readonly kind: 'blank' } | { readonly kind: 'pattern' | 'copy'; readonly id: string };
-const written = (begun: Begun): string => (begun.kind === 'blank' ? '' : `${begun.kind}:${begun.id}`);
-const read = (value: string): Begun => {
+type Source = { readonly kind: 'blank' } | { readonly kind: 'pattern' | 'copy'; readonly id: string };
+const formatSource = (source: Source): string => (source.kind === 'blank' ? '' : `${source.kind}:${source.id}`);
+const parseSource = (value: string): Source => {
   const [kind, id = ''] = value.split(':');
   return kind === 'pattern' || kind === 'copy' ? { kind, id } : { kind: 'blank' };
 };
@@ -38,29 +38,29 @@ export function NewProcedure({
   const [name, setName] = useState('');
   const [prefix, setPrefix] = useState('');
   const [subject, setSubject] = useState('member');
-  const [begun, setBegun] = useState<Begun>({ kind: 'blank' });
+  const [source, setSource] = useState<Source>({ kind: 'blank' });
   const [models, setModels] = useState<readonly { readonly id: string; readonly definition: Workflow }[]>([]);
-  const [wrong, setWrong] = useState('');
+  const [error, setError] = useState('');
   const [busy, setBusy] = useState(false);
   useEffect(() => {
-    let gone = false;
+    let isCancelled = false;
     // the dialog also works if the patterns fail to load
     patterns().then(
       (found) => {
-        if (!gone) setModels(found);
+        if (!isCancelled) setModels(found);
       },
       () => undefined,
     );
     return () => {
-      gone = true;
+      isCancelled = true;
     };
   }, []);
   const initials = initialsOf(kebab(name));
-  const chosen = begun.kind === 'pattern' ? models.find((each) => each.id === begun.id)?.definition : undefined;
+  const chosen = source.kind === 'pattern' ? models.find((pattern) => pattern.id === source.id)?.definition : undefined;
 
-  const drawn = async (id: string): Promise<Workflow> => {
+  const initialWorkflow = async (id: string): Promise<Workflow> => {
     const letters = prefix.trim() || initials;
-    switch (begun.kind) {
+    switch (source.kind) {
       case 'blank':
         return emptyWorkflow(id, name.trim(), letters, subject);
       case 'pattern':
@@ -68,27 +68,27 @@ export function NewProcedure({
           ? emptyWorkflow(id, name.trim(), letters, subject)
           : copyOf(chosen, id, name.trim(), letters, new Set());
       case 'copy': {
-        const [{ workflow }, { matters }] = await Promise.all([openDraft(begun.id), vocabulary()]);
+        const [{ workflow }, { matters }] = await Promise.all([openDraft(source.id), vocabulary()]);
         return copyOf(workflow, id, name.trim(), letters, new Set(matters.map((matter) => matter.id)));
       }
       default:
-        return begun satisfies never;
+        return source satisfies never;
     }
   };
-  const make = () => {
+  const create = () => {
     if (name.trim() === '') {
-      setWrong(t('Đề nghị đặt tên quy trình.', 'Give the procedure a name.'));
+      setError(t('Đề nghị đặt tên quy trình.', 'Give the procedure a name.'));
       return;
     }
     setBusy(true);
-    drawn(free(kebab(name) || 'quy-trinh', new Set(known.map((each) => each.id))))
+    initialWorkflow(uniqueId(kebab(name) || 'quy-trinh', new Set(known.map((procedure) => procedure.id))))
       .then(createDefinition)
       .then(
         ({ workflow }) => {
           location.href = `/designer/${encodeURIComponent(workflow.definitionId)}`;
         },
         (reason: unknown) => {
-          setWrong(sentenceOf(reason));
+          setError(errorMessageOf(reason));
           setBusy(false);
         },
       );
@@ -98,45 +98,49 @@ export function NewProcedure({
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          make();
+          create();
         }}
       >
-        {wrong !== '' && (
+        {error !== '' && (
           <p className="error" role="alert" id="new-wrong">
-            {wrong}
+            {error}
           </p>
         )}
-        <div className={`f ${wrong === '' ? '' : 'wrong'}`}>
+        <div className={`f ${error === '' ? '' : 'wrong'}`}>
           <label htmlFor="new-name">{t('Tên quy trình', 'Name of the procedure')}</label>
           <input
             id="new-name"
             type="text"
             value={name}
-            aria-describedby={wrong === '' ? undefined : 'new-wrong'}
+            aria-describedby={error === '' ? undefined : 'new-wrong'}
             onChange={(event) => {
               setName(event.target.value);
-              setWrong('');
+              setError('');
             }}
           />
         </div>
         <div className="f">
           <label htmlFor="new-from">{t('Bắt đầu từ', 'Begins from')}</label>
-          <select id="new-from" value={written(begun)} onChange={(event) => setBegun(read(event.target.value))}>
+          <select
+            id="new-from"
+            value={formatSource(source)}
+            onChange={(event) => setSource(parseSource(event.target.value))}
+          >
             <option value="">{t('Trang trắng', 'An empty page')}</option>
             {models.length > 0 && (
               <optgroup label={t('Mẫu có sẵn', 'Patterns')}>
-                {models.map((each) => (
-                  <option key={each.id} value={`pattern:${each.id}`}>
-                    {words(nameOf(each.definition))}
+                {models.map((pattern) => (
+                  <option key={pattern.id} value={`pattern:${pattern.id}`}>
+                    {localise(nameOf(pattern.definition))}
                   </option>
                 ))}
               </optgroup>
             )}
             {known.length > 0 && (
               <optgroup label={t('Chép từ', 'A copy of')}>
-                {known.map((each) => (
-                  <option key={each.id} value={`copy:${each.id}`}>
-                    {each.name}
+                {known.map((procedure) => (
+                  <option key={procedure.id} value={`copy:${procedure.id}`}>
+                    {procedure.name}
                   </option>
                 ))}
               </optgroup>
@@ -144,17 +148,17 @@ export function NewProcedure({
           </select>
           {chosen !== undefined && (
             <small className="help">
-              {words(descriptionOf(chosen))} {t('Mọi bước đều sửa được.', 'Every step may be changed.')}
+              {localise(descriptionOf(chosen))} {t('Mọi bước đều sửa được.', 'Every step may be changed.')}
             </small>
           )}
         </div>
-        {begun.kind === 'blank' && (
+        {source.kind === 'blank' && (
           <div className="f">
             <label htmlFor="new-subject">{t('Hồ sơ về', 'A case is about')}</label>
             <select id="new-subject" value={subject} onChange={(event) => setSubject(event.target.value)}>
-              {subjects.map((each) => (
-                <option key={each.id} value={each.id}>
-                  {each.label}
+              {subjects.map((option) => (
+                <option key={option.id} value={option.id}>
+                  {option.label}
                 </option>
               ))}
             </select>

@@ -1,23 +1,23 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Summary } from '../api/definitions';
 import { deleteDefinition, listDefinitions, listPublished, openDraft, stepKinds } from '../api/definitions';
-import { switches, takeBackIntoUse, versions } from '../api/designer';
+import { switches, reactivateProcedure, versions } from '../api/designer';
 import { ApiFailure } from '../api/http';
 import { vocabulary } from '../api/vocabulary';
 import { Dialog } from '../editor/Dialog';
-import { ErrorLine, Failed, Loading } from '../editor/states';
+import { ErrorLine, LoadFailure, Loading } from '../editor/states';
 import { Icon } from '../icons/Icon';
 import type { Kinds, Option } from '../model/kinds';
-import { folded } from '../model/text';
+import { foldAccents } from '../model/text';
 import { exportJson } from '../picture/exports';
-import { moment, number, t, words } from '../words/say';
+import { formatDateTime, formatNumber, t, localise } from '../words/locale';
 import { Import } from './Import';
-import type { Importing } from './importing';
+import type { PendingImport } from './importing';
 import { readImport } from './importing';
 import { NewProcedure } from './NewProcedure';
 import { Retire } from './Retire';
 
-interface Listed extends Summary {
+interface ListedProcedure extends Summary {
   readonly published: number | undefined;
   readonly running: number | undefined;
   readonly off: boolean;
@@ -26,36 +26,40 @@ interface Listed extends Summary {
 
 /** Lists every procedure with its state. The user opens, creates, imports and exports procedures here. */
 export function ProceduresPage() {
-  const [items, setItems] = useState<readonly Listed[]>();
+  const [items, setItems] = useState<readonly ListedProcedure[]>();
   const [kinds, setKinds] = useState<Kinds>(new Map());
   const [topics, setTopics] = useState<readonly Option[]>([]);
-  const [fault, setFault] = useState<unknown>();
-  const [turn, setTurn] = useState(0);
-  const [q, setQ] = useState('');
-  const [making, setMaking] = useState(false);
-  const [importing, setImporting] = useState<Importing>();
-  const [removing, setRemoving] = useState<Listed>();
-  const [stopping, setStopping] = useState<Listed>();
-  const [said, setSaid] = useState<{ readonly words: string; readonly bad: boolean; readonly closes?: string }>();
+  const [failure, setFailure] = useState<unknown>();
+  const [attempt, setAttempt] = useState(0);
+  const [query, setQuery] = useState('');
+  const [isCreating, setCreating] = useState(false);
+  const [importing, setImporting] = useState<PendingImport>();
+  const [removing, setRemoving] = useState<ListedProcedure>();
+  const [retiring, setRetiring] = useState<ListedProcedure>();
+  const [notice, setNotice] = useState<{
+    readonly words: string;
+    readonly isError: boolean;
+    readonly closes?: string;
+  }>();
   const file = useRef<HTMLInputElement>(null);
 
   useEffect(() => {
-    let gone = false;
+    let isCancelled = false;
     Promise.all([listDefinitions(), listPublished(), stepKinds(), switches(), vocabulary()]).then(
       ([all, published, known, ordered, choices]) => {
-        if (gone) return;
-        const live = new Map(published.map((each) => [each.definitionId, each.version]));
-        const off = new Set(ordered.filter((each) => each.number === null).map((each) => each.procedure));
+        if (isCancelled) return;
+        const live = new Map(published.map((procedure) => [procedure.definitionId, procedure.version]));
+        const off = new Set(ordered.filter((setting) => setting.number === null).map((setting) => setting.procedure));
         setKinds(known);
         setTopics(choices.topics);
         setItems(
-          all.map((each) => ({
-            ...each,
-            name: t(each.name, each.nameEn || each.name),
-            description: t(each.description ?? '', each.descriptionEn || (each.description ?? '')),
-            published: live.get(each.definitionId),
+          all.map((procedure) => ({
+            ...procedure,
+            name: t(procedure.name, procedure.nameEn || procedure.name),
+            description: t(procedure.description ?? '', procedure.descriptionEn || (procedure.description ?? '')),
+            published: live.get(procedure.definitionId),
             running: undefined,
-            off: off.has(each.definitionId),
+            off: off.has(procedure.definitionId),
             retired: false,
           })),
         );
@@ -66,9 +70,11 @@ export function ProceduresPage() {
               const retired =
                 known.some((version) => version.state === 'retired') &&
                 known.every((version) => version.state !== 'published');
-              if (!gone)
+              if (!isCancelled)
                 setItems((before) =>
-                  before?.map((each) => (each.definitionId === definitionId ? { ...each, running, retired } : each)),
+                  before?.map((procedure) =>
+                    procedure.definitionId === definitionId ? { ...procedure, running, retired } : procedure,
+                  ),
                 );
             },
             () => undefined,
@@ -76,32 +82,32 @@ export function ProceduresPage() {
         }
       },
       (reason: unknown) => {
-        if (!gone) setFault(reason);
+        if (!isCancelled) setFailure(reason);
       },
     );
     return () => {
-      gone = true;
+      isCancelled = true;
     };
-  }, [turn]);
-  const again = useCallback(() => {
-    setFault(undefined);
-    setTurn((before) => before + 1);
+  }, [attempt]);
+  const reload = useCallback(() => {
+    setFailure(undefined);
+    setAttempt((before) => before + 1);
   }, []);
 
-  const take = async (chosen: File): Promise<void> => {
-    setSaid(undefined);
+  const importFile = async (chosen: File): Promise<void> => {
+    setNotice(undefined);
     try {
       const read = await readImport(chosen, {
-        ids: items?.map((each) => each.definitionId) ?? [],
+        ids: items?.map((procedure) => procedure.definitionId) ?? [],
         kinds,
         open: async (id) => (await openDraft(id)).workflow,
         vocabulary,
         now: new Date().toISOString(),
       });
-      if (typeof read === 'string') setSaid({ words: read, bad: true });
+      if (typeof read === 'string') setNotice({ words: read, isError: true });
       else setImporting(read);
     } catch (reason) {
-      setSaid({ words: sentence(reason), bad: true });
+      setNotice({ words: failureMessage(reason), isError: true });
     }
   };
 
@@ -109,15 +115,17 @@ export function ProceduresPage() {
     try {
       await exportJson((await openDraft(id)).workflow);
     } catch (reason) {
-      setSaid({ words: sentence(reason), bad: true });
+      setNotice({ words: failureMessage(reason), isError: true });
     }
   };
 
-  if (fault !== undefined) return <Failed fault={fault} again={again} />;
+  if (failure !== undefined) return <LoadFailure failure={failure} reload={reload} />;
   if (items === undefined) return <Loading what={t('Đang tải các quy trình…', 'Loading the procedures…')} />;
-  const shown = items.filter((each) => folded(`${each.name} ${each.definitionId}`).includes(folded(q)));
+  const shown = items.filter((procedure) =>
+    foldAccents(`${procedure.name} ${procedure.definitionId}`).includes(foldAccents(query)),
+  );
   const groups = topics
-    .map((topic) => ({ topic, rows: shown.filter((each) => each.topic === topic.id) }))
+    .map((topic) => ({ topic, rows: shown.filter((procedure) => procedure.topic === topic.id) }))
     .filter((group) => group.rows.length > 0);
   return (
     <>
@@ -136,7 +144,7 @@ export function ProceduresPage() {
             <Icon name="upload" />
             {t('Nhập từ tệp', 'Import a file')}
           </button>
-          <button type="button" className="button main" onClick={() => setMaking(true)}>
+          <button type="button" className="button main" onClick={() => setCreating(true)}>
             <Icon name="plus" />
             {t('Quy trình mới', 'New procedure')}
           </button>
@@ -151,16 +159,16 @@ export function ProceduresPage() {
         aria-label={t('Tệp quy trình', 'File of a procedure')}
         onChange={(event) => {
           const [chosen] = event.target.files ?? [];
-          if (chosen !== undefined) void take(chosen);
+          if (chosen !== undefined) void importFile(chosen);
           event.target.value = '';
         }}
       />
-      {said !== undefined && (
-        <div className={`note ${said.bad ? 'late' : 'done'}`} role={said.bad ? 'alert' : 'status'}>
-          <p>{said.words}</p>
-          {said.closes !== undefined && (
+      {notice !== undefined && (
+        <div className={`note ${notice.isError ? 'late' : 'done'}`} role={notice.isError ? 'alert' : 'status'}>
+          <p>{notice.words}</p>
+          {notice.closes !== undefined && (
             <p>
-              <a href={`/closings?procedure=${encodeURIComponent(said.closes)}&idleDays=0`}>
+              <a href={`/closings?procedure=${encodeURIComponent(notice.closes)}&idleDays=0`}>
                 {t('Đóng các hồ sơ còn mở của quy trình này', 'Close the open cases of this procedure')}
               </a>
             </p>
@@ -185,8 +193,8 @@ export function ProceduresPage() {
             <p>
               <input
                 type="search"
-                value={q}
-                onChange={(event) => setQ(event.target.value)}
+                value={query}
+                onChange={(event) => setQuery(event.target.value)}
                 aria-label={t('Tìm quy trình', 'Find a procedure')}
                 placeholder={t('Tìm theo tên', 'Find by name')}
               />
@@ -210,89 +218,93 @@ export function ProceduresPage() {
               <tbody key={topic.id}>
                 <tr className="topic">
                   <th scope="rowgroup" colSpan={5}>
-                    {words(topic.label)}
+                    {localise(topic.label)}
                   </th>
                 </tr>
-                {rows.map((each) => (
-                  <tr key={each.definitionId}>
+                {rows.map((procedure) => (
+                  <tr key={procedure.definitionId}>
                     <td data-label={t('Tên', 'Name')}>
-                      <a className="procedure-name" href={`/designer/${encodeURIComponent(each.definitionId)}`}>
-                        {each.name || each.definitionId}
+                      <a className="procedure-name" href={`/designer/${encodeURIComponent(procedure.definitionId)}`}>
+                        {procedure.name || procedure.definitionId}
                       </a>
-                      {each.description !== undefined && each.description !== '' && (
-                        <small className="soft">{each.description}</small>
+                      {procedure.description !== undefined && procedure.description !== '' && (
+                        <small className="soft">{procedure.description}</small>
                       )}
                     </td>
                     <td data-label={t('Trạng thái', 'State')}>
-                      {each.published !== undefined && (
+                      {procedure.published !== undefined && (
                         <span className="tag done">
-                          {t(`Đã công bố, bản ${each.published}`, `Published, version ${each.published}`)}
+                          {t(`Đã công bố, bản ${procedure.published}`, `Published, version ${procedure.published}`)}
                         </span>
                       )}{' '}
-                      {each.off && (
+                      {procedure.off && (
                         <a className="tag soon" href="/administration/switches">
                           {t('Đang tắt, chờ quyết định', 'Off, waits for an order')}
                         </a>
                       )}{' '}
-                      {each.retired && <span className="tag">{t('Thôi dùng', 'Not in use any more')}</span>}{' '}
-                      {!each.isPublished && !(each.retired && each.version === 1) && (
-                        <span className="tag soon">{t(`Bản nháp ${each.version}`, `Draft ${each.version}`)}</span>
+                      {procedure.retired && <span className="tag">{t('Thôi dùng', 'Not in use any more')}</span>}{' '}
+                      {!procedure.isPublished && !(procedure.retired && procedure.version === 1) && (
+                        <span className="tag soon">
+                          {t(`Bản nháp ${procedure.version}`, `Draft ${procedure.version}`)}
+                        </span>
                       )}
                     </td>
                     <td className="number" data-label={t('Hồ sơ đang chạy', 'Running cases')}>
-                      {each.running === undefined ? '–' : number(each.running)}
+                      {procedure.running === undefined ? '–' : formatNumber(procedure.running)}
                     </td>
                     <td data-label={t('Sửa lần cuối', 'Last edit')}>
-                      <time dateTime={each.savedAt ?? each.createdAt}>{moment(each.savedAt ?? each.createdAt)}</time>
-                      {each.savedBy !== undefined && <small className="soft">{each.savedBy}</small>}
+                      <time dateTime={procedure.savedAt ?? procedure.createdAt}>
+                        {formatDateTime(procedure.savedAt ?? procedure.createdAt)}
+                      </time>
+                      {procedure.savedBy !== undefined && <small className="soft">{procedure.savedBy}</small>}
                     </td>
                     <td className="row-acts">
                       <button
                         type="button"
                         className="quiet"
-                        onClick={() => void download(each.definitionId)}
+                        onClick={() => void download(procedure.definitionId)}
                         title={t('Lưu thành tệp', 'Save as a file')}
-                        aria-label={t(`Lưu ${each.name} thành tệp`, `Save ${each.name} as a file`)}
+                        aria-label={t(`Lưu ${procedure.name} thành tệp`, `Save ${procedure.name} as a file`)}
                       >
                         <Icon name="download" />
                       </button>
                       <a
                         className="quiet"
-                        href={`/designer/${encodeURIComponent(each.definitionId)}/versions`}
+                        href={`/designer/${encodeURIComponent(procedure.definitionId)}/versions`}
                         title={t('Các phiên bản', 'Versions')}
-                        aria-label={t(`Các phiên bản của ${each.name}`, `Versions of ${each.name}`)}
+                        aria-label={t(`Các phiên bản của ${procedure.name}`, `Versions of ${procedure.name}`)}
                       >
                         <Icon name="history" />
                       </a>
-                      {each.published !== undefined && (
+                      {procedure.published !== undefined && (
                         <button
                           type="button"
                           className="quiet"
-                          onClick={() => setStopping(each)}
+                          onClick={() => setRetiring(procedure)}
                           title={t('Thôi dùng', 'Stop using it')}
-                          aria-label={t(`Thôi dùng ${each.name}`, `Stop using ${each.name}`)}
+                          aria-label={t(`Thôi dùng ${procedure.name}`, `Stop using ${procedure.name}`)}
                         >
                           <Icon name="circleStop" />
                         </button>
                       )}
-                      {each.retired && (
+                      {procedure.retired && (
                         <button
                           type="button"
                           className="quiet"
                           onClick={() => {
-                            takeBackIntoUse(each.definitionId).then(
+                            reactivateProcedure(procedure.definitionId).then(
                               () => {
-                                setSaid({
-                                  words: t(`Đã dùng lại “${each.name}”.`, `“${each.name}” is in use again.`),
-                                  bad: false,
+                                setNotice({
+                                  words: t(`Đã dùng lại “${procedure.name}”.`, `“${procedure.name}” is in use again.`),
+                                  isError: false,
                                 });
-                                again();
+                                reload();
                               },
-                              (reason: unknown) => setSaid({ words: sentence(reason), bad: true }),
+                              (reason: unknown) => setNotice({ words: failureMessage(reason), isError: true }),
                             );
                           }}
                           title={t('Dùng lại', 'Use it again')}
-                          aria-label={t(`Dùng lại ${each.name}`, `Use ${each.name} again`)}
+                          aria-label={t(`Dùng lại ${procedure.name}`, `Use ${procedure.name} again`)}
                         >
                           <Icon name="refresh" />
                         </button>
@@ -300,9 +312,9 @@ export function ProceduresPage() {
                       <button
                         type="button"
                         className="quiet"
-                        onClick={() => setRemoving(each)}
+                        onClick={() => setRemoving(procedure)}
                         title={t('Xóa', 'Remove')}
-                        aria-label={t(`Xóa ${each.name}`, `Remove ${each.name}`)}
+                        aria-label={t(`Xóa ${procedure.name}`, `Remove ${procedure.name}`)}
                       >
                         <Icon name="trash" />
                       </button>
@@ -322,29 +334,32 @@ export function ProceduresPage() {
         <a href="/studio">Elsa Studio</a>
         {t(', trình soạn gốc của định dạng này, giao diện tiếng Anh.', ', the original editor of this format.')}
       </p>
-      {making && (
+      {isCreating && (
         <NewProcedure
-          known={items.map((each) => ({ id: each.definitionId, name: each.name || each.definitionId }))}
-          close={() => setMaking(false)}
+          known={items.map((procedure) => ({
+            id: procedure.definitionId,
+            name: procedure.name || procedure.definitionId,
+          }))}
+          close={() => setCreating(false)}
         />
       )}
-      {stopping !== undefined && (
+      {retiring !== undefined && (
         <Retire
-          id={stopping.definitionId}
-          name={stopping.name}
-          running={stopping.running}
-          close={() => setStopping(undefined)}
+          id={retiring.definitionId}
+          name={retiring.name}
+          running={retiring.running}
+          close={() => setRetiring(undefined)}
           done={() => {
-            setStopping(undefined);
-            setSaid({
+            setRetiring(undefined);
+            setNotice({
               words: t(
-                `Đã thôi dùng “${stopping.name}”. Hồ sơ đang chạy đi tiếp.`,
-                `“${stopping.name}” is not in use any more. Running cases go on.`,
+                `Đã thôi dùng “${retiring.name}”. Hồ sơ đang chạy đi tiếp.`,
+                `“${retiring.name}” is not in use any more. Running cases go on.`,
               ),
-              bad: false,
-              ...(stopping.running === 0 ? {} : { closes: stopping.definitionId }),
+              isError: false,
+              ...(retiring.running === 0 ? {} : { closes: retiring.definitionId }),
             });
-            again();
+            reload();
           }}
         />
       )}
@@ -355,22 +370,22 @@ export function ProceduresPage() {
           close={() => setImporting(undefined)}
           done={(name) => {
             setImporting(undefined);
-            setSaid({
+            setNotice({
               words: t(`Đã nhập “${name}” thành bản nháp.`, `“${name}” was taken in as a draft.`),
-              bad: false,
+              isError: false,
             });
-            again();
+            reload();
           }}
         />
       )}
       {removing !== undefined && (
-        <Remove
+        <DeleteDialog
           removing={removing}
           close={() => setRemoving(undefined)}
           done={() => {
             setRemoving(undefined);
-            setSaid({ words: t(`Đã xóa “${removing.name}”.`, `“${removing.name}” was removed.`), bad: false });
-            again();
+            setNotice({ words: t(`Đã xóa “${removing.name}”.`, `“${removing.name}” was removed.`), isError: false });
+            reload();
           }}
         />
       )}
@@ -378,26 +393,26 @@ export function ProceduresPage() {
   );
 }
 
-const sentence = (reason: unknown): string =>
+const failureMessage = (reason: unknown): string =>
   reason instanceof ApiFailure && reason.sentences.length > 0
     ? reason.sentences.join(' ')
     : reason instanceof ApiFailure && reason.kind === 'offline'
       ? t('Mất kết nối. Đề nghị thử lại.', 'No connection. Try again.')
       : t('Chưa làm được. Đề nghị thử lại.', 'It did not work. Try again.');
 
-function Remove({
+function DeleteDialog({
   removing,
   close,
   done,
 }: {
-  readonly removing: Listed;
+  readonly removing: ListedProcedure;
   readonly close: () => void;
   readonly done: () => void;
 }) {
-  const [wrong, setWrong] = useState('');
+  const [error, setError] = useState('');
   return (
     <Dialog title={t(`Xóa “${removing.name}”?`, `Remove “${removing.name}”?`)} close={close}>
-      <ErrorLine text={wrong} />
+      <ErrorLine text={error} />
       <p>
         {t(
           'Mọi phiên bản của quy trình bị xóa và không lấy lại được. Quy trình có hồ sơ thì không xóa được.',
@@ -409,7 +424,7 @@ function Remove({
           type="button"
           className="button main"
           onClick={() => {
-            deleteDefinition(removing.definitionId).then(done, (reason: unknown) => setWrong(sentence(reason)));
+            deleteDefinition(removing.definitionId).then(done, (reason: unknown) => setError(failureMessage(reason)));
           }}
         >
           {t('Xóa quy trình', 'Remove the procedure')}

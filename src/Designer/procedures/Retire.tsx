@@ -1,8 +1,8 @@
 import { useId, useState } from 'react';
-import { stopUsing } from '../api/designer';
+import { retireProcedure } from '../api/designer';
 import { Dialog } from '../editor/Dialog';
-import { ErrorLine, sentenceOf } from '../editor/states';
-import { number, t } from '../words/say';
+import { ErrorLine, errorMessageOf } from '../editor/states';
+import { formatNumber, t } from '../words/locale';
 
 /** Asks for confirmation before a procedure is retired, and says what happens to its running cases. */
 export function Retire({
@@ -18,20 +18,20 @@ export function Retire({
   readonly close: () => void;
   readonly done: () => void;
 }) {
-  const [wrong, setWrong] = useState('');
+  const [error, setError] = useState('');
   const [busy, setBusy] = useState(false);
   const [why, setWhy] = useState('');
   const field = useId();
   const stop = () => {
     setBusy(true);
-    stopUsing(id, why).then(done, (reason: unknown) => {
-      setWrong(sentenceOf(reason));
+    retireProcedure(id, why).then(done, (reason: unknown) => {
+      setError(errorMessageOf(reason));
       setBusy(false);
     });
   };
   return (
     <Dialog title={t(`Thôi dùng “${name}”?`, `Stop using “${name}”?`)} close={close}>
-      <ErrorLine text={wrong} />
+      <ErrorLine text={error} />
       <p>
         {t(
           'Từ bây giờ không mở hồ sơ mới theo quy trình này, kể cả hồ sơ tự mở theo kỳ.',
@@ -40,8 +40,8 @@ export function Retire({
         {running === undefined || running === 0
           ? ''
           : t(
-              `${number(running)} hồ sơ đang chạy vẫn đi tiếp. Sau bước này đồng chí có thể đóng cả loạt.`,
-              `${number(running)} running cases go on. You can close them all afterwards.`,
+              `${formatNumber(running)} hồ sơ đang chạy vẫn đi tiếp. Sau bước này đồng chí có thể đóng cả loạt.`,
+              `${formatNumber(running)} running cases go on. You can close them all afterwards.`,
             )}
       </p>
       <p>{t('Lúc nào cũng dùng lại được ở trang này.', 'It can be taken back into use on this page.')}</p>

@@ -3,16 +3,16 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, positionOf } from '../model/workflow';
-import type { House } from './importing';
+import type { ImportContext } from './importing';
 import { repositoryFile, shippedKinds } from '../test/shipped';
-import { surroundings } from '../test/surroundings';
-import { lookedAt, readImport, workflowIn } from './importing';
+import { catalogue } from '../test/catalogue';
+import { prepareImport, readImport, workflowIn } from './importing';
 
-const emptyHouse = {
+const emptyContext = {
   ids: [],
   kinds: shippedKinds,
   open: () => Promise.reject(new Error('no draft')),
-  vocabulary: () => Promise.resolve(surroundings.vocabulary),
+  vocabulary: () => Promise.resolve(catalogue.vocabulary),
   now: '',
 };
 const admission = readFileSync(join(import.meta.dirname, '../../../workflows/admission/workflow.json'), 'utf8');
@@ -43,12 +43,12 @@ it.each([
 });
 
 it('refuses 20 MB before reading them', async () => {
-  expect(await readImport(new File([new Uint8Array(20 * 1024 * 1024)], 'x.json'), emptyHouse)).toContain('20 MB');
+  expect(await readImport(new File([new Uint8Array(20 * 1024 * 1024)], 'x.json'), emptyContext)).toContain('20 MB');
 });
 
 it.each(['utf8', 'utf16le'] as const)('reads BPMN that Windows saved as %s', async (encoding) => {
   const saved = Buffer.from(`\uFEFF${repositoryFile('tests/Examples/bpmn/room.bpmn')}`, encoding);
-  const { workflow } = (await readImport(new File([saved], 'room.xml'), emptyHouse)) as { workflow: Workflow };
+  const { workflow } = (await readImport(new File([saved], 'room.xml'), emptyContext)) as { workflow: Workflow };
   expect(workflow.name).toBe('Mượn hội trường');
   // the file has no layout
   const places = activitiesOf(workflow).map((step) => JSON.stringify(positionOf(step)));
@@ -59,23 +59,26 @@ describe('a file of Elsa', () => {
   const file = workflowIn(
     '{"definitionId":"Ab3-xYzQ9","name":"Đơn từ Elsa","root":{"type":"Elsa.Flowchart","activities":[{"id":"Zx_9","type":"Elsa.WriteLine"}]}}',
   ) as Workflow;
-  const house = (drafts: readonly Workflow[]): House => ({
-    ids: drafts.map((each) => each.definitionId),
+  const context = (drafts: readonly Workflow[]): ImportContext => ({
+    ids: drafts.map((draft) => draft.definitionId),
     kinds: new Map(),
-    vocabulary: emptyHouse.vocabulary,
+    vocabulary: emptyContext.vocabulary,
     now: '2026-01-05T08:00:00Z',
-    open: (id) => Promise.resolve(drafts.find((each) => each.definitionId === id) as Workflow),
+    open: (id) => Promise.resolve(drafts.find((draft) => draft.definitionId === id) as Workflow),
   });
 
   it('gets an id from its name, and is the same procedure when it comes again', async () => {
-    const first = await lookedAt(file, 'a.json', house([]));
-    expect([first.workflow.definitionId, first.over]).toEqual(['don-tu-elsa', undefined]);
-    const again = await lookedAt(file, 'a.json', house([{ ...first.workflow, definitionId: 'don-tu-elsa-2' }]));
-    expect([again.workflow.definitionId, again.over?.definitionId]).toEqual(['don-tu-elsa-2', 'don-tu-elsa-2']);
+    const first = await prepareImport(file, 'a.json', context([]));
+    expect([first.workflow.definitionId, first.existingDraft]).toEqual(['don-tu-elsa', undefined]);
+    const again = await prepareImport(file, 'a.json', context([{ ...first.workflow, definitionId: 'don-tu-elsa-2' }]));
+    expect([again.workflow.definitionId, again.existingDraft?.definitionId]).toEqual([
+      'don-tu-elsa-2',
+      'don-tu-elsa-2',
+    ]);
   });
 
-  it('takes no place of another procedure of its name', async () => {
+  it('does not overwrite another procedure with the same name', async () => {
     const other = { ...file, definitionId: 'don-tu-elsa' };
-    expect((await lookedAt(file, 'a.json', house([other]))).workflow.definitionId).toBe('don-tu-elsa-2');
+    expect((await prepareImport(file, 'a.json', context([other]))).workflow.definitionId).toBe('don-tu-elsa-2');
   });
 });

@@ -2,36 +2,36 @@ import type { Bundled } from '../api/bundles';
 import { previewBundle } from '../api/bundles';
 import type { Vocabulary } from '../api/vocabulary';
 import { graphOf, layout } from '../positions/layout';
-import { asToday, waysOf } from '../elsa/reading';
+import { toCurrentFormat, readConnections } from '../elsa/reading';
 import type { Json } from '../model/json';
 import { isList, isObject, objectOf, objectsOf } from '../model/json';
-import type { FromElsa } from '../elsa/fromElsa';
-import { isForeign, taken } from '../elsa/fromElsa';
-import { isChosen } from '../elsa/steps';
+import type { ConversionResult } from '../elsa/fromElsa';
+import { isForeign, convertFile } from '../elsa/fromElsa';
+import { isReadableId } from '../elsa/steps';
 import type { Difference } from '../model/compare';
 import { differences } from '../model/compare';
 import type { Kinds } from '../model/kinds';
-import { free, kebab } from '../model/text';
+import { uniqueId, kebab } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, withoutOverrides } from '../model/workflow';
-import { MostLines, MostSteps, tooManyLines, tooManySteps } from '../words/limits';
-import { t } from '../words/say';
+import { MaxLines, MaxSteps, tooManyLines, tooManySteps } from '../words/limits';
+import { t } from '../words/locale';
 
-const MostBytes = 5 * 1024 * 1024;
+const MaxBytes = 5 * 1024 * 1024;
 
 /** Reads a procedure file. A string says why the file is refused. The server checks it again. */
-export async function readImport(file: File, house: House): Promise<Importing | string> {
-  if (file.size > MostBytes)
+export async function readImport(file: File, context: ImportContext): Promise<PendingImport | string> {
+  if (file.size > MaxBytes)
     return t(
       `Tệp quá lớn (${Math.round(file.size / 1024 / 1024)} MB). Một quy trình không quá 5 MB.`,
       `The file is too large (${Math.round(file.size / 1024 / 1024)} MB). A procedure has at most 5 MB.`,
     );
   const content = decoded(new Uint8Array(await file.arrayBuffer()));
-  if (content.trimStart().startsWith('<')) return readBpmn(content, file.name, house);
+  if (content.trimStart().startsWith('<')) return readBpmn(content, file.name, context);
   const workflow = workflowIn(content);
   if (typeof workflow === 'string') return workflow;
-  const { procedureBundle, ...drawing } = workflow as Workflow & { readonly procedureBundle?: Json };
-  const importing = await lookedAt(drawing, file.name, house);
+  const { procedureBundle, ...definition } = workflow as Workflow & { readonly procedureBundle?: Json };
+  const importing = await prepareImport(definition, file.name, context);
   if (procedureBundle === undefined) return importing;
   return { ...importing, bundled: await previewBundle(importing.workflow, procedureBundle) };
 }
@@ -42,19 +42,23 @@ function decoded(bytes: Uint8Array): string {
   return new TextDecoder(marked[bytes.slice(0, 2).join()] ?? 'utf-8').decode(bytes);
 }
 
-async function readBpmn(xml: string, fileName: string, house: House): Promise<Importing | string> {
+async function readBpmn(xml: string, fileName: string, context: ImportContext): Promise<PendingImport | string> {
   const { fromBpmn } = await import('../bpmn/fromBpmn');
-  const made = fromBpmn(xml, { fileName, kinds: house.kinds, now: house.now });
+  const made = fromBpmn(xml, { fileName, kinds: context.kinds, now: context.now });
   if (typeof made === 'string') return made;
   // our extension elements are checked like any file of ours
   const workflow = workflowIn(JSON.stringify(made.workflow));
   if (typeof workflow === 'string') return workflow;
-  const placed = await withPlaces(workflow, house);
-  return { ...(await lookedAt(placed, fileName, house)), became: made.became, also: made.also };
+  const placed = await withPositions(workflow, context);
+  return {
+    ...(await prepareImport(placed, fileName, context)),
+    convertedSteps: made.convertedSteps,
+    remarks: made.remarks,
+  };
 }
 
 /** Steps of another BPMN tool come without a place on our canvas. */
-async function withPlaces(workflow: Workflow, { kinds, vocabulary }: House): Promise<Workflow> {
+async function withPositions(workflow: Workflow, { kinds, vocabulary }: ImportContext): Promise<Workflow> {
   if (activitiesOf(workflow).every((step) => step.metadata?.['designer'] !== undefined)) return workflow;
   const arrange = await layout(graphOf(workflow, { kinds, vocabulary: await vocabulary() }));
   return arrange(workflow);
@@ -70,7 +74,7 @@ export function workflowIn(content: string): Workflow | string {
       'This is not a procedure: it cannot be read as JSON.',
     );
   }
-  const file = isObject(value) ? asToday(value) : {};
+  const file = isObject(value) ? toCurrentFormat(value) : {};
   const { root } = file;
   if (root === undefined && isList(file['activities'] ?? file['Activities']))
     return t(
@@ -93,29 +97,29 @@ export function workflowIn(content: string): Workflow | string {
     activities !== undefined &&
     (!isList(activities) ||
       objectsOf(activities).length !== activities.length ||
-      objectsOf(activities).some((each) => typeof each['id'] !== 'string' || typeof each['type'] !== 'string'))
+      objectsOf(activities).some((step) => typeof step['id'] !== 'string' || typeof step['type'] !== 'string'))
   )
     return t(
       'Có bước trong tệp không đọc được (thiếu mã hoặc loại).',
       'Some step of the file cannot be read (its id or type is missing).',
     );
-  if (isList(activities) && activities.length > MostSteps) return tooManySteps(activities.length);
+  if (isList(activities) && activities.length > MaxSteps) return tooManySteps(activities.length);
   const lines = root['connections'];
-  if (isList(lines) && lines.length > MostLines) return tooManyLines(lines.length);
-  if (lines !== undefined && (!isList(lines) || waysOf(root).length !== lines.length))
+  if (isList(lines) && lines.length > MaxLines) return tooManyLines(lines.length);
+  if (lines !== undefined && (!isList(lines) || readConnections(root).length !== lines.length))
     return t('Có đường nối trong tệp không đọc được.', 'Some line of the file cannot be read.');
   return file as unknown as Workflow;
 }
 
-/** A file that is being imported: the drawing that it becomes, and the draft that it would overwrite. */
-export interface Importing extends FromElsa {
+/** A file that is being imported: the workflow that it becomes, and the draft that it would overwrite. */
+export interface PendingImport extends ConversionResult {
   readonly file: string;
-  readonly over: Workflow | undefined;
+  readonly existingDraft: Workflow | undefined;
   readonly changes: readonly Difference[];
   readonly bundled?: Bundled;
 }
 
-export interface House {
+export interface ImportContext {
   readonly ids: readonly string[];
   readonly kinds: Kinds;
   readonly open: (id: string) => Promise<Workflow>;
@@ -123,17 +127,21 @@ export interface House {
   readonly now: string;
 }
 
-/** Converts a drawing and chooses its id. A drawing that was imported before is recognised, whatever id Elsa gave it. */
-export async function lookedAt(file: Workflow, name: string, { ids, kinds, open, now }: House): Promise<Importing> {
+/** Converts a workflow and chooses its id. A workflow that was imported before is recognised, whatever id Elsa gave it. */
+export async function prepareImport(
+  file: Workflow,
+  name: string,
+  { ids, kinds, open, now }: ImportContext,
+): Promise<PendingImport> {
   // another office's rules come only through the bundle, where the administrator chooses them
-  const made = taken(withoutOverrides(file), kinds, now);
-  const over = await found(file, ids, open);
+  const made = convertFile(withoutOverrides(file), kinds, now);
+  const existingDraft = await findExistingDraft(file, ids, open);
   const { definitionId } = file;
   const id =
-    over?.definitionId ??
-    (!isForeign(file) || (isChosen(definitionId) && !ids.includes(definitionId))
+    existingDraft?.definitionId ??
+    (!isForeign(file) || (isReadableId(definitionId) && !ids.includes(definitionId))
       ? definitionId
-      : free(kebab(file.name) || 'quy-trinh', new Set(ids)));
+      : uniqueId(kebab(file.name) || 'quy-trinh', new Set(ids)));
   const workflow =
     id === definitionId
       ? made.workflow
@@ -142,14 +150,24 @@ export async function lookedAt(file: Workflow, name: string, { ids, kinds, open,
           definitionId: id,
           customProperties: { ...objectOf(made.workflow.customProperties), elsaDefinitionId: definitionId },
         };
-  return { ...made, workflow, file: name, over, changes: over === undefined ? [] : differences(over, workflow, kinds) };
+  return {
+    ...made,
+    workflow,
+    file: name,
+    existingDraft,
+    changes: existingDraft === undefined ? [] : differences(existingDraft, workflow, kinds),
+  };
 }
 
-async function found(file: Workflow, ids: readonly string[], open: House['open']): Promise<Workflow | undefined> {
+async function findExistingDraft(
+  file: Workflow,
+  ids: readonly string[],
+  open: ImportContext['open'],
+): Promise<Workflow | undefined> {
   if (ids.includes(file.definitionId)) return open(file.definitionId);
   if (!isForeign(file)) return undefined;
   const made = kebab(file.name);
-  for (const id of ids.filter((each) => made !== '' && each.startsWith(made))) {
+  for (const id of ids.filter((existingId) => made !== '' && existingId.startsWith(made))) {
     const draft = await open(id);
     if (objectOf(draft.customProperties)['elsaDefinitionId'] === file.definitionId) return draft;
   }

@@ -1,23 +1,23 @@
 import { useState } from 'react';
 import { openDraft } from '../api/definitions';
 import { restoreVersion } from '../api/publishing';
-import { ErrorLine, sentenceOf } from '../editor/states';
-import { t } from '../words/say';
+import { ErrorLine, errorMessageOf } from '../editor/states';
+import { t } from '../words/locale';
 
 /** Cases move only with a publication. So this makes the version in use a draft again, unless somebody has begun one meanwhile. */
 export function MoveLater({
   id,
   version,
-  again,
+  reload,
 }: {
   readonly id: string;
   readonly version: string;
-  readonly again: () => void;
+  readonly reload: () => void;
 }) {
-  const [wrong, setWrong] = useState<string>();
+  const [error, setError] = useState<string>();
   const begin = async (): Promise<void> => {
     if ((await openDraft(id)).workflow.id === version) await restoreVersion(id, version);
-    again();
+    reload();
   };
   return (
     <section className="sheet">
@@ -27,11 +27,11 @@ export function MoveLater({
           'Some cases still run on an earlier version. To move them, choose them and publish this workflow again.',
         )}
       </p>
-      <ErrorLine text={wrong} />
+      <ErrorLine text={error} />
       <button
         type="button"
         className="button"
-        onClick={() => void begin().catch((fault: unknown) => setWrong(sentenceOf(fault)))}
+        onClick={() => void begin().catch((failure: unknown) => setError(errorMessageOf(failure)))}
       >
         {t('Chọn hồ sơ để chuyển', 'Choose cases to move')}
       </button>

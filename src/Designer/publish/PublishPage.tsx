@@ -1,21 +1,21 @@
 import '../simulator/simulator.css';
 import { useEffect, useId, useState } from 'react';
-import { loadSurroundings, openDraft, openVersion } from '../api/definitions';
+import { loadCatalogue, openDraft, openVersion } from '../api/definitions';
 import type { Version } from '../api/designer';
 import { versions as versionsOf } from '../api/designer';
 import { ApiFailure } from '../api/http';
 import type { CaseGroup, Preview, Published } from '../api/publishing';
 import { latestPublication, previewPublication, publish, undoPublication, updateScenarios } from '../api/publishing';
-import type { Surroundings } from '../api/vocabulary';
-import { ErrorLine, Failed, Loading, sentenceOf } from '../editor/states';
-import { useOpened } from '../editor/useOpened';
-import { Workshop } from '../editor/Workshop';
+import type { Catalogue } from '../api/vocabulary';
+import { ErrorLine, LoadFailure, Loading, errorMessageOf } from '../editor/states';
+import { useLoaded } from '../editor/useLoaded';
+import { ProcedureLayout } from '../editor/ProcedureLayout';
 import { Icon } from '../icons/Icon';
 
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, labelOf } from '../model/workflow';
-import { TwoDrawings } from '../picture/TwoDrawings';
-import { number, t, words } from '../words/say';
+import { DiagramComparison } from '../picture/DiagramComparison';
+import { formatNumber, t, localise } from '../words/locale';
 import { chosenMoves, groupKey, mayPublish, revisionIn } from './choices';
 import { MoveLater } from './MoveLater';
 import { RehearsalReport } from './RehearsalReport';
@@ -26,32 +26,32 @@ interface Opened {
   readonly draft: Workflow;
   readonly revision: string | undefined;
   readonly before: Workflow | undefined;
-  readonly surroundings: Surroundings;
+  readonly catalogue: Catalogue;
   readonly versions: readonly Version[];
   readonly last: Published | undefined;
 }
 
 async function open(id: string): Promise<Opened> {
-  const [{ workflow: draft, revision }, surroundings, versions, last] = await Promise.all([
+  const [{ workflow: draft, revision }, catalogue, versions, last] = await Promise.all([
     openDraft(id),
-    loadSurroundings(),
+    loadCatalogue(),
     versionsOf(id),
     latestPublication(id),
   ]);
   const published = versions.find((version) => version.state === 'published');
   const before = published === undefined || published.id === draft.id ? undefined : await openVersion(published.id);
-  return { draft, revision, before, surroundings, versions, last };
+  return { draft, revision, before, catalogue, versions, last };
 }
 
 /** Shows what changed, and asks which running cases move and why. A publication can be undone until somebody acts in one of its cases. */
 export function PublishPage({ id }: { readonly id: string }) {
-  const { opened, fault, again } = useOpened(id, open, 'clear');
-  if (fault !== undefined) return <Failed fault={fault} again={again} />;
+  const { opened, failure, reload } = useLoaded(id, open, 'clear');
+  if (failure !== undefined) return <LoadFailure failure={failure} reload={reload} />;
   if (opened === undefined) return <Loading what={t('Đang xem thay đổi…', 'Looking at what changed…')} />;
   return (
-    <Workshop id={id} workflow={opened.draft} page="publish">
-      <Publishing id={id} {...opened} again={again} />
-    </Workshop>
+    <ProcedureLayout id={id} workflow={opened.draft} page="publish">
+      <Publishing id={id} {...opened} reload={reload} />
+    </ProcedureLayout>
   );
 }
 
@@ -60,39 +60,39 @@ function Publishing({
   draft,
   revision,
   before,
-  surroundings,
+  catalogue,
   versions,
   last,
-  again,
-}: Opened & { readonly id: string; readonly again: () => void }) {
+  reload,
+}: Opened & { readonly id: string; readonly reload: () => void }) {
   const field = useId();
   // the latest version is not a draft, so there is nothing to publish, but there may be something to undo
-  const nothing = versions.some((each) => each.id === draft.id && each.state !== 'draft');
+  const hasNoDraft = versions.some((version) => version.id === draft.id && version.state !== 'draft');
   const [preview, setPreview] = useState<Preview>();
   const [mapping, setMapping] = useState<Readonly<Record<string, string>>>({});
   const [moving, setMoving] = useState<ReadonlySet<string>>(new Set());
   const [reason, setReason] = useState('');
-  const [excuse, setExcuse] = useState('');
-  const [sure, setSure] = useState(false);
-  const [wrong, setWrong] = useState<string>();
+  const [justification, setJustification] = useState('');
+  const [isConfirmed, setConfirmed] = useState(false);
+  const [error, setError] = useState<string>();
   const [awaited, setAwaited] = useState<string>();
   const [busy, setBusy] = useState(false);
   const [done, setDone] = useState<Published>();
   useEffect(() => {
-    if (nothing) return;
-    let gone = false;
+    if (hasNoDraft) return;
+    let isCancelled = false;
     previewPublication(id, mapping).then(
       (next) => {
-        if (!gone) setPreview(next);
+        if (!isCancelled) setPreview(next);
       },
-      (fault: unknown) => {
-        if (!gone) setWrong(sentenceOf(fault));
+      (failure: unknown) => {
+        if (!isCancelled) setError(errorMessageOf(failure));
       },
     );
     return () => {
-      gone = true;
+      isCancelled = true;
     };
-  }, [id, mapping, nothing]);
+  }, [id, mapping, hasNoDraft]);
 
   const canRun = preview?.problems.every((problem) => problem.severity !== 'error') === true;
   const movable = (preview?.cases ?? []).filter(
@@ -101,14 +101,14 @@ function Publishing({
   const rehearsing = useRehearsal(canRun && done === undefined ? id : undefined, movable, mapping);
   const deadEnds = findingsOf(rehearsing.parts).filter(blocks).length;
 
-  const doing = async (work: () => Promise<void>): Promise<void> => {
+  const runAction = async (work: () => Promise<void>): Promise<void> => {
     setBusy(true);
-    setWrong(undefined);
+    setError(undefined);
     try {
       await work();
-    } catch (fault) {
-      if (fault instanceof ApiFailure && fault.code === 'awaits-approval') setAwaited(sentenceOf(fault));
-      else setWrong(sentenceOf(fault));
+    } catch (failure) {
+      if (failure instanceof ApiFailure && failure.code === 'awaits-approval') setAwaited(errorMessageOf(failure));
+      else setError(errorMessageOf(failure));
     } finally {
       setBusy(false);
     }
@@ -128,27 +128,27 @@ function Publishing({
     );
   const earlier = versions.filter((version) => version.id !== draft.id);
   const left = earlier.reduce((sum, version) => sum + version.open, 0) - (done?.moved ?? 0);
-  const moveLater = left > 0 && <MoveLater id={id} version={draft.id} again={again} />;
-  const latest = done ?? (nothing ? last : undefined);
+  const moveLater = left > 0 && <MoveLater id={id} version={draft.id} reload={reload} />;
+  const latest = done ?? (hasNoDraft ? last : undefined);
   if (latest !== undefined && !latest.undone)
     return (
       <>
-        <Done
+        <PublicationResult
           id={id}
           done={latest}
-          wrong={wrong}
+          error={error}
           busy={busy}
           undo={() =>
-            void doing(async () => {
+            void runAction(async () => {
               await undoPublication(id);
-              again();
+              reload();
             })
           }
         />
         {moveLater}
       </>
     );
-  if (nothing)
+  if (hasNoDraft)
     return (
       moveLater || (
         <section className="sheet">
@@ -162,26 +162,26 @@ function Publishing({
       )
     );
   if (preview === undefined)
-    return wrong === undefined ? (
+    return error === undefined ? (
       <Loading what={t('Đang xem thay đổi…', 'Looking at what changed…')} />
     ) : (
       <div className="note late" role="alert">
-        <p>{wrong}</p>
+        <p>{error}</p>
       </div>
     );
   const errors = preview.problems.filter((problem) => problem.severity === 'error');
   const broken = preview.scenarios?.failed.filter((scenario) => !scenario.failedBefore).length ?? 0;
-  const lacksExcuse = broken > 0 && excuse.trim() === '';
+  const lacksJustification = broken > 0 && justification.trim() === '';
   const recorded =
     broken === 0
       ? reason.trim()
-      : `${reason.trim()} (${t(`${broken} kịch bản không đúng`, `${broken} scenarios fail`)}: ${excuse.trim()})`;
+      : `${reason.trim()} (${t(`${broken} kịch bản không đúng`, `${broken} scenarios fail`)}: ${justification.trim()})`;
   const update = async (files: readonly string[]): Promise<void> => {
     await updateScenarios(id, revisionIn(revision), files);
     setPreview(await previewPublication(id, mapping));
   };
   const move = chosenMoves(preview.cases, moving, mapping);
-  const steps = activitiesOf(draft).filter((activity) => surroundings.kinds.get(activity.type)?.isHuman === true);
+  const steps = activitiesOf(draft).filter((activity) => catalogue.kinds.get(activity.type)?.isHuman === true);
   return (
     <>
       <section className="sheet" aria-labelledby={`${field}-changes`}>
@@ -191,7 +191,7 @@ function Publishing({
         ) : (
           <ul className="changes">
             {preview.changes.map((change, index) => (
-              <li key={index}>{words(change.text)}</li>
+              <li key={index}>{localise(change.text)}</li>
             ))}
           </ul>
         )}
@@ -206,7 +206,7 @@ function Publishing({
           </h2>
           <ul>
             {errors.map((problem, index) => (
-              <li key={index}>{words(problem.text)}</li>
+              <li key={index}>{localise(problem.text)}</li>
             ))}
           </ul>
           <p>
@@ -225,10 +225,10 @@ function Publishing({
             <Icon name="chevronRight" size={16} />
             {t('So hai bản vẽ', 'The two drawings')}
           </summary>
-          <TwoDrawings
+          <DiagramComparison
             before={{ title: t('Bản đang dùng', 'The version in use'), workflow: before }}
             after={{ title: t('Bản nháp', 'The draft'), workflow: draft }}
-            surroundings={surroundings}
+            catalogue={catalogue}
           />
         </details>
       )}
@@ -240,8 +240,8 @@ function Publishing({
           <>
             <p>
               {t(
-                `${number(preview.running)} hồ sơ giữ bản của mình, trừ những nhóm đồng chí chọn chuyển sang bản mới.`,
-                `${number(preview.running)} cases keep their version, but for the groups that you let move.`,
+                `${formatNumber(preview.running)} hồ sơ giữ bản của mình, trừ những nhóm đồng chí chọn chuyển sang bản mới.`,
+                `${formatNumber(preview.running)} cases keep their version, but for the groups that you let move.`,
               )}
             </p>
             <div className="choice">
@@ -269,7 +269,7 @@ function Publishing({
                     key={groupKey(group)}
                     group={group}
                     chosen={moving.has(groupKey(group))}
-                    steps={steps.map((step) => ({ id: step.id, label: words(labelOf(step)) }))}
+                    steps={steps.map((step) => ({ id: step.id, label: localise(labelOf(step)) }))}
                     to={mapping[group.step.id ?? ''] ?? ''}
                     choose={(on) =>
                       setMoving((now) => {
@@ -293,12 +293,12 @@ function Publishing({
           </>
         )}
       </section>
-      {canRun && <RehearsalReport draft={draft} kinds={surroundings.kinds} {...rehearsing} />}
+      {canRun && <RehearsalReport draft={draft} kinds={catalogue.kinds} {...rehearsing} />}
       <form
         className="sheet"
         onSubmit={(event) => {
           event.preventDefault();
-          void doing(async () => setDone(await publish(id, revisionIn(revision), recorded, move.moves, mapping)));
+          void runAction(async () => setDone(await publish(id, revisionIn(revision), recorded, move.moves, mapping)));
         }}
       >
         <h2>{t('Công bố', 'Publish')}</h2>
@@ -320,7 +320,11 @@ function Publishing({
                 `Why publish while ${broken} scenarios fail?`,
               )}
             </label>
-            <input id={`${field}-excuse`} value={excuse} onChange={(event) => setExcuse(event.target.value)} />
+            <input
+              id={`${field}-excuse`}
+              value={justification}
+              onChange={(event) => setJustification(event.target.value)}
+            />
           </div>
         )}
         {move.unmapped.length > 0 && (
@@ -335,8 +339,8 @@ function Publishing({
           <input
             type="checkbox"
             id={`${field}-sure`}
-            checked={sure}
-            onChange={(event) => setSure(event.target.checked)}
+            checked={isConfirmed}
+            onChange={(event) => setConfirmed(event.target.checked)}
           />
           <label htmlFor={`${field}-sure`}>
             {move.count === 0
@@ -345,20 +349,20 @@ function Publishing({
                   'I have seen what changes. New cases run on this version; running cases keep theirs.',
                 )
               : t(
-                  `Tôi đã xem thay đổi. Hồ sơ mới chạy theo bản này, và ${number(move.count)} hồ sơ đang chạy chuyển sang${move.overdue === 0 ? '' : `, trong đó ${number(move.overdue)} hồ sơ thành quá hạn`}.`,
-                  `I have seen what changes. New cases run on this version, and ${number(move.count)} running cases move to it${move.overdue === 0 ? '' : `; ${number(move.overdue)} of them become overdue`}.`,
+                  `Tôi đã xem thay đổi. Hồ sơ mới chạy theo bản này, và ${formatNumber(move.count)} hồ sơ đang chạy chuyển sang${move.overdue === 0 ? '' : `, trong đó ${formatNumber(move.overdue)} hồ sơ thành quá hạn`}.`,
+                  `I have seen what changes. New cases run on this version, and ${formatNumber(move.count)} running cases move to it${move.overdue === 0 ? '' : `; ${formatNumber(move.overdue)} of them become overdue`}.`,
                 )}
           </label>
         </div>
-        <ErrorLine text={wrong} />
+        <ErrorLine text={error} />
         <p className="acts">
           <button
             type="submit"
             className="button main"
             disabled={
               busy ||
-              lacksExcuse ||
-              !mayPublish({ errors: errors.length + deadEnds, reason, sure, unmapped: move.unmapped.length })
+              lacksJustification ||
+              !mayPublish({ errors: errors.length + deadEnds, reason, isConfirmed, unmapped: move.unmapped.length })
             }
           >
             <Icon name="flag" size={16} />
@@ -418,21 +422,24 @@ function GroupRow({
         </div>
       </td>
       <td data-label={t('Hồ sơ', 'Cases')} className="number">
-        {number(group.count)}
+        {formatNumber(group.count)}
       </td>
       <td data-label={t('Nếu chuyển', 'If moved')}>
         {group.becomeOverdue === 0 ? (
           t('không hồ sơ nào quá hạn thêm', 'none becomes overdue')
         ) : (
           <strong className="late">
-            {t(`${number(group.becomeOverdue)} hồ sơ thành quá hạn`, `${number(group.becomeOverdue)} become overdue`)}
+            {t(
+              `${formatNumber(group.becomeOverdue)} hồ sơ thành quá hạn`,
+              `${formatNumber(group.becomeOverdue)} become overdue`,
+            )}
           </strong>
         )}
         {Object.entries(group.passed ?? {}).map(([step, count]) => (
           <strong key={step} className="passed-step">
             {t(
-              `${number(count)} hồ sơ đã qua chỗ của bước mới “${step}” và sẽ không làm bước này.`,
-              `${number(count)} have passed the new step “${step}”, and will skip it.`,
+              `${formatNumber(count)} hồ sơ đã qua chỗ của bước mới “${step}” và sẽ không làm bước này.`,
+              `${formatNumber(count)} have passed the new step “${step}”, and will skip it.`,
             )}
           </strong>
         ))}
@@ -441,16 +448,16 @@ function GroupRow({
   );
 }
 
-function Done({
+function PublicationResult({
   id,
   done,
-  wrong,
+  error,
   busy,
   undo,
 }: {
   readonly id: string;
   readonly done: Published;
-  readonly wrong: string | undefined;
+  readonly error: string | undefined;
   readonly busy: boolean;
   readonly undo: () => void;
 }) {
@@ -463,7 +470,10 @@ function Done({
       <p>
         {done.moved === 0
           ? t('Các hồ sơ đang chạy giữ bản của mình.', 'Running cases keep their version.')
-          : t(`${number(done.moved)} hồ sơ đã chuyển sang bản mới.`, `${number(done.moved)} cases have moved.`)}
+          : t(
+              `${formatNumber(done.moved)} hồ sơ đã chuyển sang bản mới.`,
+              `${formatNumber(done.moved)} cases have moved.`,
+            )}
       </p>
       {done.failed.length > 0 && (
         <div className="note late">
@@ -474,9 +484,9 @@ function Done({
             )}
           </p>
           <ul>
-            {done.failed.map((each) => (
-              <li key={each.case}>
-                {each.case}: {each.sentence}
+            {done.failed.map((failure) => (
+              <li key={failure.case}>
+                {failure.case}: {failure.sentence}
               </li>
             ))}
           </ul>
@@ -490,7 +500,7 @@ function Done({
           )}
         </p>
       )}
-      <ErrorLine text={wrong} />
+      <ErrorLine text={error} />
       <p className="acts">
         <a className="button main" href={`/designer/${encodeURIComponent(id)}/versions`}>
           {t('Xem các phiên bản', 'See the versions')}

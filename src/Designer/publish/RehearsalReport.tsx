@@ -4,26 +4,26 @@ import type { Kinds } from '../model/kinds';
 import { portsOf } from '../model/kinds';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, labelOf } from '../model/workflow';
-import { keepStory } from '../simulator/story';
-import { t, words } from '../words/say';
-import type { Found, Part, Rehearsing } from './rehearsed';
+import { rememberScenario } from '../simulator/scenario';
+import { t, localise } from '../words/locale';
+import type { PartFinding, Part, Rehearsing } from './rehearsed';
 import { blocks, findingsOf, unreachedIn } from './rehearsed';
 
 /** More warnings than this are folded away. */
-const MostShown = 3;
+const MaxShown = 3;
 
 export function RehearsalReport({
   draft,
   kinds,
   parts,
-  wrong,
-  again,
+  error,
+  retry,
 }: Rehearsing & { readonly draft: Workflow; readonly kinds: Kinds }) {
   const done = parts.filter((part) => part.answer !== undefined).length;
   const findings = findingsOf(parts);
   const deadEnds = findings.filter(blocks).length;
   const lines = findings.map((found) => <FindingLine key={found.text.vi} id={draft.definitionId} found={found} />);
-  const folded = lines.slice(deadEnds + MostShown);
+  const folded = lines.slice(deadEnds + MaxShown);
   const unreached = done < parts.length ? [] : unreachedIn(parts);
   const untried = parts.flatMap(({ group, answer }) => (group && answer?.place === null ? [group.step.name] : []));
   const title = t('Tự chạy thử', 'Rehearsal');
@@ -36,13 +36,13 @@ export function RehearsalReport({
           : summaryOf(parts, deadEnds)}{' '}
         {done < parts.length && <progress aria-label={title} max={parts.length} value={done || undefined} />}
       </p>
-      <ErrorLine text={wrong} />
-      {wrong !== undefined && (
-        <button type="button" className="button" onClick={again}>
+      <ErrorLine text={error} />
+      {error !== undefined && (
+        <button type="button" className="button" onClick={retry}>
           {t('Chạy lại', 'Try again')}
         </button>
       )}
-      {lines.length > 0 && <ul className="plain-list">{lines.slice(0, deadEnds + MostShown)}</ul>}
+      {lines.length > 0 && <ul className="plain-list">{lines.slice(0, deadEnds + MaxShown)}</ul>}
       {folded.length > 0 && (
         <details className="more">
           <summary>
@@ -75,8 +75,8 @@ export function RehearsalReport({
               const ports = portsOf(step, kinds.get(step.type)).filter((port) =>
                 unreached.includes(`${step.id}:${port.id}`),
               );
-              const names = ports.map((port) => words(port.label)).join('; ');
-              return names !== '' && <li key={step.id}>{`${words(labelOf(step))} → ${names}`}</li>;
+              const names = ports.map((port) => localise(port.label)).join('; ');
+              return names !== '' && <li key={step.id}>{`${localise(labelOf(step))} → ${names}`}</li>;
             })}
           </ul>
         </details>
@@ -85,11 +85,11 @@ export function RehearsalReport({
   );
 }
 
-function FindingLine({ id, found }: { readonly id: string; readonly found: Found }) {
+function FindingLine({ id, found }: { readonly id: string; readonly found: PartFinding }) {
   const { group, answer } = found.part;
   const tab = { 'gap-in-paper': '#papers', 'notice-to-nobody': '#history' }[found.kind] ?? '';
   const show = (): void => {
-    keepStory(id, found.scenario);
+    rememberScenario(id, found.scenario);
     location.assign(`/designer/${encodeURIComponent(id)}/simulator${tab}`);
   };
   return (
@@ -97,10 +97,10 @@ function FindingLine({ id, found }: { readonly id: string; readonly found: Found
       <Icon name="triangleAlert" size={16} />
       <span>
         {blocks(found) ? <strong className="late">{t('Lỗi: ', 'Error: ')}</strong> : t('Lưu ý: ', 'Warning: ')}
-        {words(found.text)}
+        {localise(found.text)}
         <small>
           {group === undefined
-            ? answer?.place && words(answer.place)
+            ? answer?.place && localise(answer.place)
             : t(
                 `Nếu chuyển hồ sơ đang ở bước “${group.step.name}”. Bỏ chọn nhóm này thì hồ sơ giữ bản cũ.`,
                 `If the cases at “${group.step.name}” move. Untick them to keep their version.`,
@@ -117,7 +117,9 @@ function FindingLine({ id, found }: { readonly id: string; readonly found: Found
 function summaryOf(parts: readonly Part[], deadEnds: number): string {
   if (deadEnds > 0)
     return t('Hồ sơ sẽ bị tắc, nên chưa công bố được.', 'A case would get stuck, so you cannot publish yet.');
-  const places = [...new Set(parts.flatMap(({ answer }) => (answer?.place ? [words(answer.place)] : [])))].join('; ');
+  const places = [...new Set(parts.flatMap(({ answer }) => (answer?.place ? [localise(answer.place)] : [])))].join(
+    '; ',
+  );
   if (places === '')
     return t('Hệ thống không tự chạy thử được quy trình này.', 'This procedure could not be rehearsed.');
   const all = parts[0]?.answer?.outcomes ?? 0;

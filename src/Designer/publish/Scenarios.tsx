@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { FailedScenario, ScenarioReport } from '../api/publishing';
-import { ErrorLine, sentenceOf } from '../editor/states';
+import { ErrorLine, errorMessageOf } from '../editor/states';
 import { Icon } from '../icons/Icon';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 
 /** Shows which scenarios fail under the draft, and updates them where the change was meant. */
 export function Scenarios({
@@ -13,13 +13,13 @@ export function Scenarios({
   readonly update: (files: readonly string[]) => Promise<void>;
 }) {
   const [busy, setBusy] = useState(false);
-  const [wrong, setWrong] = useState<string>();
+  const [error, setError] = useState<string>();
   const updatable = report.failed.filter((scenario) => scenario.updates.length > 0);
   const updateAll = (): void => {
     setBusy(true);
-    setWrong(undefined);
+    setError(undefined);
     update(updatable.map((scenario) => scenario.file))
-      .catch((fault: unknown) => setWrong(sentenceOf(fault)))
+      .catch((failure: unknown) => setError(errorMessageOf(failure)))
       .finally(() => setBusy(false));
   };
   const title = t('Kịch bản chạy thử', 'Scenarios');
@@ -34,7 +34,7 @@ export function Scenarios({
           ))}
         </ul>
       )}
-      <ErrorLine text={wrong} />
+      <ErrorLine text={error} />
       {updatable.length > 0 && (
         <>
           <p>
@@ -61,9 +61,9 @@ function Failure({ scenario }: { readonly scenario: FailedScenario }) {
     <li>
       <Icon name="triangleAlert" size={16} />
       <span>
-        <strong>{words(scenario.name)}</strong>
+        <strong>{localise(scenario.name)}</strong>
         <br />
-        {words(scenario.explanation)}
+        {localise(scenario.explanation)}
         {scenario.failedBefore && (
           <small>
             {t('Với bản đang dùng, kịch bản này cũng không đúng.', 'It fails under the version in use too.')}
@@ -71,7 +71,7 @@ function Failure({ scenario }: { readonly scenario: FailedScenario }) {
         )}
         {scenario.updates.map((change, index) => (
           <small key={index}>
-            {t('Nếu cập nhật:', 'If updated:')} {words(change)}
+            {t('Nếu cập nhật:', 'If updated:')} {localise(change)}
           </small>
         ))}
         {scenario.updates.length === 0 && (

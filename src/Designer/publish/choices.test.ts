@@ -23,21 +23,21 @@ describe('publishing', () => {
       unmapped: [],
     }));
 
-  it('asks where cases go whose step is gone', () => {
+  it('asks for a new step for cases whose step was removed', () => {
     expect(chosenMoves(groups, new Set(groups.map(groupKey)), {}).unmapped).toEqual(['gone']);
     expect(chosenMoves(groups, new Set(groups.map(groupKey)), { gone: 'cv' }).unmapped).toEqual([]);
   });
 
   it.each([
-    [{ errors: 0, reason: 'Rút ngắn thời hạn', sure: true, unmapped: 0 }, true],
-    [{ errors: 1, reason: 'Rút ngắn thời hạn', sure: true, unmapped: 0 }, false],
-    [{ errors: 0, reason: '  ', sure: true, unmapped: 0 }, false],
-    [{ errors: 0, reason: 'Rút ngắn thời hạn', sure: false, unmapped: 0 }, false],
-    [{ errors: 0, reason: 'Rút ngắn thời hạn', sure: true, unmapped: 1 }, false],
+    [{ errors: 0, reason: 'Rút ngắn thời hạn', isConfirmed: true, unmapped: 0 }, true],
+    [{ errors: 1, reason: 'Rút ngắn thời hạn', isConfirmed: true, unmapped: 0 }, false],
+    [{ errors: 0, reason: '  ', isConfirmed: true, unmapped: 0 }, false],
+    [{ errors: 0, reason: 'Rút ngắn thời hạn', isConfirmed: false, unmapped: 0 }, false],
+    [{ errors: 0, reason: 'Rút ngắn thời hạn', isConfirmed: true, unmapped: 1 }, false],
   ])('is allowed only without errors, with a reason, confirmed and with a place for every case: %o', (state, allowed) =>
     expect(mayPublish(state)).toBe(allowed),
   );
 
-  it('is guarded by the revision that was looked at', () =>
+  it('reads the revision from an ETag', () =>
     expect([revisionIn('"7"'), revisionIn('W/"12"'), revisionIn(undefined)]).toEqual([7, 12, undefined]));
 });

@@ -2,7 +2,7 @@ import type { CaseGroup, Move } from '../api/publishing';
 
 export const groupKey = ({ version, step }: CaseGroup): string => `${version} ${step.id ?? ''}`;
 
-/** The groups that move, how many cases that is, and which of their steps are gone and have no new one yet. */
+/** The groups that move, their number of cases, and the removed steps that have no replacement yet. */
 export function chosenMoves(
   groups: readonly CaseGroup[],
   chosen: ReadonlySet<string>,
@@ -24,18 +24,18 @@ export function chosenMoves(
   };
 }
 
-/** Publishing needs a drawing without errors, a reason, a step for every moved group, and the user's confirmation. */
+/** Publishing needs a workflow without errors, a reason, a step for every moved group, and the user's confirmation. */
 export const mayPublish = ({
   errors,
   reason,
-  sure,
+  isConfirmed,
   unmapped,
 }: {
   readonly errors: number;
   readonly reason: string;
-  readonly sure: boolean;
+  readonly isConfirmed: boolean;
   readonly unmapped: number;
-}): boolean => errors === 0 && reason.trim() !== '' && sure && unmapped === 0;
+}): boolean => errors === 0 && reason.trim() !== '' && isConfirmed && unmapped === 0;
 
 /** The number in an ETag: `"7"`. */
 export const revisionIn = (tag: string | undefined): number | undefined => {

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { CaseGroup, Finding, Rehearsal, RehearsalPart } from '../api/publishing';
 import { rehearse } from '../api/publishing';
-import { sentenceOf } from '../editor/states';
+import { errorMessageOf } from '../editor/states';
 
 /** A new case in one place, or a group of running cases that moves. It has no answer until the host has run it. */
 export interface Part {
@@ -11,8 +11,8 @@ export interface Part {
 
 export interface Rehearsing {
   readonly parts: readonly Part[];
-  readonly wrong: string | undefined;
-  readonly again: () => void;
+  readonly error: string | undefined;
+  readonly retry: () => void;
 }
 
 /** Asks the host for one part after the other, so that the page can show progress. `id` is undefined while the draft cannot run. */
@@ -22,7 +22,7 @@ export function useRehearsal(
   mapping: Readonly<Record<string, string>>,
 ): Rehearsing {
   const [answers, setAnswers] = useState<Readonly<Record<string, Rehearsal>>>({});
-  const [wrong, setWrong] = useState<string>();
+  const [error, setError] = useState<string>();
   const partOf = (request: RehearsalPart) => {
     const key = JSON.stringify(request);
     return { key, answer: answers[key] };
@@ -37,21 +37,21 @@ export function useRehearsal(
   ];
   const next = parts.find((part) => part.answer === undefined)?.key;
   useEffect(() => {
-    if (id === undefined || next === undefined || wrong !== undefined) return;
+    if (id === undefined || next === undefined || error !== undefined) return;
     rehearse(id, JSON.parse(next) as RehearsalPart).then(
       (answer) => setAnswers((before) => ({ ...before, [next]: answer })),
-      (fault: unknown) => setWrong(sentenceOf(fault)),
+      (failure: unknown) => setError(errorMessageOf(failure)),
     );
-  }, [id, next, wrong]);
-  return { parts, wrong, again: () => setWrong(undefined) };
+  }, [id, next, error]);
+  return { parts, error, retry: () => setError(undefined) };
 }
 
-export type Found = Finding & { readonly part: Part };
+export type PartFinding = Finding & { readonly part: Part };
 
 export const blocks = (finding: Finding): boolean => finding.kind === 'dead-end';
 
 /** Each finding once, with the first part that has it. Dead ends come first. */
-export function findingsOf(parts: readonly Part[]): readonly Found[] {
+export function findingsOf(parts: readonly Part[]): readonly PartFinding[] {
   const all = parts.flatMap((part) => part.answer?.findings.map((finding) => ({ ...finding, part })) ?? []);
   const sorted = [...all.filter(blocks), ...all.filter((finding) => !blocks(finding))];
   return sorted.filter((finding) => sorted.find((other) => other.text.vi === finding.text.vi) === finding);

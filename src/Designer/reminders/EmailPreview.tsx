@@ -1,13 +1,13 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ReminderPreview } from '../api/designer';
 import { previewReminder } from '../api/designer';
-import { ErrorLine, sentenceOf } from '../editor/states';
-import { useFrame } from '../inspector/frame';
+import { ErrorLine, errorMessageOf } from '../editor/states';
+import { useInspector } from '../inspector/context';
 import type { JsonObject } from '../model/json';
 import { stringOf } from '../model/json';
 import { activitiesOf } from '../model/workflow';
 import { routesFrom } from '../simulator/route';
-import { day, t } from '../words/say';
+import { formatDate, t } from '../words/locale';
 
 const PauseInTyping = 500;
 
@@ -26,7 +26,9 @@ export function EmailPreview({ deadline, row }: { readonly deadline: JsonObject;
       {email !== undefined && (
         <>
           <label className="f">
-            <span className="label">{t(`Sáng ${day(email.on)}, gửi`, `On the morning of ${day(email.on)}, to`)}</span>
+            <span className="label">
+              {t(`Sáng ${formatDate(email.on)}, gửi`, `On the morning of ${formatDate(email.on)}, to`)}
+            </span>
             <select value={email.to} onChange={(event) => setReader(event.target.value)}>
               {[...new Set(emails.map(({ to }) => to))].map((to) => (
                 <option key={to}>{to}</option>
@@ -49,7 +51,7 @@ export function EmailPreview({ deadline, row }: { readonly deadline: JsonObject;
 
 /** The last preview stays until the next one has come. A text is the reason why none came. */
 function usePreview(deadline: JsonObject, row: number): ReminderPreview | string | undefined {
-  const { workflow, kinds, step } = useFrame();
+  const { workflow, kinds, step } = useInspector();
   const [preview, setPreview] = useState<ReminderPreview | string>();
   const of = step ?? stringOf(deadline['id']);
   const goal = step ?? stringOf(deadline['startsAt']);
@@ -63,7 +65,7 @@ function usePreview(deadline: JsonObject, row: number): ReminderPreview | string
         .filter(({ type }) => type === 'Elsa.Start')
         .map(({ id }) => id);
       const outcomes = routesFrom(starts, workflow, kinds).get(goal) ?? {};
-      previewReminder(workflow, { of, row, outcomes }).then(show, (reason: unknown) => show(sentenceOf(reason)));
+      previewReminder(workflow, { of, row, outcomes }).then(show, (reason: unknown) => show(errorMessageOf(reason)));
     }, PauseInTyping);
     return () => {
       isOutdated = true;

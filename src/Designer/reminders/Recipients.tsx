@@ -3,21 +3,21 @@ import type { Unit } from '../api/designer';
 import { Picker } from '../editor/Picker';
 import { AddButton, RemoveButton } from '../inspector/buttons';
 import { CheckField, SelectField } from '../inspector/fields';
-import type { Edits } from '../inspector/frame';
-import { useFrame } from '../inspector/frame';
-import { pathChoices } from '../inspector/picks';
-import { Holders } from '../inspector/WhoEditor';
+import type { Edits } from '../inspector/context';
+import { useInspector } from '../inspector/context';
+import { pathChoices } from '../inspector/pickers';
+import { PostAssignees } from '../inspector/AssigneeEditor';
 import { stringOf } from '../model/json';
-import { t } from '../words/say';
-import { recipientWords, usualRecipients } from './schedule';
+import { t } from '../words/locale';
+import { describeRecipient, usualRecipients } from './schedule';
 import { Problems } from './Timeline';
 
-/** The holders at these places depend on the case, so the designer cannot look them up. */
+/** The assignees at these places depend on the case, so the designer cannot look them up. */
 const placesOfCase = ['above', 'former'];
 
 /** Edits who gets a reminder: the assignee, their head, posts at a level, and people of the case. */
 export function Recipients({ chosen, edits }: { readonly chosen: readonly string[]; readonly edits: Edits }) {
-  const frame = useFrame();
+  const inspector = useInspector();
   const [picking, setPicking] = useState(false);
   const tick = (to: string, isOn: boolean) =>
     edits.change([...chosen.filter((other) => other !== to), ...(isOn ? [to] : [])]);
@@ -33,7 +33,7 @@ export function Recipients({ chosen, edits }: { readonly chosen: readonly string
         />
       ))}
       {others.map(([index, to]) => {
-        const name = recipientWords(to, frame.vocabulary, frame.paths);
+        const name = describeRecipient(to, inspector.vocabulary, inspector.paths);
         return (
           <div key={index} className="reminder-recipient">
             {to.includes('@') ? (
@@ -45,7 +45,7 @@ export function Recipients({ chosen, edits }: { readonly chosen: readonly string
             ) : (
               <span>{name}</span>
             )}
-            {!frame.locked && (
+            {!inspector.locked && (
               <RemoveButton
                 label={t(`Bỏ ${name}`, `Remove ${name}`)}
                 remove={() => edits.change(chosen.toSpliced(index, 1))}
@@ -54,7 +54,7 @@ export function Recipients({ chosen, edits }: { readonly chosen: readonly string
           </div>
         );
       })}
-      {!frame.locked && (
+      {!inspector.locked && (
         <div className="reminder-pair">
           <AddButton onClick={() => tick('@commune', true)}>{t('Thêm chức danh', 'Add a post')}</AddButton>
           <AddButton onClick={() => setPicking(true)}>
@@ -62,12 +62,12 @@ export function Recipients({ chosen, edits }: { readonly chosen: readonly string
           </AddButton>
         </div>
       )}
-      <Problems found={frame.problems.filter((problem) => problem.path?.startsWith(edits.path))} />
+      <Problems found={inspector.problems.filter((problem) => problem.path?.startsWith(edits.path))} />
       {picking && (
         <Picker
           title={t('Người trong hồ sơ', 'A person of the case')}
           placeholder={t('Tên trường hoặc tên bước', 'Name of a field or step')}
-          choices={pathChoices(frame, (type) => type === 'member')}
+          choices={pathChoices(inspector, (type) => type === 'member')}
           close={() => setPicking(false)}
           choose={(path) => {
             tick(path, true);
@@ -86,12 +86,12 @@ interface PostProps {
 }
 
 function Post({ to, path, change }: PostProps) {
-  const { roles, places } = useFrame().vocabulary;
+  const { roles, places } = useInspector().vocabulary;
   const [unit, setUnit] = useState<Unit>();
   const [role = '', place = ''] = to.split('@');
   // a reminder has no step before it
   const levels = places.filter(({ id }) => id !== 'handler');
-  const hasKnownHolders = levels.some(({ id }) => id === place) && !placesOfCase.includes(place);
+  const hasKnownAssignees = levels.some(({ id }) => id === place) && !placesOfCase.includes(place);
   return (
     <div>
       <div className="reminder-pair">
@@ -106,7 +106,7 @@ function Post({ to, path, change }: PostProps) {
           edits={{ value: place, path, change: (next) => change(`${role}@${stringOf(next)}`) }}
         />
       </div>
-      {hasKnownHolders && <Holders role={role} place={place} unit={unit} setUnit={setUnit} />}
+      {hasKnownAssignees && <PostAssignees role={role} place={place} unit={unit} setUnit={setUnit} />}
     </div>
   );
 }

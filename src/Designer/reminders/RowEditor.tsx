@@ -2,15 +2,15 @@ import { useState } from 'react';
 import type { Choice } from '../editor/Picker';
 import type { Control } from '../inspector/fields';
 import { NumberField, SelectField, TextObject } from '../inspector/fields';
-import type { Edits } from '../inspector/frame';
-import { at, useFrame, withProperty } from '../inspector/frame';
+import type { Edits } from '../inspector/context';
+import { at, useInspector, withProperty } from '../inspector/context';
 import { LengthField } from '../inspector/LengthEditor';
 import { MergeText } from '../inspector/MergeText';
 import type { Json, JsonObject } from '../model/json';
 import { objectOf, stringOf } from '../model/json';
 import { textOf } from '../model/text';
 import { stepGroup } from '../words/paths';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import { Recipients } from './Recipients';
 import { noteOf, offsetOf, recipientsOf, unitOf } from './schedule';
 
@@ -23,7 +23,7 @@ const sides = [
 
 /** A reminder is sent before its step is completed, so the step's own fields and its outcome are empty. */
 function Sentence(control: Control) {
-  const { step } = useFrame();
+  const { step } = useInspector();
   const isKnown = ({ id, group }: Choice): boolean =>
     group !== stepGroup && id !== 'outcome' && !id.startsWith(`${step}.`);
   return <MergeText {...control} offers={isKnown} />;
@@ -36,7 +36,7 @@ export function RowEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
   const sentence: Edits = {
     ...note,
     value: { ...noteOf(row) },
-    change: (next, burst) => note.change(words(textOf(next)) === '' ? undefined : next, burst),
+    change: (next, undoGroup) => note.change(localise(textOf(next)) === '' ? undefined : next, undoGroup),
   };
   return (
     <div className="reminder-row">
@@ -63,10 +63,10 @@ function When({ edits }: { readonly edits: Edits<JsonObject> }) {
     setIsDayOfMonth(false);
     edits.change({ ...row, offset: Number(side) * Math.max(1, amount ?? 1) });
   };
-  const changeDistance = (distance: Json | undefined, burst?: string) => {
+  const changeDistance = (distance: Json | undefined, undoGroup?: string) => {
     const { amount: typed, unit } = objectOf(distance);
     const offset = typeof typed === 'number' ? sign * Math.abs(typed) : undefined;
-    edits.change(withProperty({ ...row, unit: stringOf(unit) }, 'offset', offset), burst);
+    edits.change(withProperty({ ...row, unit: stringOf(unit) }, 'offset', offset), undoGroup);
   };
   return (
     <div className="reminder-pair">

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { Dialog } from '../editor/Dialog';
-import type { Edits } from '../inspector/frame';
-import { useFrame } from '../inspector/frame';
-import { RuleField } from '../inspector/picks';
+import type { Edits } from '../inspector/context';
+import { useInspector } from '../inspector/context';
+import { RuleField } from '../inspector/pickers';
 import type { JsonObject } from '../model/json';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { EmailPreview } from './EmailPreview';
 import './reminders.css';
 import { RowEditor } from './RowEditor';
@@ -12,19 +12,19 @@ import type { Rows } from './schedule';
 import { hasOwnRows, rowsOf, withoutReminders } from './schedule';
 import { Timeline } from './Timeline';
 
-const own = { id: 'own', label: t('Lịch nhắc riêng', 'Custom schedule') };
+const custom = { id: 'own', label: t('Lịch nhắc riêng', 'Custom schedule') };
 const newRow: JsonObject = { offset: 1, unit: 'working-days', to: [] };
 
-/** Edits the reminders of a deadline or a span. The first edit of a preset copies all its rows into the drawing. */
+/** Edits the reminders of a deadline or a span. The first edit of a preset copies all its rows into the workflow. */
 export function ScheduleEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
-  const { vocabulary } = useFrame();
+  const { vocabulary } = useInspector();
   const [chosen, setChosen] = useState<number>();
   const deadline = edits.value ?? {};
   const rows = rowsOf(deadline, vocabulary);
   const path = `${edits.path}.${deadline['remind'] && !deadline['schedule'] ? 'remind' : 'schedule'}`;
   const bare = withoutReminders(deadline);
 
-  const setRows = (schedule: Rows, burst?: string) => edits.change({ ...bare, schedule }, burst);
+  const setRows = (schedule: Rows, undoGroup?: string) => edits.change({ ...bare, schedule }, undoGroup);
   const close = () => setChosen(undefined);
   const add = () => {
     setRows([...rows, newRow]);
@@ -36,17 +36,17 @@ export function ScheduleEditor({ edits }: { readonly edits: Edits<JsonObject> })
     else if (chosen !== undefined && chosen >= index) setChosen(Math.max(0, chosen - 1));
   };
   const preset: Edits = {
-    value: hasOwnRows(deadline) ? own.id : deadline['ladder'],
+    value: hasOwnRows(deadline) ? custom.id : deadline['ladder'],
     path: `${edits.path}.ladder`,
-    change: (ladder) => {
-      if (ladder === own.id) setRows(rows);
-      else edits.change(ladder === undefined ? bare : { ...bare, ladder });
+    change: (presetId) => {
+      if (presetId === custom.id) setRows(rows);
+      else edits.change(presetId === undefined ? bare : { ...bare, ladder: presetId });
     },
   };
   const editsOf = (index: number): Edits<JsonObject> => ({
     value: rows[index],
     path: `${path}[${index}]`,
-    change: (row, burst) => setRows(rows.with(index, row ?? {}), burst && `schedule.${index}.${burst}`),
+    change: (row, undoGroup) => setRows(rows.with(index, row ?? {}), undoGroup && `schedule.${index}.${undoGroup}`),
   });
 
   const timeline = <Timeline rows={rows} path={path} chosen={chosen} choose={setChosen} add={add} remove={remove} />;
@@ -60,7 +60,7 @@ export function ScheduleEditor({ edits }: { readonly edits: Edits<JsonObject> })
         )}
         edits={preset}
         kinds={['ladder']}
-        extra={[own]}
+        extra={[custom]}
       />
       {timeline}
       {chosen !== undefined && chosen < rows.length && (

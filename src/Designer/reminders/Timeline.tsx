@@ -1,10 +1,10 @@
 import type { Problem } from '../api/designer';
 import { AddButton, RemoveButton } from '../inspector/buttons';
-import { useFrame } from '../inspector/frame';
-import { mergedWords } from '../words/paths';
-import { t, words } from '../words/say';
+import { useInspector } from '../inspector/context';
+import { withFieldNames } from '../words/paths';
+import { t, localise } from '../words/locale';
 import type { Rows } from './schedule';
-import { inTimeOrder, noteOf, offsetOf, recipientsOf, recipientWords, whenWords } from './schedule';
+import { inTimeOrder, noteOf, offsetOf, recipientsOf, describeRecipient, describeTiming } from './schedule';
 
 interface TimelineProps {
   readonly rows: Rows;
@@ -17,21 +17,21 @@ interface TimelineProps {
 
 /** The reminder rows in the order of time. A row moves when its day changes. */
 export function Timeline({ rows, path, chosen, choose, add, remove }: TimelineProps) {
-  const { vocabulary, paths, problems, locked } = useFrame();
+  const { vocabulary, paths, problems, locked } = useInspector();
   return (
     <div className="f reminder-timeline" data-path={path}>
       <ol aria-label={t('Lịch nhắc', 'Reminder schedule')}>
         {inTimeOrder(rows).map(([index, row]) => {
           const rowPath = `${path}[${index}]`;
-          const when = whenWords(row);
-          const recipients = recipientsOf(row).map((to) => recipientWords(to, vocabulary, paths));
+          const when = describeTiming(row);
+          const recipients = recipientsOf(row).map((to) => describeRecipient(to, vocabulary, paths));
           const note = noteOf(row);
           const sentence = t(note.vi || note.en, note.en || note.vi);
           return (
             <li key={index} data-path={rowPath} className={offsetOf(row) > 0 ? 'after-due' : ''}>
               <button type="button" className="reminder" aria-current={index === chosen} onClick={() => choose(index)}>
                 <strong>{when}</strong> → {recipients.join(', ') || t('chưa chọn ai', 'nobody yet')}
-                {sentence !== '' && <small>“{mergedWords(sentence, paths, vocabulary)}”</small>}
+                {sentence !== '' && <small>“{withFieldNames(sentence, paths, vocabulary)}”</small>}
               </button>
               {!locked && (
                 <RemoveButton
@@ -55,6 +55,6 @@ export function Timeline({ rows, path, chosen, choose, add, remove }: TimelinePr
 export const Problems = ({ found }: { readonly found: readonly Problem[] }) =>
   found.map((problem, index) => (
     <span key={index} className={problem.severity === 'error' ? 'error' : 'caution'}>
-      {words(problem.text)}
+      {localise(problem.text)}
     </span>
   ));

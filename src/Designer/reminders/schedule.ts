@@ -2,10 +2,10 @@ import type { Vocabulary } from '../api/vocabulary';
 import { inForce } from '../api/vocabulary';
 import type { JsonObject } from '../model/json';
 import { listOf, objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
-import { labelFor, lengthWords, ruleOf } from '../words/describe';
+import { labelFor, describeDuration, ruleOf } from '../words/describe';
 import type { Paths } from '../words/paths';
-import { pathWords } from '../words/paths';
-import { t } from '../words/say';
+import { describePath } from '../words/paths';
+import { t } from '../words/locale';
 
 export type Rows = readonly JsonObject[];
 
@@ -24,8 +24,8 @@ export function rowsOf({ schedule, remind, ladder }: JsonObject, vocabulary: Voc
     return [...days].sort((a, b) => a - b).map((offset) => ({ offset, to: ['handler'] }));
   }
   const preset = ruleOf(vocabulary, stringOf(ladder));
-  const rungs = preset && inForce(preset, vocabulary.today)?.rungs;
-  return (rungs ?? []).map(({ repeat, ...row }) => (repeat ? { ...row, repeat } : row));
+  const presetRows = preset && inForce(preset, vocabulary.today)?.rungs;
+  return (presetRows ?? []).map(({ repeat, ...row }) => (repeat ? { ...row, repeat } : row));
 }
 
 export function withoutReminders(deadline: JsonObject): JsonObject {
@@ -49,18 +49,18 @@ const roughDays = (row: JsonObject): number => offsetOf(row) * (daysPerUnit[unit
 /** The rows from the earliest to the latest, each with its place in the file. */
 export const inTimeOrder = (rows: Rows) => [...rows.entries()].sort(([, a], [, b]) => roughDays(a) - roughDays(b));
 
-export function whenWords(row: JsonObject): string {
+export function describeTiming(row: JsonObject): string {
   const day = row['onDay'];
   if (typeof day === 'number') return t(`Ngày ${day} của tháng, sau hạn`, `On day ${day} of the month, when late`);
   if (row['offset'] === undefined) return t('Chưa nhập số ngày', 'No day yet');
   const offset = offsetOf(row);
   if (offset === 0) return t('Đúng ngày đến hạn', 'On the due day');
-  const distance = lengthWords({ amount: Math.abs(offset), unit: unitOf(row) });
+  const distance = describeDuration({ amount: Math.abs(offset), unit: unitOf(row) });
   return offset < 0 ? t(`Trước hạn ${distance}`, `${distance} before`) : t(`Quá hạn ${distance}`, `${distance} after`);
 }
 
-export function recipientWords(to: string, { roles, places }: Vocabulary, paths: Paths): string {
+export function describeRecipient(to: string, { roles, places }: Vocabulary, paths: Paths): string {
   const [role = '', place] = to.split('@');
-  if (place !== undefined) return `${labelFor(roles, role) || '…'} (${pathWords(labelFor(places, place), paths)})`;
-  return usualRecipients[to] ?? (to.includes('.') ? pathWords(to, paths) : labelFor(roles, to));
+  if (place !== undefined) return `${labelFor(roles, role) || '…'} (${describePath(labelFor(places, place), paths)})`;
+  return usualRecipients[to] ?? (to.includes('.') ? describePath(to, paths) : labelFor(roles, to));
 }

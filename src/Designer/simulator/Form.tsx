@@ -4,12 +4,12 @@ import { Icon } from '../icons/Icon';
 import { fieldType } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
 import { listOf, objectOf } from '../model/json';
-import { t } from '../words/say';
-import { rowsIn } from './story';
+import { t } from '../words/locale';
+import { rowsIn } from './scenario';
 
 /** A list with more rows, such as a roll, is folded. */
-const MostOpen = 5;
-const MostRadios = 5;
+const MaxOpenRows = 5;
+const MaxRadios = 5;
 
 type Values = Readonly<Record<string, Json | undefined>>;
 
@@ -32,7 +32,7 @@ export function Form({
       {fields
         .filter((field) => field.shown)
         .map((field) => (
-          <One
+          <FieldControl
             key={field.id}
             field={field}
             value={field.id in values ? values[field.id] : field.value}
@@ -48,11 +48,11 @@ export function Form({
 /** Whether the field shows several controls under one legend. */
 function isGroup(field: FormField): boolean {
   const { control } = fieldType(field.type);
-  if (control === 'radios') return (field.options?.length ?? 0) <= MostRadios;
+  if (control === 'radios') return (field.options?.length ?? 0) <= MaxRadios;
   return control === 'checkboxes' || control === 'yesOrNo' || control === 'rows';
 }
 
-function One({
+function FieldControl({
   field,
   value,
   change,
@@ -66,13 +66,14 @@ function One({
   readonly path: string;
 }) {
   const id = useId();
-  const wrong = errors[path] ?? [];
+  const fieldErrors = errors[path] ?? [];
   const described =
-    [field.help ? `${id}-help` : '', wrong.length > 0 ? `${id}-error` : ''].filter(Boolean).join(' ') || undefined;
+    [field.help ? `${id}-help` : '', fieldErrors.length > 0 ? `${id}-error` : ''].filter(Boolean).join(' ') ||
+    undefined;
   const common = {
     id,
     'aria-describedby': described,
-    'aria-invalid': wrong.length > 0 || undefined,
+    'aria-invalid': fieldErrors.length > 0 || undefined,
     readOnly: field.readOnly === true,
   };
   const label = (
@@ -88,21 +89,25 @@ function One({
           {field.help}
         </small>
       )}
-      {wrong.length > 0 && (
+      {fieldErrors.length > 0 && (
         <span className="error" id={`${id}-error`}>
-          {wrong.join(' ')}
+          {fieldErrors.join(' ')}
         </span>
       )}
     </>
   );
   return isGroup(field) ? (
-    <fieldset className={`field ${wrong.length > 0 ? 'wrong' : ''}`} aria-describedby={described} data-path={path}>
+    <fieldset
+      className={`field ${fieldErrors.length > 0 ? 'wrong' : ''}`}
+      aria-describedby={described}
+      data-path={path}
+    >
       <legend>{label}</legend>
       {notes}
       <Group field={field} value={value} change={change} errors={errors} path={path} />
     </fieldset>
   ) : (
-    <div className={`field ${wrong.length > 0 ? 'wrong' : ''}`} data-path={path}>
+    <div className={`field ${fieldErrors.length > 0 ? 'wrong' : ''}`} data-path={path}>
       <label htmlFor={id}>{label}</label>
       {notes}
       <Single field={field} value={value} change={change} common={common} />
@@ -256,7 +261,7 @@ function Group({
                 id={`${name}-${option.id}`}
                 checked={chosen.includes(option.id)}
                 onChange={(event) =>
-                  change(event.target.checked ? [...chosen, option.id] : chosen.filter((each) => each !== option.id))
+                  change(event.target.checked ? [...chosen, option.id] : chosen.filter((id) => id !== option.id))
                 }
               />
               <label htmlFor={`${name}-${option.id}`}>{option.label}</label>
@@ -270,8 +275,8 @@ function Group({
       const put = (index: number, row: JsonObject | undefined) =>
         change(
           row === undefined
-            ? rows.filter((_, each) => each !== index)
-            : rows.map((each, at) => (at === index ? row : each)),
+            ? rows.filter((_, position) => position !== index)
+            : rows.map((existing, at) => (at === index ? row : existing)),
         );
       const all = rows.map((row, index) => (
         <div className="row" key={index}>
@@ -290,7 +295,7 @@ function Group({
       ));
       return (
         <>
-          {all.length > MostOpen ? (
+          {all.length > MaxOpenRows ? (
             <details className="more">
               <summary>
                 <Icon name="chevronRight" size={16} />

@@ -1,10 +1,10 @@
 import { useId, useState } from 'react';
 import type { Unit } from '../api/designer';
-import type { StoryStep, Simulation } from '../api/simulator';
+import type { ScenarioStep, Simulation } from '../api/simulator';
 import { Dialog } from '../editor/Dialog';
-import { UnitFinder } from '../inspector/WhoEditor';
+import { UnitFinder } from '../inspector/AssigneeEditor';
 import type { Json } from '../model/json';
-import { t } from '../words/say';
+import { t } from '../words/locale';
 import { Form } from './Form';
 
 /** Simulates an interrupt: the case is withdrawn or moved, or a named event is recorded. */
@@ -17,7 +17,7 @@ export function Interrupt({
   readonly interrupt: Simulation['interrupts'][number];
   readonly real: boolean;
   readonly close: () => void;
-  readonly act: (step: StoryStep) => void;
+  readonly act: (step: ScenarioStep) => void;
 }) {
   const id = useId();
   const [reason, setReason] = useState('');

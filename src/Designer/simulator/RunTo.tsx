@@ -1,10 +1,10 @@
 import { useId, useMemo, useState } from 'react';
-import type { Simulation, StoryStep } from '../api/simulator';
+import type { Simulation, ScenarioStep } from '../api/simulator';
 import type { Kinds } from '../model/kinds';
 import type { Workflow } from '../model/workflow';
 import { labelOf } from '../model/workflow';
 import { phasesOf } from '../phases/order';
-import { t, words } from '../words/say';
+import { t, localise } from '../words/locale';
 import { routesFrom, runTo } from './route';
 
 interface RunToProps {
@@ -12,10 +12,10 @@ interface RunToProps {
   readonly kinds: Kinds;
   readonly simulation: Simulation;
   readonly busy: boolean;
-  readonly act: (step: StoryStep) => void;
+  readonly act: (step: ScenarioStep) => void;
 }
 
-/** Carries the case to a later step with the examples of the forms. */
+/** Advances the case to a later step, with example values in the forms. */
 export function RunTo({ workflow, kinds, simulation, busy, act }: RunToProps) {
   const id = useId();
   const [goal, setGoal] = useState('');
@@ -35,7 +35,7 @@ export function RunTo({ workflow, kinds, simulation, busy, act }: RunToProps) {
       <select id={id} value={isChosen ? goal : ''} onChange={(event) => setGoal(event.target.value)}>
         <option value="">{t('Chọn một bước phía sau…', 'Choose a later step…')}</option>
         {ahead.map((step) => (
-          <option key={step.id} value={step.id}>{`${step.number}. ${words(labelOf(step.activity))}`}</option>
+          <option key={step.id} value={step.id}>{`${step.number}. ${localise(labelOf(step.activity))}`}</option>
         ))}
       </select>
       <button

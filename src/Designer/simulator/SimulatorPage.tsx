@@ -1,34 +1,34 @@
 import './simulator.css';
 import { useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
-import { loadSurroundings, openDraft } from '../api/definitions';
+import { loadCatalogue, openDraft } from '../api/definitions';
 import type { Unit, Version } from '../api/designer';
 import { versions as versionsOf } from '../api/designer';
-import type { Coverage, Story, StoryStep, Simulation } from '../api/simulator';
+import type { Coverage, Scenario, ScenarioStep, Simulation } from '../api/simulator';
 import { simulate } from '../api/simulator';
-import type { Surroundings } from '../api/vocabulary';
-import { Failed, Loading, sentenceOf } from '../editor/states';
-import { useOpened } from '../editor/useOpened';
-import { Workshop } from '../editor/Workshop';
+import type { Catalogue } from '../api/vocabulary';
+import { LoadFailure, Loading, errorMessageOf } from '../editor/states';
+import { useLoaded } from '../editor/useLoaded';
+import { ProcedureLayout } from '../editor/ProcedureLayout';
 import { Icon } from '../icons/Icon';
-import { UnitFinder } from '../inspector/WhoEditor';
+import { UnitFinder } from '../inspector/AssigneeEditor';
 import { stringOf } from '../model/json';
 import { portsOf } from '../model/kinds';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, labelOf, procedureOf } from '../model/workflow';
-import { Drawing } from '../picture/Drawing';
+import { DiagramView } from '../picture/DiagramView';
 import type { Mark } from '../picture/svg';
-import { day, t, words } from '../words/say';
-import type { Tab } from './Beside';
-import { Beside } from './Beside';
+import { formatDate, t, localise } from '../words/locale';
+import type { Tab } from './ResultTabs';
+import { ResultTabs } from './ResultTabs';
 import { Interrupt } from './Interrupt';
 import { RunTo } from './RunTo';
-import { Stories } from './Stories';
-import { branchesOf, keepStory, keptStory, rewound, withStep, wordsOf } from './story';
-import { Work } from './Work';
+import { SavedScenarios } from './SavedScenarios';
+import { branchCoverage, rememberScenario, recallScenario, rewound, withStep, describeScenarioStep } from './scenario';
+import { TaskForm } from './TaskForm';
 
 interface Opened {
   readonly workflow: Workflow;
-  readonly surroundings: Surroundings;
+  readonly catalogue: Catalogue;
   readonly versions: readonly Version[];
 }
 
@@ -36,90 +36,90 @@ interface Opened {
 const linkedTabs = ['papers', 'history'] as const;
 
 async function open(id: string): Promise<Opened> {
-  const [{ workflow }, surroundings, versions] = await Promise.all([
+  const [{ workflow }, catalogue, versions] = await Promise.all([
     openDraft(id),
-    loadSurroundings(),
+    loadCatalogue(),
     versionsOf(id).catch((): readonly Version[] => []),
   ]);
-  return { workflow, surroundings, versions };
+  return { workflow, catalogue, versions };
 }
 
-/** Tries the draft out against the real organisation and calendar. */
+/** Simulates the draft with the real organisation and calendar. */
 export function SimulatorPage({ id }: { readonly id: string }) {
-  const { opened, fault, again } = useOpened(id, open, 'keep');
-  if (fault !== undefined) return <Failed fault={fault} again={again} />;
+  const { opened, failure, reload } = useLoaded(id, open, 'keep');
+  if (failure !== undefined) return <LoadFailure failure={failure} reload={reload} />;
   if (opened === undefined) return <Loading what={t('Đang mở quy trình…', 'Opening the procedure…')} />;
   return (
-    <Workshop id={id} workflow={opened.workflow} page="simulator">
+    <ProcedureLayout id={id} workflow={opened.workflow} page="simulator">
       <Simulator id={id} {...opened} />
-    </Workshop>
+    </ProcedureLayout>
   );
 }
 
-function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly id: string }) {
+function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id: string }) {
   const field = useId();
   const subjectKind = stringOf(procedureOf(workflow)['subject']);
-  const [story, setStory] = useState<Story>(() => keptStory(id, surroundings.vocabulary.today));
+  const [scenario, setScenario] = useState<Scenario>(() => recallScenario(id, catalogue.vocabulary.today));
   const [simulation, setSimulation] = useState<Simulation>();
   const [refused, setRefused] = useState<{
     readonly answer: NonNullable<Simulation['refused']>;
-    readonly step: StoryStep | undefined;
+    readonly step: ScenarioStep | undefined;
   } | null>(null);
-  const [wrong, setWrong] = useState<string>();
+  const [error, setError] = useState<string>();
   const [busy, setBusy] = useState(false);
   const [unit, setUnit] = useState<Unit>();
   const [covered, setCovered] = useState<Coverage>();
   const [interrupt, setInterrupt] = useState<Simulation['interrupts'][number]>();
   const [until, setUntil] = useState('');
-  const [tab, setTab] = useState<Tab>(linkedTabs.find((name) => location.hash === `#${name}`) ?? 'drawing');
+  const [tab, setTab] = useState<Tab>(linkedTabs.find((name) => location.hash === `#${name}`) ?? 'diagram');
 
-  /** A refused step is not added to the story. The typed values stay, and the form shows the reason. */
-  const take = useCallback(
-    (next: Story, answer: Simulation, adding: boolean) => {
+  /** A refused step is not added to the scenario. The typed values stay, and the form shows the reason. */
+  const applyResult = useCallback(
+    (next: Scenario, answer: Simulation, adding: boolean) => {
       setSimulation(answer);
       setRefused(answer.refused === null ? null : { answer: answer.refused, step: next.steps[answer.refused.step] });
       if (adding && answer.refused?.step === next.steps.length - 1) return;
-      setStory(next);
-      keepStory(id, next);
+      setScenario(next);
+      rememberScenario(id, next);
     },
     [id],
   );
   // a slow first answer must not undo what the user has chosen meanwhile
   const hasActed = useRef(false);
-  const replay = (next: Story, adding: boolean): void => {
+  const replay = (next: Scenario, adding: boolean): void => {
     hasActed.current = true;
     setBusy(true);
-    setWrong(undefined);
+    setError(undefined);
     simulate(id, workflow.id, next)
       .then(
-        (answer) => take(next, answer, adding),
-        (reason: unknown) => setWrong(sentenceOf(reason)),
+        (answer) => applyResult(next, answer, adding),
+        (reason: unknown) => setError(errorMessageOf(reason)),
       )
       .finally(() => setBusy(false));
   };
-  // replay the story of the last visit once; after that, each action replays the story
-  const [first] = useState(story);
+  // replay the scenario of the last visit once; after that, each action replays the scenario
+  const [first] = useState(scenario);
   useEffect(() => {
-    let gone = false;
+    let isCancelled = false;
     simulate(id, workflow.id, first).then(
       (answer) => {
-        if (!gone && !hasActed.current) take(first, answer, false);
+        if (!isCancelled && !hasActed.current) applyResult(first, answer, false);
       },
       (reason: unknown) => {
-        if (!gone) setWrong(sentenceOf(reason));
+        if (!isCancelled) setError(errorMessageOf(reason));
       },
     );
     return () => {
-      gone = true;
+      isCancelled = true;
     };
-  }, [id, workflow.id, first, take]);
+  }, [id, workflow.id, first, applyResult]);
 
-  const act = (step: StoryStep) => replay(withStep(story, step), true);
-  const back = (steps: number) => replay(rewound(story, steps), false);
+  const act = (step: ScenarioStep) => replay(withStep(scenario, step), true);
+  const back = (steps: number) => replay(rewound(scenario, steps), false);
   const nameOf = useCallback(
     (step: string) => {
       const activity = activityOf(workflow, step);
-      return activity === undefined ? step : words(labelOf(activity));
+      return activity === undefined ? step : localise(labelOf(activity));
     },
     [workflow],
   );
@@ -129,23 +129,23 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
       const port =
         activity === undefined
           ? undefined
-          : portsOf(activity, surroundings.kinds.get(activity.type)).find((each) => each.id === outcome);
-      return port === undefined ? outcome : words(port.label) || outcome;
+          : portsOf(activity, catalogue.kinds.get(activity.type)).find((candidate) => candidate.id === outcome);
+      return port === undefined ? outcome : localise(port.label) || outcome;
     },
-    [workflow, surroundings],
+    [workflow, catalogue],
   );
 
   const ports = useMemo(
     () =>
       activitiesOf(workflow).flatMap((activity) =>
-        portsOf(activity, surroundings.kinds.get(activity.type))
+        portsOf(activity, catalogue.kinds.get(activity.type))
           .filter((port) => port.kind !== 'overdue')
           .map((port) => `${activity.id}:${port.id}`),
       ),
-    [workflow, surroundings],
+    [workflow, catalogue],
   );
   const coverage = covered ?? simulation?.coverage;
-  const branches = branchesOf(ports, coverage?.ports ?? {});
+  const branches = branchCoverage(ports, coverage?.ports ?? {});
   const waiting = simulation?.tokens[0]?.node;
   const marks = useMemo(() => {
     const found = new Map<string, Mark>();
@@ -163,17 +163,17 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
     return found;
   }, [coverage, covered, simulation, workflow]);
 
-  const real = story.given.unit !== undefined;
-  const begin = ({ version: _, ...given }: Story['given']) => {
+  const real = scenario.given.unit !== undefined;
+  const begin = ({ version: _, ...given }: Scenario['given']) => {
     setCovered(undefined);
     replay({ given, steps: [{ do: 'open' }] }, false);
   };
   const place = (chosen: Unit | undefined) => {
     setUnit(chosen);
-    const { unit: _, scene: __, ...others } = story.given;
+    const { unit: _, scene: __, ...others } = scenario.given;
     begin(chosen === undefined ? others : { ...others, unit: chosen.id });
   };
-  const now = simulation === undefined ? story.given.clock : simulation.now.slice(0, 10);
+  const now = simulation === undefined ? scenario.given.clock : simulation.now.slice(0, 10);
   return (
     <>
       <section className="sheet given" aria-label={t('Bắt đầu từ đâu', 'Where it begins')}>
@@ -182,9 +182,9 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
           <input
             id={`${field}-clock`}
             type="date"
-            value={story.given.clock}
+            value={scenario.given.clock}
             onChange={(event) => {
-              if (event.target.value !== '') begin({ ...story.given, clock: event.target.value });
+              if (event.target.value !== '') begin({ ...scenario.given, clock: event.target.value });
             }}
           />
         </div>
@@ -203,41 +203,41 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
           <UnitFinder unit={unit} shown={unit?.name ?? ''} choose={place} />
         </div>
         {subjectKind === 'member' ? (
-          <SubjectMember real={real} story={story} begin={begin} />
+          <SubjectMember real={real} scenario={scenario} begin={begin} />
         ) : (
           subjectKind === 'applicant' && (
             <div className="field">
               <label htmlFor={`${field}-name`}>{t('Người được xét', 'The person concerned')}</label>
               <input
                 id={`${field}-name`}
-                defaultValue={stringOf(story.given.subject?.['name'])}
+                defaultValue={stringOf(scenario.given.subject?.['name'])}
                 placeholder={t('Người xin vào Đảng 001', 'Applicant 001')}
                 onBlur={(event) => {
                   const name = event.target.value.trim();
-                  if (name !== stringOf(story.given.subject?.['name']))
-                    begin({ ...story.given, subject: name === '' ? {} : { name } });
+                  if (name !== stringOf(scenario.given.subject?.['name']))
+                    begin({ ...scenario.given, subject: name === '' ? {} : { name } });
                 }}
               />
             </div>
           )
         )}
       </section>
-      {wrong !== undefined && (
+      {error !== undefined && (
         <div className="note late" role="alert">
-          <p>{wrong}</p>
+          <p>{error}</p>
         </div>
       )}
       {simulation === undefined ? (
-        wrong === undefined && <Loading what={t('Đang chạy thử…', 'Trying it…')} />
+        error === undefined && <Loading what={t('Đang chạy thử…', 'Trying it…')} />
       ) : (
         <div className="trial">
           <section className="sheet told" aria-labelledby={`${field}-told`}>
             <h2 id={`${field}-told`}>{t('Diễn biến', 'The story')}</h2>
             <ol>
-              {story.steps.map((step, index) => (
+              {scenario.steps.map((step, index) => (
                 <li key={index} className={simulation.refused?.step === index ? 'wrong' : ''}>
-                  <span>{words(wordsOf(step, nameOf, outcomeOf))}</span>
-                  {index < story.steps.length - 1 && (
+                  <span>{localise(describeScenarioStep(step, nameOf, outcomeOf))}</span>
+                  {index < scenario.steps.length - 1 && (
                     <button
                       type="button"
                       className="quiet"
@@ -255,7 +255,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
             <button
               type="button"
               className="button small"
-              disabled={busy || story.steps.length < 2}
+              disabled={busy || scenario.steps.length < 2}
               onClick={() => back(1)}
             >
               {t('Làm lại từ đầu', 'From the beginning')}
@@ -265,7 +265,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
             <section className="clock-bar" aria-label={t('Đồng hồ', 'Clock')}>
               <p>
                 <Icon name="clock" size={18} />
-                <strong>{day(now)}</strong>
+                <strong>{formatDate(now)}</strong>
                 {simulation.case !== null && (
                   <span className="soft">
                     {simulation.case.number} · {simulation.case.stateWords}
@@ -325,7 +325,7 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
                   </button>
                 </form>
               </div>
-              <RunTo workflow={workflow} kinds={surroundings.kinds} simulation={simulation} busy={busy} act={act} />
+              <RunTo workflow={workflow} kinds={catalogue.kinds} simulation={simulation} busy={busy} act={act} />
             </section>
             {simulation.case !== null && simulation.case.state !== 'running' && (
               <div className="note">
@@ -337,16 +337,16 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
                 </p>
               </div>
             )}
-            {simulation.case?.faults.map((each) => (
-              <div key={each.step.id} className="note late" role="alert">
+            {simulation.case?.faults.map((fault) => (
+              <div key={fault.step.id} className="note late" role="alert">
                 <p>
-                  <strong>{each.step.name}</strong>: {each.reason}
+                  <strong>{fault.step.name}</strong>: {fault.reason}
                 </p>
               </div>
             ))}
             {simulation.workItems.map((item) => (
-              <Work
-                key={`${story.steps.length} ${item.id}`}
+              <TaskForm
+                key={`${scenario.steps.length} ${item.id}`}
                 item={item}
                 busy={busy}
                 act={act}
@@ -392,11 +392,11 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
               </details>
             )}
           </div>
-          <Beside
+          <ResultTabs
             tab={tab}
             setTab={setTab}
             simulation={simulation}
-            drawing={
+            diagram={
               <>
                 <p className="soft">
                   {t(
@@ -430,9 +430,9 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
                     </ul>
                   </details>
                 )}
-                <Drawing
+                <DiagramView
                   workflow={workflow}
-                  surroundings={surroundings}
+                  catalogue={catalogue}
                   marks={marks}
                   label={t('Sơ đồ với đường đã đi', 'Flowchart with the way taken')}
                   show={covered === undefined ? waiting : undefined}
@@ -443,10 +443,10 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
         </div>
       )}
       {simulation !== undefined && (
-        <Stories
+        <SavedScenarios
           id={id}
           version={workflow.id}
-          story={story}
+          scenario={scenario}
           simulation={simulation}
           versions={versions}
           nameOf={nameOf}
@@ -467,16 +467,16 @@ function Simulator({ id, workflow, surroundings, versions }: Opened & { readonly
 /** Chooses the subject. In a real cell, it is a member of the register. In the sample, the user gives the day on which a probationary member joined. */
 function SubjectMember({
   real,
-  story,
+  scenario,
   begin,
 }: {
   readonly real: boolean;
-  readonly story: Story;
-  readonly begin: (given: Story['given']) => void;
+  readonly scenario: Scenario;
+  readonly begin: (given: Scenario['given']) => void;
 }) {
   const field = useId();
-  const person = story.given.subject?.['person'];
-  const joined = stringOf(story.given.subject?.['joinDate']);
+  const person = scenario.given.subject?.['person'];
+  const joined = stringOf(scenario.given.subject?.['joinDate']);
   return real ? (
     <div className="field">
       <label htmlFor={field}>{t('Số của đảng viên trong danh sách', "The member's number in the register")}</label>
@@ -486,7 +486,7 @@ function SubjectMember({
         defaultValue={typeof person === 'number' ? person : ''}
         onBlur={(event) => {
           const id = Number(event.target.value);
-          if (id > 0 && id !== person) begin({ ...story.given, subject: { person: id } });
+          if (id > 0 && id !== person) begin({ ...scenario.given, subject: { person: id } });
         }}
       />
     </div>
@@ -499,7 +499,7 @@ function SubjectMember({
         defaultValue={joined}
         onBlur={(event) => {
           if (event.target.value !== '' && event.target.value !== joined)
-            begin({ ...story.given, subject: { joinDate: event.target.value } });
+            begin({ ...scenario.given, subject: { joinDate: event.target.value } });
         }}
       />
     </div>

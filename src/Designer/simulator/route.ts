@@ -1,14 +1,14 @@
-import type { StoryStep } from '../api/simulator';
+import type { ScenarioStep } from '../api/simulator';
 import type { Kinds } from '../model/kinds';
 import { Overdue, portsOf } from '../model/kinds';
-import { mainWayOf } from '../model/phases';
+import { mainPortOf } from '../model/phases';
 import type { Workflow } from '../model/workflow';
 import { activityOf, connectionsOf, portOf } from '../model/workflow';
 
 type Turns = Readonly<Record<string, string>>;
 
 /**
- * Finds the steps that a case can reach by lines, each with the outcomes by which it must leave the straight way.
+ * Finds the steps that a case can reach by lines, each with the outcomes by which it must leave the straight path.
  * It takes as few such turns as possible.
  */
 export function routesFrom(waiting: readonly string[], workflow: Workflow, kinds: Kinds): ReadonlyMap<string, Turns> {
@@ -22,16 +22,16 @@ export function routesFrom(waiting: readonly string[], workflow: Workflow, kinds
     const kind = kinds.get(step.type);
     const first = portsOf(step, kind)[0]?.id;
     for (const line of connectionsOf(workflow).filter(
-      (each) => each.source.activity === id && portOf(each) !== Overdue,
+      (connection) => connection.source.activity === id && portOf(connection) !== Overdue,
     )) {
       const port = portOf(line);
       const isStraight = kind?.isHuman !== true || port === first;
       const route = [line.target.activity, isStraight ? turns : { ...turns, [id]: port }] as const;
-      if (isStraight || port === mainWayOf(step)) queue.unshift(route);
+      if (isStraight || port === mainPortOf(step)) queue.unshift(route);
       else queue.push(route);
     }
   }
   return routes;
 }
 
-export const runTo = (to: string, outcomes: Turns): StoryStep => ({ do: 'go', to, outcomes, until: 'task' });
+export const runTo = (to: string, outcomes: Turns): ScenarioStep => ({ do: 'go', to, outcomes, until: 'task' });

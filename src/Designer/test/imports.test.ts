@@ -23,7 +23,7 @@ function reachedFrom(module: string): ReadonlySet<string> {
   return reached;
 }
 
-it('no files import each other in a circle, except the editors of terms and conditions', () => {
+it('has no import cycles, except between the editors of terms and conditions', () => {
   // a term may contain a condition, and a condition contains terms
   const recursive = ['inspector/ConditionEditor', 'inspector/TermEditor', 'inspector/termParts'];
   const inCircles = [...graph.keys()].filter((module) => reachedFrom(module).has(module));

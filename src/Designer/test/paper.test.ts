@@ -39,7 +39,7 @@ describe('a template on the paper', () => {
     expect(asText(paper)).toBe('<p class="about">{{subject.name}} mới nữa &lt;b&gt;</p>');
   });
 
-  it('is left to be mended as text where it holds what no paper has', () => {
+  it('falls back to text editing when it contains unsupported markup', () => {
     for (const text of ['<p><img src="x"></p>', '<p onclick="x">a</p>', '<p>{{subject.name}</p>', '<p>a<!-- b --></p>'])
       expect(asPaper(text, names)).toBeNull();
   });

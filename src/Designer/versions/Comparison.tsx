@@ -1,42 +1,42 @@
 import { useId, useState } from 'react';
-import { loadSurroundings, openVersion } from '../api/definitions';
+import { loadCatalogue, openVersion } from '../api/definitions';
 import type { Version } from '../api/designer';
 import type { Change } from '../api/publishing';
 import { changesBetween } from '../api/publishing';
-import type { Surroundings } from '../api/vocabulary';
-import { ErrorLine, sentenceOf } from '../editor/states';
+import type { Catalogue } from '../api/vocabulary';
+import { ErrorLine, errorMessageOf } from '../editor/states';
 import type { Workflow } from '../model/workflow';
-import { TwoDrawings } from '../picture/TwoDrawings';
-import { t, words } from '../words/say';
+import { DiagramComparison } from '../picture/DiagramComparison';
+import { t, localise } from '../words/locale';
 
 interface Compared {
   readonly before: Workflow;
   readonly after: Workflow;
   readonly changes: readonly Change[];
-  readonly surroundings: Surroundings;
+  readonly catalogue: Catalogue;
 }
 
 async function compare(id: string, from: string, to: string): Promise<Compared> {
-  const [before, after, changes, surroundings] = await Promise.all([
+  const [before, after, changes, catalogue] = await Promise.all([
     openVersion(from),
     openVersion(to),
     changesBetween(id, from, to),
-    loadSurroundings(),
+    loadCatalogue(),
   ]);
-  return { before, after, changes: changes.items, surroundings };
+  return { before, after, changes: changes.items, catalogue };
 }
 
 const titleOf = ({ version }: { readonly version: number }): string => t(`Bản ${version}`, `Version ${version}`);
 
-/** Any two versions, in sentences and as drawings. The newest version is first in the list. */
+/** Any two versions, in sentences and as diagrams. The newest version is first in the list. */
 export function Comparison({ id, versions }: { readonly id: string; readonly versions: readonly Version[] }) {
   const field = useId();
   const [chosen, setChosen] = useState({ from: versions[1]?.id ?? '', to: versions[0]?.id ?? '' });
   const [compared, setCompared] = useState<Compared>();
-  const [wrong, setWrong] = useState<string>();
+  const [error, setError] = useState<string>();
   const show = (): void => {
-    setWrong(undefined);
-    compare(id, chosen.from, chosen.to).then(setCompared, (fault: unknown) => setWrong(sentenceOf(fault)));
+    setError(undefined);
+    compare(id, chosen.from, chosen.to).then(setCompared, (failure: unknown) => setError(errorMessageOf(failure)));
   };
   const choice = (side: 'from' | 'to', label: string) => (
     <div className="field">
@@ -67,19 +67,19 @@ export function Comparison({ id, versions }: { readonly id: string; readonly ver
           {t('So sánh', 'Compare')}
         </button>
       </div>
-      <ErrorLine text={wrong} />
+      <ErrorLine text={error} />
       {compared !== undefined && (
         <>
           <ul className="changes">
             {compared.changes.map((change, index) => (
-              <li key={index}>{words(change.text)}</li>
+              <li key={index}>{localise(change.text)}</li>
             ))}
             {compared.changes.length === 0 && <li>{t('Hai bản không khác nhau.', 'The two are the same.')}</li>}
           </ul>
-          <TwoDrawings
+          <DiagramComparison
             before={{ title: titleOf(compared.before), workflow: compared.before }}
             after={{ title: titleOf(compared.after), workflow: compared.after }}
-            surroundings={compared.surroundings}
+            catalogue={compared.catalogue}
           />
         </>
       )}

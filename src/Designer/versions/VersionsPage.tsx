@@ -5,11 +5,11 @@ import type { Version } from '../api/designer';
 import { versions as versionsOf } from '../api/designer';
 import { restoreVersion } from '../api/publishing';
 import { Dialog } from '../editor/Dialog';
-import { Failed, Loading, sentenceOf } from '../editor/states';
-import { useOpened } from '../editor/useOpened';
-import { Workshop } from '../editor/Workshop';
+import { LoadFailure, Loading, errorMessageOf } from '../editor/states';
+import { useLoaded } from '../editor/useLoaded';
+import { ProcedureLayout } from '../editor/ProcedureLayout';
 import { Icon } from '../icons/Icon';
-import { moment, number, t } from '../words/say';
+import { formatDateTime, formatNumber, t } from '../words/locale';
 import { Comparison } from './Comparison';
 
 const states = {
@@ -26,44 +26,44 @@ async function open(id: string) {
 
 /** Every version with who made it and why; an earlier one can be made the draft again. */
 export function VersionsPage({ id }: { readonly id: string }) {
-  const { opened, fault, again } = useOpened(id, open, 'keep');
-  if (fault !== undefined) return <Failed fault={fault} again={again} />;
+  const { opened, failure, reload } = useLoaded(id, open, 'keep');
+  if (failure !== undefined) return <LoadFailure failure={failure} reload={reload} />;
   if (opened === undefined) return <Loading what={t('Đang tải các phiên bản…', 'Loading the versions…')} />;
   return (
-    <Workshop id={id} workflow={opened.workflow} page="versions">
-      <List id={id} versions={opened.versions} again={again} />
+    <ProcedureLayout id={id} workflow={opened.workflow} page="versions">
+      <List id={id} versions={opened.versions} reload={reload} />
       {opened.versions.length > 1 && <Comparison id={id} versions={opened.versions} />}
-    </Workshop>
+    </ProcedureLayout>
   );
 }
 
 function List({
   id,
   versions,
-  again,
+  reload,
 }: {
   readonly id: string;
   readonly versions: readonly Version[];
-  readonly again: () => void;
+  readonly reload: () => void;
 }) {
   const [restoring, setRestoring] = useState<Version>();
-  const [said, setSaid] = useState<{ readonly words: string; readonly bad: boolean }>();
+  const [notice, setNotice] = useState<{ readonly words: string; readonly isError: boolean }>();
   const [busy, setBusy] = useState(false);
-  const draft = versions.find((each) => each.state === 'draft');
+  const draft = versions.find((version) => version.state === 'draft');
   const restore = async (version: Version): Promise<void> => {
     setBusy(true);
     try {
       await restoreVersion(id, version.id);
-      setSaid({
+      setNotice({
         words: t(
           `Phiên bản ${version.version} nay là bản nháp. Công bố khi đã sẵn sàng.`,
           `Version ${version.version} is the draft now. Publish it when it is ready.`,
         ),
-        bad: false,
+        isError: false,
       });
-      again();
+      reload();
     } catch (reason) {
-      setSaid({ words: sentenceOf(reason), bad: true });
+      setNotice({ words: errorMessageOf(reason), isError: true });
     } finally {
       setRestoring(undefined);
       setBusy(false);
@@ -72,9 +72,9 @@ function List({
   return (
     <section className="sheet">
       <h2>{t('Các phiên bản', 'Versions')}</h2>
-      {said !== undefined && (
-        <p className={said.bad ? 'error' : 'said'} role="status">
-          {said.words}
+      {notice !== undefined && (
+        <p className={notice.isError ? 'error' : 'said'} role="status">
+          {notice.words}
         </p>
       )}
       {versions.length === 0 ? (
@@ -108,10 +108,10 @@ function List({
                 <td data-label={t('Người làm', 'Author')}>
                   {version.author || t('đi kèm hệ thống', 'comes with the system')}
                 </td>
-                <td data-label={t('Khi nào', 'When')}>{moment(version.at)}</td>
+                <td data-label={t('Khi nào', 'When')}>{formatDateTime(version.at)}</td>
                 <td data-label={t('Lý do', 'Reason')}>{version.reason ?? ''}</td>
                 <td data-label={t('Hồ sơ đang chạy', 'Running cases')} className="number">
-                  {number(version.open)}
+                  {formatNumber(version.open)}
                 </td>
                 <td data-label={t('Việc', 'Acts')}>
                   <span className="acts-right">

@@ -6,17 +6,17 @@ import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, labelOf, procedureOf, unwrapped } from '../model/workflow';
 import type { KnownPath } from './paths';
 import { knownPath } from './paths';
-import { t, words } from './say';
+import { t, localise } from './locale';
 import { relatedName } from './unlistedPaths';
 
 /** The paths of a case outside its forms: its issued papers, its dossier and related cases. */
 
-const nameOf = (item: JsonObject): string => words(textOf(item)) || stringOf(item['code']) || stringOf(item['id']);
+const nameOf = (item: JsonObject): string => localise(textOf(item)) || stringOf(item['code']) || stringOf(item['id']);
 
 /** Each issued paper has a number and a date. */
 export const issuedPaths = (workflow: Workflow): readonly KnownPath[] => {
   const issued = activitiesOf(workflow)
-    .map((each) => objectOf(unwrapped(each['document'])))
+    .map((step) => objectOf(unwrapped(step['document'])))
     .filter((document) => stringOf(document['code']) !== '');
   const group = t('Văn bản đã ban hành', 'Papers issued');
   return [...new Map(issued.map((document) => [stringOf(document['code']), document])).entries()].flatMap(
@@ -45,7 +45,7 @@ export const dossierPaths = (workflow: Workflow): readonly KnownPath[] => {
 };
 
 /** Other cases that the procedure asks about, and the campaign that opened this one. */
-export const besidePaths = (workflow: Workflow, vocabulary: Vocabulary): readonly KnownPath[] => {
+export const relatedCasePaths = (workflow: Workflow, vocabulary: Vocabulary): readonly KnownPath[] => {
   const group = t('Hồ sơ liên quan', 'Other cases');
   return [
     knownPath('campaign.name', t('Tên đợt công tác', 'Name of the campaign'), group, 'text'),
@@ -65,7 +65,7 @@ export const besidePaths = (workflow: Workflow, vocabulary: Vocabulary): readonl
 
 /** The paths that every interrupt has. */
 export const interruptPaths = (interrupt: JsonObject): readonly KnownPath[] => {
-  const [id, group] = [stringOf(interrupt['id']), words(textOf(interrupt))];
+  const [id, group] = [stringOf(interrupt['id']), localise(textOf(interrupt))];
   return [
     knownPath(`${id}.reason`, t('Lý do', 'Reason'), group, 'longText'),
     knownPath(`${id}.on`, t('Ngày', 'Date'), group, 'date'),
@@ -80,6 +80,6 @@ export const handlerPath = (step: Activity): KnownPath =>
   knownPath(
     `${step.id}.handler`,
     t('Tổ chức xử lý', 'Organisation that handled it'),
-    words(labelOf(step)),
+    localise(labelOf(step)),
     'organisation',
   );

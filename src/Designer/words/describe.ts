@@ -6,11 +6,11 @@ import type { Input, Option } from '../model/kinds';
 import type { Text } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { activityOf, labelOf } from '../model/workflow';
-import { t, words } from './say';
+import { t, localise } from './locale';
 
 /** The help of a property. It leaves out the hints on ids and JSON, which only users of Elsa Studio need. */
 export function helpOf(input: Input): string {
-  const help = words(input.help);
+  const help = localise(input.help);
   if (help.includes('{"')) return '';
   if (input.editor !== 'rule') return help;
   const rest = help.replace(/^(Mã quy định|A rule id)[;:,]?\s*/, '');
@@ -18,32 +18,32 @@ export function helpOf(input: Input): string {
 }
 
 export const labelFor = (options: readonly Option[], id: string): string => {
-  const option = options.find((each) => each.id === id);
-  return option === undefined ? id : words(option.label);
+  const option = options.find((candidate) => candidate.id === id);
+  return option === undefined ? id : localise(option.label);
 };
 
 export const ruleOf = (vocabulary: Vocabulary, id: string): Rule | undefined =>
   vocabulary.rules.find((rule) => rule.id === id);
 
 /** "10 ngày làm việc": the value in force today, else the rule's name. */
-export function ruleWords(vocabulary: Vocabulary, id: string): string {
+export function describeRule(vocabulary: Vocabulary, id: string): string {
   const rule = ruleOf(vocabulary, id);
   if (rule === undefined) return id;
   const value = inForce(rule, vocabulary.today);
-  return value === undefined ? words(rule.label) : words(value.short ?? value.words);
+  return value === undefined ? localise(rule.label) : localise(value.short ?? value.words);
 }
 
-/** Names the handlers, such as "Bí thư · chi bộ" or "Văn thư · cấp quyết định". It joins several with "hoặc". */
-export function whoWords(value: Json | undefined, vocabulary: Vocabulary): string {
+/** Names the assignees, such as "Bí thư · chi bộ" or "Văn thư · cấp quyết định". It joins several with "hoặc". */
+export function describeAssignees(value: Json | undefined, vocabulary: Vocabulary): string {
   return objectsOf(value)
-    .map((who) => oneWho(who, vocabulary))
+    .map((who) => describeAssignee(who, vocabulary))
     .join(t(' hoặc ', ' or '));
 }
 
 /** The vocabulary does not offer this post, but a notice may go to it. */
 export const administrator: Option = { id: 'administrator', label: { vi: 'Quản trị', en: 'Administrator' } };
 
-export function oneWho(who: JsonObject, vocabulary: Vocabulary): string {
+export function describeAssignee(who: JsonObject, vocabulary: Vocabulary): string {
   if (who['members'] !== undefined)
     return t('mọi đảng viên · ', 'every member · ') + labelFor(vocabulary.places, stringOf(who['members']));
   if (who['person'] !== undefined) return t('người được nêu trong hồ sơ', 'a person named in the case');
@@ -57,7 +57,7 @@ export function oneWho(who: JsonObject, vocabulary: Vocabulary): string {
   return `${post} · ${everywhere}${place}`;
 }
 
-export const unitWords: Readonly<Record<string, Text>> = {
+export const unitLabels: Readonly<Record<string, Text>> = {
   'working-days': { vi: 'ngày làm việc', en: 'working days' },
   days: { vi: 'ngày', en: 'days' },
   months: { vi: 'tháng', en: 'months' },
@@ -65,25 +65,25 @@ export const unitWords: Readonly<Record<string, Text>> = {
 };
 
 /** Gives a length such as "15 ngày làm việc". Of several lengths, it gives the usual one. */
-export function lengthWords(value: Json | undefined): string {
+export function describeDuration(value: Json | undefined): string {
   const length = isList(value)
-    ? (objectsOf(value).find((each) => each['when'] === undefined) ?? objectsOf(value)[0])
+    ? (objectsOf(value).find((length) => length['when'] === undefined) ?? objectsOf(value)[0])
     : value;
   if (!isObject(length) || typeof length['amount'] !== 'number') return '';
-  const unit = unitWords[stringOf(length['unit'])];
-  const name = unit === undefined ? '' : words(unit);
+  const unit = unitLabels[stringOf(length['unit'])];
+  const name = unit === undefined ? '' : localise(unit);
   return `${length['amount']} ${length['amount'] === 1 ? name.replace(/s$/, '') : name}`;
 }
 
 /** How long a step may take; empty without a deadline. */
-export function deadlineWords(value: Json | undefined, vocabulary: Vocabulary): string {
+export function describeDeadline(value: Json | undefined, vocabulary: Vocabulary): string {
   if (!isObject(value)) return '';
-  if (value['lasts'] !== undefined) return lengthWords(value['lasts']);
+  if (value['lasts'] !== undefined) return describeDuration(value['lasts']);
   if (value['due'] !== undefined && value['rule'] === undefined) return t('đến ngày đã định', 'to a fixed day');
-  return ruleWords(vocabulary, stringOf(value['rule']));
+  return describeRule(vocabulary, stringOf(value['rule']));
 }
 
-export const joinWords = (mode: string): string => {
+export const describeJoin = (mode: string): string => {
   switch (mode) {
     case 'WaitAll':
       return t('chờ đủ mọi nhánh', 'waits for every branch');
@@ -94,16 +94,16 @@ export const joinWords = (mode: string): string => {
   }
 };
 
-export const effectWords = (effect: JsonObject, vocabulary: Vocabulary): string => {
-  const known = vocabulary.effects.find((each) => each.kind === effect['kind']);
-  return known === undefined ? stringOf(effect['kind']) : words(known.label);
+export const describeEffect = (effect: JsonObject, vocabulary: Vocabulary): string => {
+  const known = vocabulary.effects.find((candidate) => candidate.kind === effect['kind']);
+  return known === undefined ? stringOf(effect['kind']) : localise(known.label);
 };
 
 /** Joins the names of the steps in a list of ids. */
-export const stepsWords = (workflow: Workflow, value: Json | undefined): string =>
+export const stepNamesOf = (workflow: Workflow, value: Json | undefined): string =>
   stringsOf(value)
     .map((id) => {
       const activity = activityOf(workflow, id);
-      return activity === undefined ? id : words(labelOf(activity));
+      return activity === undefined ? id : localise(labelOf(activity));
     })
     .join(', ');

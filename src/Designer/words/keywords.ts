@@ -3,8 +3,8 @@ import type { Json } from '../model/json';
 import { isList, isObject, stringOf } from '../model/json';
 import { textOf } from '../model/text';
 import { unwrapped } from '../model/workflow';
-import { labelFor, lengthWords, ruleWords } from './describe';
-import { words } from './say';
+import { labelFor, describeDuration, describeRule } from './describe';
+import { localise } from './locale';
 
 /** The names of the posts, fields, options and outcomes inside a step, with its rule values and lengths. */
 export function keywordsOf(content: Json | undefined, vocabulary: Vocabulary): string {
@@ -12,10 +12,10 @@ export function keywordsOf(content: Json | undefined, vocabulary: Vocabulary): s
   if (isList(value)) return value.map((item) => keywordsOf(item, vocabulary)).join(' ');
   if (!isObject(value)) return '';
   return [
-    words(textOf(value)),
+    localise(textOf(value)),
     labelFor(vocabulary.roles, stringOf(value['role'])),
-    ruleWords(vocabulary, stringOf(value['rule'])),
-    lengthWords(value),
+    describeRule(vocabulary, stringOf(value['rule'])),
+    describeDuration(value),
     ...Object.values(value).map((inner) => keywordsOf(inner, vocabulary)),
   ]
     .filter(Boolean)

@@ -1,17 +1,17 @@
-import { t } from './say';
+import { t } from './locale';
 
-/** The largest drawing that can be imported. */
-export const MostSteps = 1_000;
-export const MostLines = 2_000;
+/** The largest workflow that can be imported. */
+export const MaxSteps = 1_000;
+export const MaxLines = 2_000;
 
 export const tooManySteps = (count: number): string =>
   t(
-    `Tệp có ${count} bước; một quy trình không quá ${MostSteps} bước.`,
-    `The file has ${count} steps; a procedure has at most ${MostSteps}.`,
+    `Tệp có ${count} bước; một quy trình không quá ${MaxSteps} bước.`,
+    `The file has ${count} steps; a procedure has at most ${MaxSteps}.`,
   );
 
 export const tooManyLines = (count: number): string =>
   t(
-    `Tệp có ${count} đường nối; một quy trình không quá ${MostLines} đường nối.`,
-    `The file has ${count} lines; a procedure has at most ${MostLines}.`,
+    `Tệp có ${count} đường nối; một quy trình không quá ${MaxLines} đường nối.`,
+    `The file has ${count} lines; a procedure has at most ${MaxLines}.`,
   );

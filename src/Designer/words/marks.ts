@@ -1,6 +1,6 @@
 import type { KnownPath, Names, Paths } from './paths';
-import { knownAt, pathWords } from './paths';
-import { t, words } from './say';
+import { knownAt, describePath } from './paths';
+import { t, localise } from './locale';
 
 /** The mark of each merge field in an edited text, such as "[Số hồ sơ]", by path. No two marks are equal. */
 export type Marks = ReadonlyMap<string, string>;
@@ -33,7 +33,7 @@ export const namedMarks = (fields: readonly Named[]): Marks =>
 
 const cache = new WeakMap<Paths, Marks>();
 
-/** The marks for a mail or a message: the paths of the case and the rule values. */
+/** The marks for an email or a message: the paths of the case and the rule values. */
 export function marksFor(stored: string, names: Names): Marks {
   const { paths } = names;
   const used = [...stored.matchAll(MergeField)].map(([, path = '']) => path);
@@ -49,9 +49,9 @@ function marksOfPaths(known: readonly string[], { paths, vocabulary }: Names): M
   return namedMarks([
     ...known.map((path) => {
       const { label = path, group = '' } = knownAt(path, paths) ?? {};
-      return { path, label, group: pathWords(path, paths) === label ? '' : group };
+      return { path, label, group: describePath(path, paths) === label ? '' : group };
     }),
-    ...vocabulary.rules.map((rule) => ({ path: `rule.${rule.id}`, label: words(rule.label), group: rules })),
+    ...vocabulary.rules.map((rule) => ({ path: `rule.${rule.id}`, label: localise(rule.label), group: rules })),
     { path: 'name', label: t('Tên đối tượng', 'Name of the subject'), group: '' },
   ]);
 }

@@ -2,10 +2,10 @@ import type { Vocabulary } from '../api/vocabulary';
 import { isMultipleChoice } from '../model/fieldTypes';
 import type { JsonObject } from '../model/json';
 import type { Option } from '../model/kinds';
-import { ruleWords } from './describe';
-import { t } from './say';
+import { describeRule } from './describe';
+import { t } from './locale';
 
-/** A path that may stand in a term, in words: "Ngày sinh (Lập hồ sơ)". */
+/** A path that a term may use, with its label: "Ngày sinh (Lập hồ sơ)". */
 export interface KnownPath {
   readonly path: string;
   readonly label: string;
@@ -51,11 +51,11 @@ export const rowFieldsOf = (paths: Paths, list: string): readonly JsonObject[] =
   list === ''
     ? []
     : [...paths.values()]
-        .filter((each) => !each.isUnlisted && each.path.startsWith(`${list}.`))
-        .map((each) => ({
-          id: each.path.slice(list.length + 1),
-          vi: each.label.split(' › ').at(-1) ?? each.label,
-          type: each.type,
+        .filter((known) => !known.isUnlisted && known.path.startsWith(`${list}.`))
+        .map((known) => ({
+          id: known.path.slice(list.length + 1),
+          vi: known.label.split(' › ').at(-1) ?? known.label,
+          type: known.type,
         }));
 
 /** Whether the type is a list of rows: a group of a form, or rows that a step produces. */
@@ -80,19 +80,19 @@ export const formColumns = (paths: Paths): readonly KnownPath[] => [
   unlisted('member', t('Đảng viên', 'Member')),
   ...[...paths.values()]
     .filter(({ label }) => label.includes(' › '))
-    .map((each) => asColumn(each, each.path.slice(each.path.lastIndexOf('.') + 1))),
+    .map((known) => asColumn(known, known.path.slice(known.path.lastIndexOf('.') + 1))),
   unlisted('name', t('Họ và tên', 'Name')),
 ];
 
-/** The columns of a list, by their bare ids. Where those of a named value are not known, the forms' columns stand in. */
+/** The columns of a list, by their bare ids. If those of a named value are unknown, the forms' columns are used. */
 export function columnsOf(paths: Paths, list: string): readonly KnownPath[] {
   const known = paths.get(list);
   if (known !== undefined && isMultipleChoice(known.type))
     return [unlisted('row', t('Mục được chọn', 'The chosen item'), '', known.options)];
   const prefix = `${list.replace(/^previous\./, '')}.`;
   const columns = [...paths.values()]
-    .filter((each) => each.path.startsWith(prefix))
-    .map((each) => asColumn(each, each.path.slice(prefix.length)));
+    .filter((entry) => entry.path.startsWith(prefix))
+    .map((entry) => asColumn(entry, entry.path.slice(prefix.length)));
   return columns.length === 0 && list.startsWith('terms.') ? formColumns(paths) : columns;
 }
 
@@ -100,7 +100,7 @@ export const columnAt = (list: string | undefined, id: string, paths: Paths): Kn
   list === undefined ? undefined : columnsOf(paths, list).find((column) => column.path === id);
 
 export const withPaths = (paths: Paths, more: readonly KnownPath[]): Paths =>
-  more.length === 0 ? paths : new Map([...paths, ...more.map((each) => [each.path, each] as const)]);
+  more.length === 0 ? paths : new Map([...paths, ...more.map((known) => [known.path, known] as const)]);
 
 /** The paths as a row of a list sees them: its columns, with or without "row." in front. */
 export function withRow(paths: Paths, list: string): Paths {
@@ -114,14 +114,14 @@ export function withRow(paths: Paths, list: string): Paths {
   );
 }
 
-export const mergeFieldWords = (name: string, paths: Paths, vocabulary: Vocabulary): string =>
-  name.startsWith('rule.') ? ruleWords(vocabulary, name.slice('rule.'.length)) : pathWords(name, paths);
+export const describeMergeField = (name: string, paths: Paths, vocabulary: Vocabulary): string =>
+  name.startsWith('rule.') ? describeRule(vocabulary, name.slice('rule.'.length)) : describePath(name, paths);
 
 /** A text with its merge fields in words: "Hồ sơ [Số hồ sơ]". */
-export const mergedWords = (text: string, paths: Paths, vocabulary: Vocabulary): string =>
-  text.replace(/\{([^{}\s]+)\}/g, (_, name: string) => `[${mergeFieldWords(name, paths, vocabulary)}]`);
+export const withFieldNames = (text: string, paths: Paths, vocabulary: Vocabulary): string =>
+  text.replace(/\{([^{}\s]+)\}/g, (_, name: string) => `[${describeMergeField(name, paths, vocabulary)}]`);
 
-export function pathWords(path: string, paths: Paths): string {
+export function describePath(path: string, paths: Paths): string {
   const known = knownAt(path, paths);
   if (known === undefined) return path;
   return known.group === caseGroup ||

@@ -4,11 +4,11 @@ import { objectOf, objectsOf, stringOf } from '../model/json';
 import { text } from '../model/text';
 import { labelFor } from './describe';
 import type { KnownPath, Names } from './paths';
-import { columnsOf, formColumns, knownPath, pathWords } from './paths';
-import { t, words } from './say';
+import { columnsOf, formColumns, knownPath, describePath } from './paths';
+import { t, localise } from './locale';
 import { gradesOf } from './values';
 
-/** The names of what a drawing reads from records, and of the columns of its named values. */
+/** The names of what a workflow reads from records, and of the columns of its named values. */
 
 const column = (path: string, label: string, type: string): KnownPath => knownPath(path, label, '', type);
 
@@ -36,7 +36,7 @@ const ofItsMember = [
 export function recordFields(kind: string, vocabulary: Vocabulary): readonly KnownPath[] {
   const values = vocabulary.records?.find(({ id }) => id === kind)?.values ?? [];
   return values.map(({ name, label, type, options }) => ({
-    ...column(name, words(label), type),
+    ...column(name, localise(label), type),
     options: gradesOf(options ?? '', vocabulary),
   }));
 }
@@ -79,7 +79,7 @@ export function termColumnPaths(procedure: JsonObject, { paths, vocabulary }: Na
   return [...terms.keys()].flatMap((list) =>
     columnsAt(list, []).map(({ path, label, type, options }) => ({
       path: `${list}.${path}`,
-      label: `${pathWords(list, paths)} › ${label}`,
+      label: `${describePath(list, paths)} › ${label}`,
       group: t('Giá trị tính sẵn', 'Named values'),
       type,
       options,

@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { objectOf } from '../model/json';
 import { activityOf, procedureOf } from '../model/workflow';
 import { shipped, shippedIds, shippedKinds } from '../test/shipped';
-import { surroundings } from '../test/surroundings';
-import { pathsFor } from './drawingPaths';
+import { catalogue } from '../test/catalogue';
+import { pathsFor } from './workflowPaths';
 import { keywordsOf } from './keywords';
-import { conditionWords, termWords } from './sentences';
+import { describeCondition, describeTerm } from './sentences';
 
-const { vocabulary } = surroundings;
+const { vocabulary } = catalogue;
 const namesIn = (id: string) => ({ paths: pathsFor(shipped(id), vocabulary, shippedKinds, undefined), vocabulary });
 
 it.each(shippedIds)('every named value of %s has a name, and a formula in words', (id) => {
@@ -15,7 +15,7 @@ it.each(shippedIds)('every named value of %s has a name, and a formula in words'
   const terms = objectOf(procedure['terms']);
   const names = namesIn(id);
   expect(Object.keys(objectOf(procedure['termNames']))).toEqual(Object.keys(terms));
-  for (const term of Object.values(terms)) expect(termWords(term, names)).not.toMatch(/[{}]|^…$/);
+  for (const term of Object.values(terms)) expect(describeTerm(term, names)).not.toMatch(/[{}]|^…$/);
 });
 
 it('shows to which part of a condition a "not" belongs', () => {
@@ -23,7 +23,7 @@ it('shows to which part of a condition a "not" belongs', () => {
     { field: 'terms.ofCell', op: 'is', value: false },
     { field: 'terms.duty', op: 'is', value: 'assigned-above' },
   ];
-  expect(conditionWords({ all }, namesIn('member-discipline'))).toBe(
+  expect(describeCondition({ all }, namesIn('member-discipline'))).toBe(
     '(không phải: Hồ sơ do chi bộ mở) và Hoàn cảnh vi phạm là Thực hiện nhiệm vụ do cấp trên giao',
   );
 });

@@ -4,32 +4,32 @@ import { isList, isObject, listOf, objectOf, objectsOf, stringOf } from '../mode
 import type { Kinds, Option } from '../model/kinds';
 import type { Activity, Workflow } from '../model/workflow';
 import { unwrapped } from '../model/workflow';
-import { effectWords, joinWords, labelFor, whoWords } from './describe';
-import { pathsFor } from './drawingPaths';
+import { describeEffect, describeJoin, labelFor, describeAssignees } from './describe';
+import { pathsFor } from './workflowPaths';
 import type { KnownPath, Names } from './paths';
-import { columnAt, columnsOf, pathWords } from './paths';
+import { columnAt, columnsOf, describePath } from './paths';
 import { recordColumns } from './recordPaths';
-import { day, t, words } from './say';
+import { formatDate, t, localise } from './locale';
 import { optionsAt, withNamesFor } from './values';
 
-/** One line under the step's name: who, or what happens by itself. */
-export function doneBy(activity: Activity, vocabulary: Vocabulary, workflow: Workflow, kinds: Kinds): string {
+/** One line under the step's name: its assignees, or what happens automatically. */
+export function stepSummary(activity: Activity, vocabulary: Vocabulary, workflow: Workflow, kinds: Kinds): string {
   const names = (): Names => ({ paths: pathsFor(workflow, vocabulary, kinds, undefined), vocabulary });
   switch (activity.type) {
     case 'Elsa.FlowDecision':
-      return conditionWords(objectOf(unwrapped(activity['condition'])), names());
+      return describeCondition(objectOf(unwrapped(activity['condition'])), names());
     case 'Procedures.Notice':
-      return t('gửi ', 'to ') + whoWords(activity['to'], vocabulary);
+      return t('gửi ', 'to ') + describeAssignees(activity['to'], vocabulary);
     case 'Procedures.Send':
       return t('gửi ', 'to ') + (labelFor(vocabulary.connections ?? [], stringOf(activity['connection'])) || '…');
     case 'Procedures.RegisterChange':
       return objectsOf(activity['effects'])
-        .map((effect) => effectWords(effect, vocabulary))
+        .map((effect) => describeEffect(effect, vocabulary))
         .join('; ');
     case 'Procedures.Wait':
-      return t('đến ', 'until ') + termWords(activity['until'], names());
+      return t('đến ', 'until ') + describeTerm(activity['until'], names());
     case 'Elsa.FlowJoin':
-      return joinWords(stringOf(unwrapped(activity['mode'])));
+      return describeJoin(stringOf(unwrapped(activity['mode'])));
     case 'Elsa.FlowSwitch':
       return unwrapped(activity['mode']) === 'MatchAny'
         ? t('mọi trường hợp đúng', 'every case that holds')
@@ -37,72 +37,73 @@ export function doneBy(activity: Activity, vocabulary: Vocabulary, workflow: Wor
     default:
       return activity['who'] === undefined && kinds.get(activity.type)?.unattended !== undefined
         ? t('hệ thống tự làm', 'by itself')
-        : whoWords(activity['who'], vocabulary);
+        : describeAssignees(activity['who'], vocabulary);
   }
 }
 
 /** A term in words, for cards and the outline. */
-export function termWords(term: Json | undefined, names: Names): string {
-  if (typeof term === 'string') return columnAt(names.rows, term, names.paths)?.label ?? pathWords(term, names.paths);
-  if (!isObject(term)) return literalWords(term);
+export function describeTerm(term: Json | undefined, names: Names): string {
+  if (typeof term === 'string')
+    return columnAt(names.rows, term, names.paths)?.label ?? describePath(term, names.paths);
+  if (!isObject(term)) return describeLiteral(term);
   if (isFixedRows(term))
     return objectsOf(term['value'])
-      .map((row) => fixedRowWords(row, names))
+      .map((row) => describeFixedRow(row, names))
       .join('; ');
-  if ('value' in term) return literalWords(term['value'], withNamesFor(term['value'], names.options ?? [], names));
-  if ('holds' in term) return t('có khi ', 'yes if ') + conditionWords(term['holds'], names);
-  if ('members' in term) return t('các đảng viên có ', 'the members with ') + conditionWords(term['members'], names);
-  if ('records' in term) return recordsWords(term, names);
+  if ('value' in term) return describeLiteral(term['value'], withNamesFor(term['value'], names.options ?? [], names));
+  if ('holds' in term) return t('có khi ', 'yes if ') + describeCondition(term['holds'], names);
+  if ('members' in term) return t('các đảng viên có ', 'the members with ') + describeCondition(term['members'], names);
+  if ('records' in term) return describeRecords(term, names);
   if ('first' in term)
     return objectsOf(term['first'])
-      .map((choice) => choiceWords(choice, names))
+      .map((choice) => describeAlternative(choice, names))
       .join('; ');
   if ('cases' in term) {
     const procedure = labelFor(names.vocabulary.published ?? [], stringOf(term['cases']));
     return t(`số liệu các hồ sơ “${procedure}”`, `figures of the cases “${procedure}”`);
   }
-  return ruleTermWords(term, names) ?? rowsWords(term, names) ?? computedWords(term, names) ?? '…';
+  return describeRuleTerm(term, names) ?? describeRows(term, names) ?? describeComputation(term, names) ?? '…';
 }
 
 export const isFixedRows = (term: Json | undefined): boolean => objectsOf(objectOf(term)['value']).length > 0;
 
-const fixedRowWords = (row: JsonObject, names: Names): string =>
+const describeFixedRow = (row: JsonObject, names: Names): string =>
   Object.entries(row)
-    .map(([column, value]) => `${termWords(column, names)}: ${literalWords(value, optionsAt(column, names))}`)
+    .map(([column, value]) => `${describeTerm(column, names)}: ${describeLiteral(value, optionsAt(column, names))}`)
     .join(', ');
 
-export function choiceWords(choice: JsonObject, names: Names): string {
-  const value = termWords(choice['is'], names);
+export function describeAlternative(choice: JsonObject, names: Names): string {
+  const value = describeTerm(choice['is'], names);
   if (choice['when'] === undefined) return t(`còn lại là ${value}`, `otherwise ${value}`);
-  const condition = conditionWords(choice['when'], names);
+  const condition = describeCondition(choice['when'], names);
   return t(`nếu ${condition} thì ${value}`, `if ${condition} then ${value}`);
 }
 
-function recordsWords(term: JsonObject, names: Names): string {
+function describeRecords(term: JsonObject, names: Names): string {
   const id = stringOf(term['records']);
   const kind = labelFor(names.vocabulary.records ?? [], id);
   const wanted: JsonObject = { member: term['member'], keptBy: term['keptBy'], ...objectOf(term['where']) };
   const columns = recordColumns(id, names.vocabulary);
   const records =
     t(`dòng sổ “${kind}” còn hiệu lực`, `the records “${kind}” in force`) +
-    filterWords(equalityWords(wanted, columns, names));
+    describeFilters(describeEqualities(wanted, columns, names));
   if (term['give'] === 'count') return t('số ', 'number of ') + records;
   const given = columns.find(({ path }) => path === term['give']);
   return given === undefined ? records : given.label + t(' của ', ' of ') + records;
 }
 
-const equalityWords = (wanted: JsonObject, columns: readonly KnownPath[], names: Names): readonly string[] =>
+const describeEqualities = (wanted: JsonObject, columns: readonly KnownPath[], names: Names): readonly string[] =>
   columns
     .filter(({ path }) => wanted[path] !== undefined)
-    .map(({ path, label, options }) => label + t(' là ', ' is ') + termWords(wanted[path], { ...names, options }));
+    .map(({ path, label, options }) => label + t(' là ', ' is ') + describeTerm(wanted[path], { ...names, options }));
 
-const filterWords = (filters: readonly string[]): string =>
+const describeFilters = (filters: readonly string[]): string =>
   filters.length === 0 ? '' : t(' có ', ' with ') + filters.join(t(' và ', ' and '));
 
-function ruleTermWords(term: JsonObject, names: Names): string | undefined {
+function describeRuleTerm(term: JsonObject, names: Names): string | undefined {
   const id = stringOf(term['rule'] ?? term['cap'] ?? term['needed'] ?? term['reached'] ?? term['rank']);
   const rule = `“${labelFor(names.vocabulary.rules, id)}”`;
-  const of = termWords(term['of'], names);
+  const of = describeTerm(term['of'], names);
   if ('rule' in term) return t(`mức quy định ${rule}`, `the rule ${rule}`);
   if ('cap' in term) return t(`nhiều nhất theo ${rule} của ${of}`, `the most that ${rule} allows of ${of}`);
   if ('needed' in term) return t(`số phiếu cần theo ${rule} của ${of}`, `votes that ${rule} needs of ${of}`);
@@ -111,17 +112,20 @@ function ruleTermWords(term: JsonObject, names: Names): string | undefined {
   return undefined;
 }
 
-function rowsWords(term: JsonObject, names: Names): string | undefined {
+function describeRows(term: JsonObject, names: Names): string | undefined {
   const list = term['count'] ?? term['run'] ?? term['values'];
   if (list === undefined) return undefined;
   const inRow = { ...names, rows: stringOf(list) };
-  const conditions = term['that'] === undefined ? [] : [conditionWords(term['that'], inRow)];
+  const conditions = term['that'] === undefined ? [] : [describeCondition(term['that'], inRow)];
   const rows =
-    termWords(list, names) +
-    filterWords([...conditions, ...equalityWords(objectOf(term['where']), columnsOf(names.paths, inRow.rows), names)]);
+    describeTerm(list, names) +
+    describeFilters([
+      ...conditions,
+      ...describeEqualities(objectOf(term['where']), columnsOf(names.paths, inRow.rows), names),
+    ]);
   if ('count' in term) return t(`số dòng ${rows}`, `rows of ${rows}`);
   if ('run' in term) return t(`số năm liền trong ${rows}`, `years in a row of ${rows}`);
-  return term['of'] === undefined ? rows : termWords(term['of'], inRow) + t(' của ', ' of ') + rows;
+  return term['of'] === undefined ? rows : describeTerm(term['of'], inRow) + t(' của ', ' of ') + rows;
 }
 
 /** How each computation reads, given its parts in words. */
@@ -154,22 +158,23 @@ const computations: Readonly<Record<string, (...parts: string[]) => string>> = {
   lastWorkingDayOnOrBefore: (date) => t('ngày làm việc cuối cùng đến ', 'last working day to ') + date,
 };
 
-function computedWords(term: JsonObject, names: Names): string | undefined {
-  const [name, say] = Object.entries(computations).find(([known]) => known in term) ?? [];
+function describeComputation(term: JsonObject, names: Names): string | undefined {
+  const [name, describe] = Object.entries(computations).find(([known]) => known in term) ?? [];
   const given = term[name ?? ''];
   const parts = isList(given) ? given : [given];
-  return say?.(...parts.map((part) => termWords(part, names)));
+  return describe?.(...parts.map((part) => describeTerm(part, names)));
 }
 
-export function literalWords(value: Json | undefined, options: readonly Option[] = []): string {
+export function describeLiteral(value: Json | undefined, options: readonly Option[] = []): string {
   if (value === true) return t('có', 'yes');
   if (value === false) return t('không', 'no');
-  if (typeof value === 'string') return /^\d{4}-\d{2}-\d{2}$/.test(value) ? day(value) : labelFor(options, value);
-  if (isList(value)) return value.map((each) => literalWords(each, options)).join(', ');
+  if (typeof value === 'string')
+    return /^\d{4}-\d{2}-\d{2}$/.test(value) ? formatDate(value) : labelFor(options, value);
+  if (isList(value)) return value.map((item) => describeLiteral(item, options)).join(', ');
   return value === null || value === undefined ? '…' : JSON.stringify(value);
 }
 
-export const operatorWords: Readonly<Record<string, readonly [string, string]>> = {
+export const operatorLabels: Readonly<Record<string, readonly [string, string]>> = {
   is: ['là', 'is'],
   'is-not': ['không phải là', 'is not'],
   'at-least': ['từ … trở lên', 'at least'],
@@ -182,41 +187,41 @@ export const operatorWords: Readonly<Record<string, readonly [string, string]>> 
   'is-not-empty': ['đã có', 'is given'],
 };
 
-export function conditionWords(condition: Json | undefined, names: Names): string {
+export function describeCondition(condition: Json | undefined, names: Names): string {
   const none = t('chưa có điều kiện', 'no condition yet');
   if (!isObject(condition)) return none;
   const group = (name: 'all' | 'any', joint: string): string => {
-    const parts = listOf(condition[name]).map((part) => conditionWords(part, names));
+    const parts = listOf(condition[name]).map((part) => describeCondition(part, names));
     if (parts.length < 2) return parts[0] ?? none;
     return parts.map((part) => (/ (và|hoặc|and|or) |^(không phải|not):/.test(part) ? `(${part})` : part)).join(joint);
   };
   const ofRows = (name: 'each' | 'some'): string => {
     const rows = stringOf(condition[name]);
-    return `${pathWords(rows, names.paths)}: ${conditionWords(condition['that'], { ...names, rows })}`;
+    return `${describePath(rows, names.paths)}: ${describeCondition(condition['that'], { ...names, rows })}`;
   };
   if ('all' in condition) return group('all', t(' và ', ' and '));
   if ('any' in condition) return group('any', t(' hoặc ', ' or '));
-  if ('not' in condition) return t('không phải: ', 'not: ') + conditionWords(condition['not'], names);
+  if ('not' in condition) return t('không phải: ', 'not: ') + describeCondition(condition['not'], names);
   if ('each' in condition) return t('mọi dòng ', 'every row of ') + ofRows('each');
   if ('some' in condition) return t('có dòng ', 'some row of ') + ofRows('some');
-  return comparisonWords(condition, names);
+  return describeComparison(condition, names);
 }
 
-function comparisonWords({ field, op, value }: JsonObject, names: Names): string {
-  const left = termWords(field, names);
+function describeComparison({ field, op, value }: JsonObject, names: Names): string {
+  const left = describeTerm(field, names);
   // the name of a yes or no is a statement already
   if (op === 'is' && value === true) return left;
   if ((op === 'is' && value === false) || (op === 'is-not' && value === true)) return t('không phải: ', 'not: ') + left;
-  const says = operatorWords[stringOf(op)];
-  const operator = says === undefined ? stringOf(op) : t(...says);
+  const labels = operatorLabels[stringOf(op)];
+  const operator = labels === undefined ? stringOf(op) : t(...labels);
   if (op === 'is-empty' || op === 'is-not-empty') return `${left} ${operator}`;
   const options = withNamesFor(value, optionsAt(field, names), names);
-  const valueWords = (item: Json | undefined): string => {
+  const describeValue = (item: Json | undefined): string => {
     const option = options.find(({ id }) => id === item);
-    if (option !== undefined) return words(option.label);
-    return isObject(item) ? termWords(item, names) : literalWords(item);
+    if (option !== undefined) return localise(option.label);
+    return isObject(item) ? describeTerm(item, names) : describeLiteral(item);
   };
-  const right = isList(value) ? value.map(valueWords).join(', ') : valueWords(value);
+  const right = isList(value) ? value.map(describeValue).join(', ') : describeValue(value);
   return op === 'at-least'
     ? t(`${left} từ ${right} trở lên`, `${left} at least ${right}`)
     : `${left} ${operator} ${right}`;

@@ -6,9 +6,9 @@ import type { Activity, Workflow } from '../model/workflow';
 import { activitiesOf, labelOf, procedureOf } from '../model/workflow';
 import type { KnownPath } from './paths';
 import { unlisted } from './paths';
-import { t, words } from './say';
+import { t, localise } from './locale';
 
-/** Paths that few drawings use. The designer shows their names, but does not offer them in lists. */
+/** Paths that few workflows use. The designer shows their names, but does not offer them in lists. */
 
 /** The fields that the kind of a step adds to its form. */
 export const builtInPaths = (
@@ -17,8 +17,8 @@ export const builtInPaths = (
   group: string,
   vocabulary: Vocabulary,
 ): readonly KnownPath[] =>
-  (vocabulary.builtIn?.paths[step.type] ?? []).map((each) =>
-    unlisted(prefix + each.path, words(each.label), group, each.options),
+  (vocabulary.builtIn?.paths[step.type] ?? []).map((builtIn) =>
+    unlisted(prefix + builtIn.path, localise(builtIn.label), group, builtIn.options),
   );
 
 /** The milestones of the campaigns that open a procedure. If none does yet, those of all campaigns. */
@@ -37,15 +37,15 @@ const ofEveryRecord = {
 
 const recordPaths = (vocabulary: Vocabulary): readonly KnownPath[] =>
   (vocabulary.records ?? []).flatMap((record) => {
-    const own = record.values.map((value) => [value.name, words(value.label)] as const);
+    const own = record.values.map((value) => [value.name, localise(value.label)] as const);
     return [...own, ...Object.entries(ofEveryRecord)].map(([id, name]) =>
-      unlisted(`records.${record.id}.${id}`, `${words(record.label)} › ${name}`),
+      unlisted(`records.${record.id}.${id}`, `${localise(record.label)} › ${name}`),
     );
   });
 
 export function relatedName(related: JsonObject, vocabulary: Vocabulary): string {
   const procedure = vocabulary.published?.find(({ id }) => id === related['procedure']);
-  return procedure === undefined ? stringOf(related['id']) : words(procedure.label);
+  return procedure === undefined ? stringOf(related['id']) : localise(procedure.label);
 }
 
 function relatedMilestones(related: JsonObject, vocabulary: Vocabulary): readonly KnownPath[] {
@@ -54,11 +54,11 @@ function relatedMilestones(related: JsonObject, vocabulary: Vocabulary): readonl
   return milestonesOf(stringOf(related['procedure']), vocabulary).flatMap(({ id, label }) => [
     unlisted(
       `${prefix}.due.${id}`,
-      t(`Hạn “${words(label)}” của các hồ sơ “${cases}”`, `Due day of “${words(label)}” in the cases “${cases}”`),
+      t(`Hạn “${localise(label)}” của các hồ sơ “${cases}”`, `Due day of “${localise(label)}” in the cases “${cases}”`),
     ),
     unlisted(
       `${prefix}.without.${id}`,
-      t(`Số hồ sơ “${cases}” chưa đạt “${words(label)}”`, `Cases “${cases}” short of “${words(label)}”`),
+      t(`Số hồ sơ “${cases}” chưa đạt “${localise(label)}”`, `Cases “${cases}” short of “${localise(label)}”`),
     ),
   ]);
 }
@@ -70,20 +70,23 @@ export function unlistedPaths(workflow: Workflow, vocabulary: Vocabulary): reado
     unlisted('case.today', t('Hôm nay', 'Today')),
     unlisted('period.id', t('Kỳ', 'The period')),
     unlisted('organisation.id', t('Tổ chức', 'The organisation')),
-    ...steps.flatMap((step) => builtInPaths(`${step.id}.`, step, words(labelOf(step)), vocabulary)),
+    ...steps.flatMap((step) => builtInPaths(`${step.id}.`, step, localise(labelOf(step)), vocabulary)),
     ...stepNames.map(({ id, label }) =>
       unlisted(
         `from.${id}`,
-        t(`Bước chuyển đến “${words(label)}”`, `Step that sent the case to “${words(label)}”`),
+        t(`Bước chuyển đến “${localise(label)}”`, `Step that sent the case to “${localise(label)}”`),
         '',
         stepNames,
       ),
     ),
     unlisted('row', t('Mục đang xét', 'The item in hand')),
-    ...(vocabulary.records ?? []).map(({ id, label }) => unlisted(`records.${id}`, words(label))),
+    ...(vocabulary.records ?? []).map(({ id, label }) => unlisted(`records.${id}`, localise(label))),
     ...recordPaths(vocabulary),
     ...milestonesOf(workflow.definitionId, vocabulary).map(({ id, label }) =>
-      unlisted(`campaign.${id}`, t(`Hạn “${words(label)}” của đợt`, `The campaign’s due day of “${words(label)}”`)),
+      unlisted(
+        `campaign.${id}`,
+        t(`Hạn “${localise(label)}” của đợt`, `The campaign’s due day of “${localise(label)}”`),
+      ),
     ),
     ...objectsOf(procedureOf(workflow)['related']).flatMap((related) => relatedMilestones(related, vocabulary)),
   ];

@@ -9,7 +9,7 @@ import { columnAt, knownAt } from './paths';
 
 /** Names for the fixed values in conditions and terms. */
 
-/** Shorter than the register's names, because they stand on cards. */
+/** Shorter than the register's names, because they appear on cards. */
 const memberStates: readonly Option[] = [
   { id: 'probationary', label: text('Dự bị', 'Probationary') },
   { id: 'official', label: text('Chính thức', 'Official') },
@@ -50,18 +50,18 @@ export function optionsAt(field: Json | undefined, { paths, vocabulary, rows }: 
   const property = path.slice(path.lastIndexOf('.') + 1);
   // a named value has no options of its own, and usually passes on the field of the same name
   const namesakes = path.startsWith('terms.')
-    ? [...paths.values()].filter((each) => each.path.endsWith(`.${property}`))
+    ? [...paths.values()].filter((known) => known.path.endsWith(`.${property}`))
     : [];
   const options = [
     ...(path === 'subject.state' ? memberStates : []),
-    ...namesakes.flatMap((each) => each.options),
+    ...namesakes.flatMap((known) => known.options),
     ...valuesOf(property, vocabulary),
   ];
   return distinct(options);
 }
 
 /** Words of the competence table and of rules that have no name there. */
-const otherValues: readonly Option[] = [
+const unnamedValues: readonly Option[] = [
   { id: 'above', label: text('Cấp trên', 'Above') },
   { id: 'own', label: text('Thuộc cấp mình', 'At its own level') },
   { id: 'inside', label: text('Trong đảng bộ', 'Inside the committee') },
@@ -85,7 +85,7 @@ export function withNamesFor(
     ...vocabulary.roles,
     ...vocabulary.bodies,
     ...vocabulary.places,
-    ...otherValues,
+    ...unnamedValues,
     ...(vocabulary.published ?? []),
   ];
   return [...options, ...unnamed.flatMap((item) => known.find(({ id }) => id === item) ?? [])];

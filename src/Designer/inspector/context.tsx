@@ -1,0 +1,69 @@
+import { createContext, useContext } from 'react';
+import type { Problem } from '../api/designer';
+import type { Vocabulary } from '../api/vocabulary';
+import type { Json, JsonObject } from '../model/json';
+import { objectOf } from '../model/json';
+import type { Kinds, Option } from '../model/kinds';
+import type { Activity, Workflow } from '../model/workflow';
+import type { Paths } from '../words/paths';
+
+/** The context of every editor in the inspector. `step` is undefined while the procedure itself is edited. */
+export interface InspectorScope {
+  readonly workflow: Workflow;
+  readonly step: string | undefined;
+  readonly kinds: Kinds;
+  readonly vocabulary: Vocabulary;
+  readonly paths: Paths;
+  /** Fields that outcomes, checks and deadlines may name: the form of this step. */
+  readonly fields: readonly JsonObject[];
+  /** The names of the fixed values that the current term may give. */
+  readonly options?: readonly Option[];
+  /** The path of the list whose rows the current editors refer to. */
+  readonly list?: string;
+  readonly english: boolean;
+  readonly locked: boolean;
+  readonly problems: readonly Problem[];
+  /** Changes other parts of the step than the edited property. */
+  readonly changeStep: (change: (step: Activity) => Activity, undoGroup: string) => void;
+}
+
+export const InspectorContext = createContext<InspectorScope | undefined>(undefined);
+
+export function useInspector(): InspectorScope {
+  const inspector = useContext(InspectorContext);
+  if (inspector === undefined) throw new Error('no frame');
+  return inspector;
+}
+
+/** A value and the function that changes it. `undoGroup` combines the typing in one field into one undo step. */
+export interface Edits<T extends Json = Json> {
+  readonly value: T | undefined;
+  readonly change: (value: T | undefined, undoGroup?: string) => void;
+  /** The path of the value, as the checks write it: `outcomes[1].returnsTo`. */
+  readonly path: string;
+}
+
+/** Narrows the edits of an object to one of its properties. */
+export const at = (edits: Edits<JsonObject>, property: string): Edits => ({
+  value: edits.value?.[property],
+  path: edits.path === '' ? property : `${edits.path}.${property}`,
+  change: (value, undoGroup) =>
+    edits.change(
+      withProperty(edits.value ?? {}, property, value),
+      undoGroup === undefined ? undefined : `${property}.${undoGroup}`,
+    ),
+});
+
+/** `undefined` removes the property. Editors pass it for an empty text, a "no" or an empty list. */
+export function withProperty(owner: JsonObject, property: string, value: Json | undefined): JsonObject {
+  if (value !== undefined) return { ...owner, [property]: value };
+  const { [property]: _, ...rest } = owner;
+  return rest;
+}
+
+/** Edits a value as an object. Removing its last property removes the object. */
+export const asObject = (edits: Edits): Edits<JsonObject> => ({
+  value: objectOf(edits.value),
+  path: edits.path,
+  change: (next, undoGroup) => edits.change(Object.keys(next ?? {}).length === 0 ? undefined : next, undoGroup),
+});

@@ -1,0 +1,64 @@
+import { useEffect, useState } from 'react';
+import { openDraft } from '../api/definitions';
+import type { JsonObject } from '../model/json';
+import { objectsOf } from '../model/json';
+import type { Kinds } from '../model/kinds';
+import type { Workflow } from '../model/workflow';
+import { activitiesOf, activityOf, connectionsOf } from '../model/workflow';
+
+const cache = new Map<string, Promise<Workflow | undefined>>();
+
+function loadPublished(procedure: string): Promise<Workflow | undefined> {
+  const known =
+    cache.get(procedure) ??
+    openDraft(procedure, 'Published').then(
+      ({ workflow }) => workflow,
+      () => {
+        cache.delete(procedure);
+        return undefined;
+      },
+    );
+  cache.set(procedure, known);
+  return known;
+}
+
+/** Loads the workflows of published procedures. It leaves out those that fail to load. */
+export function usePublishedWorkflows(procedures: readonly string[]): {
+  readonly found: readonly Workflow[];
+  readonly isLoading: boolean;
+} {
+  const [found, setFound] = useState<readonly Workflow[]>([]);
+  const [answered, setAnswered] = useState('');
+  const names = procedures.join(' ');
+  useEffect(() => {
+    let isCancelled = false;
+    if (names !== '')
+      void Promise.all(names.split(' ').map(loadPublished)).then((all) => {
+        const loaded = all.filter((workflow) => workflow !== undefined);
+        if (isCancelled) return;
+        if (loaded.length > 0) setFound(loaded);
+        setAnswered(names);
+      });
+    return () => {
+      isCancelled = true;
+    };
+  }, [names]);
+  return { found, isLoading: names !== '' && answered !== names };
+}
+
+/** The form with which cases of a procedure begin. */
+export function firstFormOf(workflow: Workflow, kinds: Kinds): readonly JsonObject[] {
+  const onwards = (from: string): string | undefined =>
+    connectionsOf(workflow).find((line) => line.source.activity === from)?.target.activity;
+  const visited = new Set<string>();
+  for (
+    let id = activitiesOf(workflow).find((step) => step.type === 'Elsa.Start')?.id;
+    id !== undefined && !visited.has(id);
+    id = onwards(id)
+  ) {
+    visited.add(id);
+    const activity = activityOf(workflow, id);
+    if (activity !== undefined && kinds.get(activity.type)?.isHuman === true) return objectsOf(activity['fields']);
+  }
+  return [];
+}

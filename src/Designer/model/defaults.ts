@@ -1,0 +1,25 @@
+import type { Json, JsonObject } from './json';
+import { objectOf, deepEqual, stringOf } from './json';
+import type { Activity } from './workflow';
+
+/** Where a post usually is. */
+export function placeOf(role: string): string {
+  if (role.startsWith('provincial-')) return 'province';
+  return /^(committee|standing|organisation|inspection|propaganda|clerk)/.test(role) ? 'grassroots' : 'cell';
+}
+
+/** Who usually records the vote of a body, and by which rules it is counted. */
+function usualFor(body: Json | undefined): JsonObject {
+  const { kind, of = body } = objectOf(body);
+  const who = [{ role: stringOf(kind).startsWith('cell-') ? 'cell-secretary' : 'organisation-officer', of }];
+  if (kind === 'cell-meeting') return { who, threshold: 'vote.cell.ordinary', quorum: 'quorum.meeting' };
+  const ofCommittee = stringOf(kind).startsWith('standing') ? 'vote.standing' : 'vote.full-committee';
+  return { who, threshold: typeof body === 'string' ? 'competence' : ofCommittee, quorum: 'quorum.committee' };
+}
+
+/** Gives a vote to another body. What was usual for the old body becomes what is usual for the new one. */
+export function withBody(vote: Activity, body: Json): Activity {
+  const before = usualFor(vote['body']);
+  const following = Object.entries(usualFor(body)).filter(([property]) => deepEqual(vote[property], before[property]));
+  return { ...vote, ...Object.fromEntries(following), body };
+}

@@ -1,0 +1,88 @@
+import { useMemo } from 'react';
+import type { Catalogue } from '../api/vocabulary';
+import type { Json } from '../model/json';
+import { deepEqual } from '../model/json';
+import type { Workflow } from '../model/workflow';
+import { activitiesOf, connectionsOf, labelOf } from '../model/workflow';
+import { t, localise } from '../words/locale';
+import { DiagramView } from './DiagramView';
+import type { Mark } from './svg';
+
+interface Side {
+  readonly title: string;
+  readonly workflow: Workflow;
+}
+
+/** Two versions side by side, scrolled to their first difference. */
+export function DiagramComparison({
+  before,
+  after,
+  catalogue,
+}: {
+  readonly before: Side;
+  readonly after: Side;
+  readonly catalogue: Catalogue;
+}) {
+  const marks = useMemo(() => marksOf(before.workflow, after.workflow), [before.workflow, after.workflow]);
+  const renderSide = ({ title, workflow }: Side, own: ReadonlyMap<string, Mark>) => (
+    <div>
+      <h3>{title}</h3>
+      <DiagramView workflow={workflow} catalogue={catalogue} marks={own} label={title} show={marks.first} />
+    </div>
+  );
+  return (
+    <div className="two-drawings">
+      {renderSide(before, marks.before)}
+      {renderSide(after, marks.after)}
+    </div>
+  );
+}
+
+/** Steps that were added, taken away or changed, for both diagrams. */
+function marksOf(
+  before: Workflow,
+  after: Workflow,
+): {
+  readonly before: ReadonlyMap<string, Mark>;
+  readonly after: ReadonlyMap<string, Mark>;
+  readonly first: string | undefined;
+} {
+  const [old, now] = [
+    new Map(activitiesOf(before).map((step) => [step.id, step])),
+    new Map(activitiesOf(after).map((step) => [step.id, step])),
+  ];
+  // nodeId is stamped when a workflow is saved and says nothing of its content
+  const content = ({
+    metadata: _,
+    nodeId: __,
+    ...others
+  }: {
+    readonly metadata?: unknown;
+    readonly nodeId?: unknown;
+  }) => others as Json;
+  const changed = [...now.values()]
+    .filter((step) => {
+      const was = old.get(step.id);
+      return (
+        was !== undefined &&
+        (!deepEqual(content(was), content(step)) || localise(labelOf(was)) !== localise(labelOf(step)))
+      );
+    })
+    .map((step) => step.id);
+  const mark =
+    (tone: Mark['tone'], note: string) =>
+    (id: string): [string, Mark] => [id, { tone, note }];
+  const removed = [...old.keys()].filter((id) => !now.has(id));
+  const added = [...now.keys()].filter((id) => !old.has(id));
+  // both diagrams have the step before an added or removed one
+  const isInBoth = (id: string): boolean => old.has(id) && now.has(id);
+  const leadingThere = [...connectionsOf(before), ...connectionsOf(after)].find(
+    (line) => isInBoth(line.source.activity) && !isInBoth(line.target.activity),
+  )?.source.activity;
+  const both = changed.map(mark('changed', t('đổi', 'changed')));
+  return {
+    before: new Map([...both, ...removed.map(mark('removed', t('bỏ', 'removed')))]),
+    after: new Map([...both, ...added.map(mark('added', t('thêm', 'new')))]),
+    first: changed[0] ?? leadingThere ?? added[0] ?? removed[0],
+  };
+}
