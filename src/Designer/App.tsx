@@ -53,10 +53,10 @@ function Page() {
 
 const NotFound = () => (
   <div className="state failed">
-    <h1>{t('Không có trang này', 'There is no such page')}</h1>
+    <h1>{t('Không có trang này', 'Page not found')}</h1>
     <p>
       <a className="button" href="/designer">
-        {t('Xem các quy trình', 'See the procedures')}
+        {t('Xem các quy trình', 'View procedures')}
       </a>
     </p>
   </div>

@@ -125,8 +125,8 @@ describe('a file with pools and boundary events, and without layout', () => {
 
 it.each([
   ['a DTD', `<!DOCTYPE definitions [<!ENTITY a "b">]>${process('<task name="&a;"/>')}`, 'DOCTYPE'],
-  ['5,000 nodes', process('<task/>'.repeat(5000)), '5000 bước'],
-  ['45,000 flows', process('<sequenceFlow/>'.repeat(45000)), '45000 đường nối'],
+  ['5,000 nodes', process('<task/>'.repeat(5000)), '5.000 bước'],
+  ['45,000 flows', process('<sequenceFlow/>'.repeat(45000)), '45.000 đường nối'],
   ['half a file', room.slice(0, 900), 'bị hỏng'],
   ['other XML', '<svg/>', 'không theo chuẩn'],
   ['no steps', process(''), 'không có bước'],

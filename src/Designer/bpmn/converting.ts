@@ -41,7 +41,7 @@ export function convertProcess(process: Element, name: string, kinds: Kinds, now
     convertedSteps: conversion.convertedSteps,
     remarks: [
       ...remarks,
-      text('Sơ đồ được sắp xếp lại từ trên xuống.', 'The drawing was laid out anew, from top to bottom.'),
+      text('Sơ đồ được sắp xếp lại từ trên xuống.', 'The diagram was rearranged from top to bottom.'),
     ],
   };
 }

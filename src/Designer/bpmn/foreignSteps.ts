@@ -81,7 +81,7 @@ function start(event: Element): StepMapping {
   const hasTrigger = definitionsOf(event).length > 0;
   const originalBehaviour = text(
     'Trong tệp: bắt đầu theo một sự kiện. Ở đây có người mở hồ sơ.',
-    'In the file an event starts it. Here somebody opens a case.',
+    'In the file, an event starts the process. Here, a user opens a case.',
   );
   return hasTrigger ? { ...plain('Elsa.Start'), originalBehaviour } : plain('Elsa.Start');
 }
@@ -97,7 +97,7 @@ const Differences: Readonly<Record<Concurrency, readonly Text[]>> = {
   independent: [
     text(
       'Nhánh khác có thể còn chạy, nên chỉ nhánh này kết thúc và tên này không thành kết quả của hồ sơ.',
-      'Another branch may still run, so only this one ends, and its name is no result of the case.',
+      'Another branch may still be running, so only this branch ends. Its name does not become the result of the case.',
     ),
   ],
 };
@@ -121,7 +121,7 @@ function join({ element, closesFork }: ForeignNode): StepMapping {
   const step = plain('Elsa.FlowJoin', joinMode('WaitAllActive'));
   const originalBehaviour = text(
     'Ở đây bước này chờ mọi nhánh còn đang chạy.',
-    'Here it waits for all branches that still run.',
+    'Here, this step waits for all running branches.',
   );
   return (tag === 'parallelGateway' && closesFork) || tag === 'inclusiveGateway'
     ? step
@@ -139,13 +139,13 @@ function wait(event: Element): StepMapping {
   if (days !== undefined) return plain('Procedures.Wait', { until: { addDays: ['today', days] } }, 'due');
   return {
     ...plain('Procedures.Wait', {}, 'due'),
-    open: text('Cần chọn chờ đến ngày nào.', 'Choose the day to wait for.'),
+    open: text('Cần chọn chờ đến ngày nào.', 'Choose the date to wait until.'),
   };
 }
 
 const notice = (element: Element): StepMapping => ({
   ...plain('Procedures.Notice', { to: [], mail: { subject: { vi: attributeOf(element, 'name') }, text: { vi: '' } } }),
-  open: text('Cần chọn gửi cho ai và viết nội dung thư.', 'Choose who gets the mail, and write it.'),
+  open: text('Cần chọn gửi cho ai và viết nội dung thư.', 'Choose the recipients and write the email.'),
 });
 
 /** Makes a task for a person. A timer on the node's edge becomes the deadline. Choices and other events become outcomes. */
@@ -169,12 +169,12 @@ function task({ element, lane, exits }: ForeignNode): StepMapping {
   const events = exits.filter((exit) => exit.boundary !== undefined && firstOf(exit) === exit);
   const remarks = [
     lane === ''
-      ? text('Cần chọn ai làm bước này.', 'Choose who does it.')
+      ? text('Cần chọn ai làm bước này.', 'Choose an assignee.')
       : text(`Cần chọn chức danh ứng với “${lane}”.`, `Choose the post for “${lane}”.`),
     isChoice
       ? text(
           'Người làm chọn đúng một lối đi; điều kiện trong tệp không được dùng.',
-          'That person chooses exactly one way; conditions in the file are not used.',
+          'The assignee chooses exactly one path; the conditions in the file are ignored.',
         )
       : differenceOf(element.localName),
     ...events.map((exit) => eventRemark(exit, isOverdue(exit))),
@@ -201,20 +201,20 @@ function eventRemark({ boundary, name: flowName }: Exit, isOverdue: boolean): Te
     );
   return text(
     `Sự kiện “${name}” thành một kết quả do người làm chọn.`,
-    `The event “${name}” is an outcome that the handler chooses.`,
+    `The event “${name}” became an outcome that the assignee can choose.`,
   );
 }
 
 function differenceOf(tag: string): Text | undefined {
   if (['task', 'userTask', 'manualTask'].includes(tag)) return undefined;
-  if (tag.endsWith('Task')) return text('Trong tệp việc này do máy làm.', 'In the file a machine does it.');
+  if (tag.endsWith('Task')) return text('Trong tệp việc này do máy làm.', 'In the file, this step is automatic.');
   if (tag === 'startEvent')
     return text(
       'Trong tệp đây là một điểm bắt đầu khác; cần nối đến bước này.',
       'In the file it is a second start; connect a step to it.',
     );
   if (tag.endsWith('Event')) return text('Trong tệp đây là một sự kiện.', 'In the file it is an event.');
-  return text('Các bước bên trong không được nhập.', 'The steps inside it were dropped.');
+  return text('Các bước bên trong không được nhập.', 'The steps inside it were not imported.');
 }
 
 /** A port for each flow, named after it. */

@@ -1,7 +1,7 @@
 import type { ConversionResult } from '../elsa/fromElsa';
 import type { Kinds } from '../model/kinds';
 import type { Text } from '../model/text';
-import { text } from '../model/text';
+import { inLanguage, plural, text } from '../model/text';
 import { MaxLines, MaxSteps, tooManyLines, tooManySteps } from '../words/limits';
 import { t } from '../words/locale';
 import { convertProcess } from './converting';
@@ -56,24 +56,24 @@ export function fromBpmn(xml: string, { fileName, kinds, now }: BpmnImport): Con
 const damaged = (): string =>
   t(
     'Tệp BPMN bị hỏng hoặc bị cắt dở. Đề nghị xuất lại tệp.',
-    'The BPMN file is damaged or cut short. Export it again.',
+    'The BPMN file is damaged or incomplete. Export it again.',
   );
 
 function droppedPool(pool: Element): Text {
   const name = nameOf([pool, ...nodesIn(pool)].find((named) => attributeOf(named, 'name') !== ''));
   return text(
     `Không nhập phần của “${name}”: mỗi tệp chỉ nhập một quy trình.`,
-    `The pool “${name}” was dropped: one file gives one procedure.`,
+    `The pool “${name}” was not imported: only one procedure is imported per file.`,
   );
 }
 
 const Dropped: Readonly<Record<string, Text>> = {
-  messageFlow: text('đường gửi tin', 'message flows'),
-  dataObjectReference: text('tài liệu kèm theo', 'data objects'),
-  dataStoreReference: text('kho dữ liệu', 'data stores'),
-  textAnnotation: text('chú thích', 'annotations'),
-  standardLoopCharacteristics: text('dấu lặp lại', 'loop markers'),
-  multiInstanceLoopCharacteristics: text('dấu làm nhiều lượt', 'multi-instance markers'),
+  messageFlow: text('đường gửi tin', 'message flow'),
+  dataObjectReference: text('tài liệu kèm theo', 'data object'),
+  dataStoreReference: text('kho dữ liệu', 'data store'),
+  textAnnotation: text('chú thích', 'annotation'),
+  standardLoopCharacteristics: text('dấu lặp lại', 'loop marker'),
+  multiInstanceLoopCharacteristics: text('dấu làm nhiều lượt', 'multi-instance marker'),
 };
 
 const droppedElements = (root: Element): readonly Text[] =>
@@ -83,7 +83,10 @@ const droppedElements = (root: Element): readonly Text[] =>
     const listed = names.length === 0 ? '' : `: ${names.join(', ')}`;
     return found.length === 0
       ? []
-      : text(`Không nhập ${found.length} ${name.vi}${listed}.`, `Dropped ${found.length} ${name.en}${listed}.`);
+      : text(
+          `Không nhập ${found.length} ${name.vi}${listed}.`,
+          `Skipped ${plural(found.length, inLanguage(name, 'en'))}${listed}.`,
+        );
   });
 
 /** A marker is named after its step, and an annotation after its text. */

@@ -30,7 +30,7 @@ export const nodesIn = (process: Element): readonly Element[] =>
 
 /** What the report calls an element. An id means nothing to the reader. */
 export const nameOf = (element: Element | undefined): string =>
-  attributeOf(element, 'name') || t('không có tên', 'no name');
+  attributeOf(element, 'name') || t('không có tên', 'unnamed');
 
 /** The nodes and flows of one BPMN process. */
 export function graphOf(process: Element): Graph {
@@ -60,7 +60,7 @@ export function graphOf(process: Element): Graph {
     .map((name) =>
       text(
         `Không nhập sự kiện “${name}”, vì nó không dẫn đến bước nào.`,
-        `The event “${name}” leads nowhere, and was dropped.`,
+        `The event “${name}” is not connected and was not imported.`,
       ),
     );
   return { nodes, flows, dropped: [...drawn.dropped, ...idle] };
@@ -80,12 +80,15 @@ function flowsIn(process: Element): Omit<Graph, 'nodes'> {
     if (from === undefined || to === undefined) {
       const at = nameOf(from ?? to);
       dropped.push(
-        text(`Không nhập đường nối thiếu một đầu ở “${at}”.`, `A flow at “${at}” has a loose end, and was dropped.`),
+        text(
+          `Không nhập đường nối thiếu một đầu ở “${at}”.`,
+          `A flow at “${at}” is connected at only one end and was not imported.`,
+        ),
       );
       continue;
     }
     const name =
-      [element, boundary, to].map((named) => attributeOf(named, 'name')).find(Boolean) ?? t('Đi tiếp', 'Go on');
+      [element, boundary, to].map((named) => attributeOf(named, 'name')).find(Boolean) ?? t('Đi tiếp', 'Continue');
     const isConditional = childOf(element, 'conditionExpression') !== undefined;
     flows.push({ id: `${flows.length}`, name, element, from, to, boundary, isConditional });
   }

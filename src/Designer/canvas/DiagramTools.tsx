@@ -37,7 +37,7 @@ export function DiagramTools({ procedure, diagram, folding, shown, show }: Diagr
       <ErrorLine text={failure} />
       {shown.kind === 'times' ? <small role="status">{timesNote(shown.totals)}</small> : <Legend diagram={diagram} />}
       <select
-        aria-label={t('Hiện trên thẻ', 'Shown on the cards')}
+        aria-label={t('Hiện trên thẻ', 'Show on cards')}
         value={shown.kind}
         onChange={(event) => choose(event.target.value as Shown['kind'])}
       >
@@ -52,7 +52,7 @@ export function DiagramTools({ procedure, diagram, folding, shown, show }: Diagr
 
 const timesNote = (totals: readonly StepTotal[]): string =>
   totals.length === 0
-    ? t('Chưa có số liệu. Hồ sơ hạn chế không được tính.', 'No figures yet. Restricted cases are not counted.')
+    ? t('Chưa có số liệu. Hồ sơ hạn chế không được tính.', 'No data yet. Restricted cases are not counted.')
     : t(
         'Số ngày làm việc thường mất, tính trên mọi hồ sơ không hạn chế.',
         'Median working days, over all cases that are not restricted.',

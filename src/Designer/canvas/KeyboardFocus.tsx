@@ -24,7 +24,7 @@ export function KeyboardFocus({ cards, folding }: { readonly cards: readonly Car
 
   const goTo = (step: string | undefined): void => {
     if (step === undefined) {
-      session.announce(t('Không còn bước nào theo hướng đó', 'No step further that way'));
+      session.announce(t('Không còn bước nào theo hướng đó', 'No more steps in that direction'));
       return;
     }
     session.select([step]);
@@ -48,7 +48,7 @@ export function KeyboardFocus({ cards, folding }: { readonly cards: readonly Car
       tabIndex={0}
       aria-label={t(
         'Sơ đồ. Mũi tên: sang bước gần nhất. Enter: thuộc tính. A: thêm bước. C: nối. Dấu hỏi: mọi phím.',
-        'Diagram. Arrows: nearest step. Enter: properties. A: add. C: connect. Question mark: all keys.',
+        'Diagram. Arrows: nearest step. Enter: properties. A: add. C: connect. Question mark: all shortcuts.',
       )}
       onKeyDown={pressKey}
     />

@@ -9,7 +9,7 @@ import { useSession } from '../editor/context';
 import { InspectorWidth } from '../editor/panes';
 import { Tool } from '../editor/Tool';
 import { Icon } from '../icons/Icon';
-import { t } from '../words/locale';
+import { formatCount, t } from '../words/locale';
 import { useActions } from './actions';
 import { StepMime, useDrop } from './dropping';
 import { NameInput } from './NameInput';
@@ -100,15 +100,10 @@ const StepCard = memo(function StepCard({
         <ChipButton key={index} step={id} chip={chip} />
       ))}
       {face.hasToolbar && (
-        <div className="card-tools" role="toolbar" aria-label={t('Bước đang chọn', 'The selected step')}>
+        <div className="card-tools" role="toolbar" aria-label={t('Bước đang chọn', 'Selected step')}>
           <Tool icon="clipboardPen" label={t('Đổi tên', 'Rename')} keys="F2" onClick={() => actions.run('rename')} />
           <Tool icon="link" label={t('Nối', 'Connect')} keys="C" onClick={() => actions.run('connect')} />
-          <Tool
-            icon="trash"
-            label={t('Xóa bước', 'Delete the step')}
-            keys="Del"
-            onClick={() => actions.run('remove')}
-          />
+          <Tool icon="trash" label={t('Xóa bước', 'Delete step')} keys="Del" onClick={() => actions.run('remove')} />
           <Tool icon="ellipsis" label={t('Thao tác khác', 'More actions')} onClick={openMenu} />
         </div>
       )}
@@ -121,12 +116,12 @@ function Badges({ face: { card, problems, notes, isSecret } }: { readonly face: 
   return (
     <div className="card-badges">
       {isSecret && (
-        <span title={t('Chỉ người cần biết mới được xem', 'Need to know')}>
+        <span title={t('Chỉ người cần biết mới được xem', 'Restricted')}>
           <Icon name="lock" size={11} />
         </span>
       )}
       {notes > 0 && (
-        <span title={t(`${notes} ghi chú`, `${notes} comments`)}>
+        <span title={formatCount(notes, 'ghi chú', 'comment')}>
           <Icon name="messageSquare" size={11} />
         </span>
       )}

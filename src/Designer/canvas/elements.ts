@@ -101,7 +101,7 @@ export function elementMaker(
 function tooltipOf({ activity }: PathStep, { kinds, vocabulary }: Catalogue): string {
   const kind = kinds.get(activity.type);
   const lines = [
-    kind === undefined ? t('Loại chưa biết', 'Unknown kind') : localise(kind.name),
+    kind === undefined ? t('Loại chưa biết', 'Unknown step type') : localise(kind.name),
     describeAssignees(activity['who'], vocabulary),
     describeDeadline(activity['deadline'], vocabulary),
   ];

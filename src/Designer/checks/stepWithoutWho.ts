@@ -19,14 +19,14 @@ export const stepWithoutWho = check('step-without-who', ({ steps, procedure }) =
           step.id,
           'who',
           `Bước “${nameOf(step).vi}” chưa có người xử lý.`,
-          `Nobody handles the step “${nameOf(step).en}”.`,
+          `The step “${nameOf(step).en}” has no assignee.`,
         ),
       ),
     ...(listOf(start['who']).length === 0 &&
     !isObject(start['who']) &&
     !isObject(start['daily']) &&
     listOf(start['openings']).length === 0
-      ? [error(null, 'start.who', 'Chưa chọn ai được mở hồ sơ.', 'Nobody may open a case.')]
+      ? [error(null, 'start.who', 'Chưa chọn ai được mở hồ sơ.', 'Nobody has permission to open a case.')]
       : []),
   ];
 });

@@ -36,7 +36,7 @@ export const unconnectedOutcome = check('unconnected-outcome', ({ steps, isConne
             step.id,
             path(step, port),
             `Kết quả “${label.vi}” của bước “${nameOf(step).vi}” chưa nối tới bước nào.`,
-            `The outcome “${label.en ?? label.vi}” of the step “${nameOf(step).en}” leads nowhere.`,
+            `The outcome “${label.en ?? label.vi}” of the step “${nameOf(step).en}” is not connected.`,
           ),
         ];
       }),

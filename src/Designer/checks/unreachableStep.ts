@@ -8,7 +8,7 @@ export const unreachableStep = check('unreachable-step', ({ steps, reachable }) 
         step.id,
         '',
         `Không có đường nào dẫn tới bước “${nameOf(step).vi}”.`,
-        `No way leads to the step “${nameOf(step).en}”.`,
+        `No path leads to the step “${nameOf(step).en}”.`,
       ),
     ),
 );

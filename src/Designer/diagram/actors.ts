@@ -7,10 +7,10 @@ export const actors = {
   cell: { name: t('Chi bộ', 'Cell'), colour: '#2f6fa8' },
   committee: { name: t('Đảng ủy', 'Committee'), colour: '#2b7d55' },
   board: { name: t('Tham mưu', 'Board'), colour: '#a86400' },
-  decider: { name: t('Cấp quyết định', 'Decider'), colour: '#9147a3' },
+  decider: { name: t('Cấp quyết định', 'Deciding level'), colour: '#9147a3' },
   person: { name: t('Cá nhân', 'Individual'), colour: '#c2527a' },
   automatic: { name: t('Tự động', 'Automatic'), colour: '#8d857c' },
-  nobody: { name: t('Chưa chọn ai', 'Nobody yet'), colour: '#c93b3f' },
+  nobody: { name: t('Chưa chọn ai', 'Unassigned'), colour: '#c93b3f' },
 } as const;
 
 export type Actor = keyof typeof actors;

@@ -3,7 +3,7 @@ import type { Catalogue } from '../api/vocabulary';
 import { isControl } from '../icons/kinds';
 import type { Activity, Workflow } from '../model/workflow';
 import { describeDeadline } from '../words/describe';
-import { formatNumber, t } from '../words/locale';
+import { formatCount, formatNumber, t } from '../words/locale';
 import { stepSummary } from '../words/sentences';
 import { actorOf, actors } from './actors';
 
@@ -16,8 +16,8 @@ const kindWords: Readonly<Record<string, string>> = {
   'Procedures.Vote': t('biểu quyết', 'vote'),
   'Procedures.Document': t('văn bản', 'paper'),
   'Procedures.Notice': t('thư', 'email'),
-  'Procedures.Wait': t('chờ', 'waits'),
-  'Elsa.FlowFork': t('làm cùng lúc', 'at the same time'),
+  'Procedures.Wait': t('chờ', 'wait'),
+  'Elsa.FlowFork': t('làm cùng lúc', 'in parallel'),
 };
 
 const actorName = (step: Activity): string => (isControl(step.type) ? '' : actors[actorOf(step)].name);
@@ -45,8 +45,8 @@ export const timeCaption =
     const { medianWorkingDays: days, open, late } = total;
     return joined(
       actorName(step),
-      days !== null && t(`${days} ngày`, `${days} days`),
+      days !== null && formatCount(days, 'ngày', 'day'),
       open > 0 && t(`${formatNumber(open)} đang chờ`, `${formatNumber(open)} waiting`),
-      late > 0 && t(`✖ ${formatNumber(late)} quá hạn`, `✖ ${formatNumber(late)} late`),
+      late > 0 && t(`✖ ${formatNumber(late)} quá hạn`, `✖ ${formatNumber(late)} overdue`),
     );
   };

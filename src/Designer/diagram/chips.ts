@@ -1,6 +1,6 @@
 import { isEnd } from '../icons/kinds';
 import { labelOf } from '../model/workflow';
-import { t, localise } from '../words/locale';
+import { formatCount, localise, t } from '../words/locale';
 import type { Exit } from './exits';
 import type { Cell } from './grid';
 import type { Branch, PathStep, PathTree } from './paths';
@@ -46,7 +46,7 @@ function foldable(
   if (texts.length === 0 || step.owner !== undefined || isFork(step.activity)) return jumps;
   if (texts.length === 1 && jump !== undefined)
     return [isUnfolded ? jump : { ...jump, text: jumpText(step, jump.exit, tree, numberOnly), details }];
-  if (isUnfolded) return [{ kind: 'fold', text: t('− Thu gọn', '− Fold') }, ...jumps];
+  if (isUnfolded) return [{ kind: 'fold', text: t('− Thu gọn', '− Collapse') }, ...jumps];
   const summary = texts.length === 1 ? details : t(`↳ ${texts.length} lối khác`, `↳ ${texts.length} other paths`);
   return [{ kind: 'unfold', text: summary, details }];
 }
@@ -57,7 +57,7 @@ const numberOnly = (step: PathStep): string =>
 
 function branchText({ exit, path }: Branch): string {
   const count = stepsOn(path).filter((step) => !isEnd(step.activity.type)).length;
-  const steps = t(`${count} bước`, count === 1 ? '1 step' : `${count} steps`);
+  const steps = formatCount(count, 'bước', 'step');
   return `↳ ${outcomeName(exit)}: ${count === 0 ? t('kết thúc', 'ends') : steps}`;
 }
 

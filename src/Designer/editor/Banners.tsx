@@ -15,7 +15,7 @@ export function Banners({ saving, takeOver }: { readonly saving: Autosave; reado
           <span>
             {t(
               `${lockedBy || 'Một người khác'} đang sửa quy trình này. Đồng chí chỉ xem được.`,
-              `${lockedBy || 'Somebody else'} is editing this procedure. You can only look.`,
+              `${lockedBy || 'Somebody else'} is editing this procedure. It is read-only for you.`,
             )}
           </span>
           <button type="button" className="button small" onClick={takeOver}>
@@ -29,7 +29,7 @@ export function Banners({ saving, takeOver }: { readonly saving: Autosave; reado
           <span>
             {t(
               'Phiên đăng nhập đã hết. Thay đổi vẫn giữ trên máy này; đăng nhập lại ở thẻ khác thì tự gửi.',
-              'Your sign-in has expired. Changes are kept on this machine and go out when you sign in again.',
+              'Your session has expired. Your changes are stored on this device and will be saved when you sign in again.',
             )}
           </span>
           <a
@@ -41,7 +41,7 @@ export function Banners({ saving, takeOver }: { readonly saving: Autosave; reado
             {t('Đăng nhập lại', 'Sign in again')}
           </a>
           <button type="button" className="button small" onClick={() => void saving.flush()}>
-            {t('Gửi lại', 'Send again')}
+            {t('Gửi lại', 'Retry')}
           </button>
         </div>
       )}
@@ -51,11 +51,11 @@ export function Banners({ saving, takeOver }: { readonly saving: Autosave; reado
           <span>
             {t(
               'Mất kết nối. Đồng chí cứ sửa tiếp: thay đổi giữ trên máy này và tự gửi khi có mạng.',
-              'No connection. Go on: changes are kept on this machine and go out when it is back.',
+              'You are offline. You can keep editing: your changes are stored on this device and will be saved when you reconnect.',
             )}
           </span>
           <button type="button" className="button small" onClick={() => void saving.flush()}>
-            {t('Gửi lại', 'Send again')}
+            {t('Gửi lại', 'Retry')}
           </button>
         </div>
       )}
@@ -63,10 +63,10 @@ export function Banners({ saving, takeOver }: { readonly saving: Autosave; reado
         <div className="banner late" role="alert">
           <Icon name="triangleAlert" />
           <span>
-            {save.sentences.join(' ') || t('Máy chủ không nhận bản nháp này.', 'The server does not take this draft.')}
+            {save.sentences.join(' ') || t('Máy chủ không nhận bản nháp này.', 'The server rejected this draft.')}
           </span>
           <button type="button" className="button small" onClick={() => void saving.flush()}>
-            {t('Gửi lại', 'Send again')}
+            {t('Gửi lại', 'Retry')}
           </button>
         </div>
       )}

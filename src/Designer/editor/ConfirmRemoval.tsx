@@ -13,11 +13,11 @@ export function ConfirmRemoval({
   readonly close: () => void;
 }) {
   return (
-    <Dialog title={t('Xóa bước đang được dùng?', 'Remove a step that is in use?')} close={close}>
+    <Dialog title={t('Xóa bước đang được dùng?', 'Delete a step that is in use?')} close={close}>
       <p>
         {t(
           'Những phần sau dùng đến bước này. Nếu xóa, đồng chí sẽ phải sửa lại các phần đó:',
-          'These parts refer to the step. If you remove it, you will have to correct them:',
+          'These items refer to the step. If you delete it, you will need to fix them:',
         )}
       </p>
       <ul className="changes">
@@ -27,10 +27,10 @@ export function ConfirmRemoval({
       </ul>
       <p className="acts">
         <button type="button" className="button main" onClick={close}>
-          {t('Giữ lại', 'Keep it')}
+          {t('Giữ lại', 'Keep step')}
         </button>
         <button type="button" className="button" onClick={remove}>
-          {t('Vẫn xóa', 'Remove it')}
+          {t('Vẫn xóa', 'Delete anyway')}
         </button>
       </p>
     </Dialog>

@@ -8,6 +8,7 @@ import { reuseEqualParts } from '../model/json';
 import type { Conflict } from '../model/merge';
 import { mergeDrafts } from '../model/merge';
 import type { MergeBase, Side } from '../model/mergeLines';
+import { plural } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { describeConflict } from '../words/conflicts';
 import { formatDateTime, t, localise } from '../words/locale';
@@ -60,14 +61,14 @@ export function DraftMerger({
         session.join(
           (snapshot) => mergeDrafts(seen, snapshot, theirs).workflow,
           after,
-          t('Đã gộp thay đổi của người khác', 'The changes of the other are joined'),
+          t('Đã gộp thay đổi của người khác', 'Merged another user’s changes'),
           renamed,
         );
       else
         for (const snapshot of after)
           session.replace(
             snapshot,
-            t('Đã lấy lại các thay đổi chưa gửi của lần trước', 'Changes of the last time that were not sent are back'),
+            t('Đã lấy lại các thay đổi chưa gửi của lần trước', 'Restored your unsaved changes'),
           );
       setTheirChanges(seen === undefined ? [] : differences(seen.stored, theirs, kinds));
       setPending(undefined);
@@ -123,7 +124,7 @@ export function DraftMerger({
       <span>
         {t(
           'Có người vừa lưu quy trình này; thay đổi của người đó đã gộp vào đây: ',
-          'Somebody else has saved this procedure; the changes are joined with yours: ',
+          'Somebody else has saved this procedure. Their changes were merged with yours: ',
         )}
         {theirChanges
           .slice(0, 3)
@@ -134,7 +135,7 @@ export function DraftMerger({
         .
       </span>
       <button type="button" className="button small" onClick={() => setTheirChanges([])}>
-        {t('Đã xem', 'Seen')}
+        {t('Đã xem', 'Dismiss')}
       </button>
     </div>
   );
@@ -142,8 +143,8 @@ export function DraftMerger({
 
 const titleOf = (localDraft: LocalDraft | undefined): string =>
   localDraft === undefined
-    ? t('Có người đã lưu bản nháp khác', 'Somebody has saved another draft')
-    : t('Máy này còn giữ thay đổi chưa gửi', 'This machine keeps changes that were not sent');
+    ? t('Có người đã lưu bản nháp khác', 'Somebody else has changed this draft')
+    : t('Máy này còn giữ thay đổi chưa gửi', 'This device has unsaved changes');
 
 /** Shows the conflicts side by side. */
 function ConflictDialog({
@@ -168,11 +169,11 @@ function ConflictDialog({
           ? ''
           : t(
               `Thay đổi lúc ${formatDateTime(localDraft.at)} chưa gửi được, và từ đó bản trên máy chủ đã khác. `,
-              `Changes of ${formatDateTime(localDraft.at)} could not be sent, and the draft has changed since. `,
+              `Your changes from ${formatDateTime(localDraft.at)} were not saved, and the draft has changed since. `,
             )}
         {t(
           `Thay đổi ở những chỗ khác nhau đã được gộp. Còn ${conflicts.length} chỗ cả hai cùng sửa: chọn một bên. Bên không chọn lấy lại được bằng Hoàn tác.`,
-          `Changes in different places are joined. ${conflicts.length} were changed by both: choose one side. The other can be had back with undo.`,
+          `The other changes were merged, but ${plural(conflicts.length, 'conflict remains', 'conflicts remain')}. Choose which version to keep. Undo restores the other one.`,
         )}
       </p>
       <div className="sides">
@@ -205,10 +206,10 @@ function ConflictDialog({
           className="button main"
           onClick={() => chosen(({ key }) => (theirs.has(key) ? 'theirs' : 'mine'))}
         >
-          {t('Dùng như đã chọn', 'Use what is chosen')}
+          {t('Dùng như đã chọn', 'Apply selection')}
         </button>
         <button type="button" className="button" onClick={() => chosen(() => 'theirs')}>
-          {t('Lấy bản trên máy chủ', 'Take the one on the server')}
+          {t('Lấy bản trên máy chủ', 'Use server version')}
         </button>
       </div>
     </Dialog>

@@ -71,7 +71,7 @@ export function Editor({
   const locked = lockedBy !== undefined;
 
   useEffect(() => {
-    document.title = `${localise(nameOf(workflow))} – ${t('Thiết kế quy trình', 'Design a procedure')}`;
+    document.title = `${localise(nameOf(workflow))} – ${t('Thiết kế quy trình', 'Procedure designer')}`;
   }, [workflow]);
   useLayout();
 
@@ -104,7 +104,7 @@ export function Editor({
     (step: string) => {
       const ports = actions.portsOfStep(step);
       const [first] = ports;
-      if (first === undefined) session.announce(t('Bước này không có lối ra', 'No way leaves this step'));
+      if (first === undefined) session.announce(t('Bước này không có lối ra', 'This step has no outcomes'));
       else if (ports.length === 1) setDialog({ kind: 'target', step, port: first.id });
       else setDialog({ kind: 'port', step });
     },
@@ -222,7 +222,7 @@ export function Editor({
   return (
     <div className={`designer view-${view}`}>
       <header className="bar-top">
-        <a className="back" href="/designer" aria-label={t('Về danh sách quy trình', 'To the list of procedures')}>
+        <a className="back" href="/designer" aria-label={t('Về danh sách quy trình', 'Back to procedures')}>
           <Icon name="arrowLeft" />
         </a>
         <div className="title">
@@ -277,7 +277,7 @@ export function Editor({
         <nav className="ways-on" aria-label={t('Quy trình này', 'This procedure')}>
           <a className="button small" href={`/designer/${encodeURIComponent(id)}/simulator`}>
             <Icon name="flask" size={16} />
-            <span>{t('Chạy thử', 'Try it')}</span>
+            <span>{t('Chạy thử', 'Simulate')}</span>
           </a>
           <a className="button small" href={`/designer/${encodeURIComponent(id)}/versions`}>
             <Icon name="history" size={16} />
@@ -336,7 +336,7 @@ export function Editor({
           />
         )}
       </div>
-      <section className={`problems ${problems ? 'open' : ''}`} aria-label={t('Các điểm cần xem', 'What needs a look')}>
+      <section className={`problems ${problems ? 'open' : ''}`} aria-label={t('Các điểm cần xem', 'Problems')}>
         <div className="status-bar">
           <button
             type="button"

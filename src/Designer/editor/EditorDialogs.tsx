@@ -99,8 +99,8 @@ export function EditorDialogs({ dialog, setDialog, commands, actions, addStep }:
       )}
       {dialog.kind === 'place' && (
         <Picker
-          title={t('Đến một mục trong bảng thuộc tính', 'Go to a part of the properties')}
-          placeholder={t('Tên mục, trường hoặc nút', 'Name of a section, field or button')}
+          title={t('Đến một mục trong bảng thuộc tính', 'Go to a property')}
+          placeholder={t('Tên mục, trường hoặc nút', 'Section, field or button name')}
           close={closeDialog}
           choices={dialog.places.map((place, index): Choice => ({
             id: `#${index}`,
@@ -144,7 +144,7 @@ export function EditorDialogs({ dialog, setDialog, commands, actions, addStep }:
       {dialog.kind === 'add' && (
         <Picker
           title={t('Thêm bước', 'Add a step')}
-          placeholder={t('Loại bước', 'Kind of step')}
+          placeholder={t('Loại bước', 'Step type')}
           choices={choicesAt(dialog.at)}
           close={closeDialog}
           choose={(picked) => leadTo(picked, dialog.at)}
@@ -154,7 +154,7 @@ export function EditorDialogs({ dialog, setDialog, commands, actions, addStep }:
         <Picker
           title={t(
             `Nối từ “${stepName(workflow, dialog.step)}”: khi nào?`,
-            `From “${stepName(workflow, dialog.step)}”: on which outcome?`,
+            `Connect which outcome of “${stepName(workflow, dialog.step)}”?`,
           )}
           placeholder={t('Kết quả', 'Outcome')}
           close={closeDialog}
@@ -165,7 +165,7 @@ export function EditorDialogs({ dialog, setDialog, commands, actions, addStep }:
               label: localise(port.label) || port.id,
               detail:
                 to === undefined
-                  ? t('chưa nối', 'leads nowhere')
+                  ? t('chưa nối', 'not connected')
                   : t(`đang đến: ${stepName(workflow, to)}`, `leads to: ${stepName(workflow, to)}`),
             };
           })}
@@ -176,7 +176,7 @@ export function EditorDialogs({ dialog, setDialog, commands, actions, addStep }:
         <Picker
           key="target"
           title={t('Nối đến bước', 'Connect to')}
-          placeholder={t('Tên bước', 'Name of a step')}
+          placeholder={t('Tên bước', 'Step name')}
           choices={[
             ...drawnSteps(() => true),
             ...newSteps.map((kind) => ({ ...kind, label: t(`Bước mới: ${kind.label}`, `New step: ${kind.label}`) })),

@@ -96,7 +96,7 @@ function startSession(id: string, draft: Draft, catalogue: Catalogue): Opened {
   let saving: Autosave | undefined = undefined;
   const session = sessionOf(draft.workflow, { kind: 'saved', at: undefined }, (workflow) => saving?.changed(workflow), {
     undone: t('Đã hoàn tác', 'Undone'),
-    redone: t('Đã làm lại', 'Done again'),
+    redone: t('Đã làm lại', 'Redone'),
   });
   const started = autosave({
     save: saveDraft,
@@ -114,7 +114,7 @@ function startSession(id: string, draft: Draft, catalogue: Catalogue): Opened {
   if (localDraft.revision === draft.revision) {
     session.replace(
       { ...localDraft.workflow, id: draft.workflow.id, version: draft.workflow.version },
-      t('Đã lấy lại các thay đổi chưa gửi của lần trước', 'Changes of the last time that were not sent are back'),
+      t('Đã lấy lại các thay đổi chưa gửi của lần trước', 'Restored your unsaved changes'),
     );
     return { session, catalogue, saving: started, localDraft: undefined };
   }

@@ -23,17 +23,17 @@ export function FirstStep({ add }: { readonly add: (type: string) => void }) {
     patterns().then((found) => setOffered(found.map((pattern) => pattern.definition)), console.warn);
   }, []);
   return (
-    <section className="first-step" aria-label={t('Gợi ý', 'How to begin')}>
+    <section className="first-step" aria-label={t('Gợi ý', 'Getting started')}>
       <button type="button" className="button small main" onClick={() => add('Procedures.Intake')}>
-        {t('Vẽ bước đầu tiên: nhận hồ sơ', 'Draw the first step: take the case in')}
+        {t('Vẽ bước đầu tiên: nhận hồ sơ', 'Add the first step: receive the case')}
       </button>
-      {offered.length > 0 && <span>{t('hoặc theo mẫu:', 'or use a pattern:')}</span>}
+      {offered.length > 0 && <span>{t('hoặc theo mẫu:', 'or use a template:')}</span>}
       {offered.map((pattern) => (
         <button
           key={pattern.name}
           type="button"
           className="button small"
-          onClick={() => session.edit(fromPattern(pattern), t('Đã vẽ theo mẫu', 'The pattern is drawn'))}
+          onClick={() => session.edit(fromPattern(pattern), t('Đã vẽ theo mẫu', 'Applied the template'))}
         >
           {localise(nameOf(pattern))}
         </button>

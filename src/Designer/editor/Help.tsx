@@ -6,7 +6,7 @@ import { Dialog } from './Dialog';
 export function Help({ commands, close }: { readonly commands: readonly Command[]; readonly close: () => void }) {
   const groups = [...new Set(commands.map((command) => command.group))];
   return (
-    <Dialog title={t('Phím tắt', 'Keys')} close={close} wide>
+    <Dialog title={t('Phím tắt', 'Keyboard shortcuts')} close={close} wide>
       <div className="help-sheet">
         <section>
           <h3>{t('Trên sơ đồ', 'On the diagram')}</h3>
@@ -15,7 +15,7 @@ export function Help({ commands, close }: { readonly commands: readonly Command[
               <dt>
                 <kbd>↑</kbd> <kbd>↓</kbd> <kbd>←</kbd> <kbd>→</kbd>
               </dt>
-              <dd>{t('Sang bước gần nhất theo hướng đó', 'To the nearest step that way')}</dd>
+              <dd>{t('Sang bước gần nhất theo hướng đó', 'Go to the nearest step in that direction')}</dd>
             </div>
             <div>
               <dt>
@@ -27,7 +27,7 @@ export function Help({ commands, close }: { readonly commands: readonly Command[
               <dt>
                 <kbd>Space</kbd>
               </dt>
-              <dd>{t('Mở, gập các lối khác của bước', 'Unfold or fold the side paths of the step')}</dd>
+              <dd>{t('Mở, gập các lối khác của bước', 'Expand or collapse the step’s side paths')}</dd>
             </div>
           </dl>
         </section>
@@ -38,13 +38,13 @@ export function Help({ commands, close }: { readonly commands: readonly Command[
               <dt>
                 <kbd>↑</kbd> <kbd>↓</kbd>
               </dt>
-              <dd>{t('Dòng trước, dòng sau', 'Line before, line after')}</dd>
+              <dd>{t('Dòng trước, dòng sau', 'Previous or next row')}</dd>
             </div>
             <div>
               <dt>
                 <kbd>→</kbd> <kbd>←</kbd>
               </dt>
-              <dd>{t('Mở, gập nhánh', 'Open, close a way')}</dd>
+              <dd>{t('Mở, gập nhánh', 'Expand or collapse a branch')}</dd>
             </div>
             <div>
               <dt>
@@ -53,14 +53,14 @@ export function Help({ commands, close }: { readonly commands: readonly Command[
               <dd>
                 {t(
                   'Mở thuộc tính; ở một lối đi: đến bước đó, hoặc chọn bước để nối',
-                  'Properties; on a way: to its step, or choose one',
+                  'Open the properties; on an outcome, go to its step or connect it',
                 )}
               </dd>
             </div>
           </dl>
         </section>
         <section>
-          <h3>{t('Trong bảng thuộc tính', 'In the properties')}</h3>
+          <h3>{t('Trong bảng thuộc tính', 'In the properties panel')}</h3>
           <dl>
             <div>
               <dt>
@@ -77,7 +77,7 @@ export function Help({ commands, close }: { readonly commands: readonly Command[
               <dt>
                 <kbd>Ctrl+Enter</kbd>
               </dt>
-              <dd>{t('Thêm một dòng vào danh sách đang đứng', 'Add a row to the list you are in')}</dd>
+              <dd>{t('Thêm một dòng vào danh sách đang đứng', 'Add a row to the current list')}</dd>
             </div>
             <div>
               <dt>
@@ -86,7 +86,7 @@ export function Help({ commands, close }: { readonly commands: readonly Command[
               <dd>
                 {t(
                   'Đóng dòng hoặc mục, ra ngoài một bậc; cuối cùng về bản vẽ',
-                  'Close the row or section, one step outwards; at last to the drawing',
+                  'Close the current row or section, then return to the diagram',
                 )}
               </dd>
             </div>
@@ -94,7 +94,7 @@ export function Help({ commands, close }: { readonly commands: readonly Command[
               <dt>
                 <kbd>↑</kbd> <kbd>↓</kbd>
               </dt>
-              <dd>{t('Mục trước, mục sau; dòng trước, dòng sau', 'Section or row before, after')}</dd>
+              <dd>{t('Mục trước, mục sau; dòng trước, dòng sau', 'Previous or next section or row')}</dd>
             </div>
             <div>
               <dt>

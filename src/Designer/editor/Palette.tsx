@@ -65,7 +65,7 @@ export function Palette({
       <p className="hint">
         {t(
           'Kéo thả vào một mũi tên, hoặc bấm để thêm sau bước đang chọn.',
-          'Drop it on an arrow, or click to add it after the selected step.',
+          'Drag a step onto an arrow, or click to add it after the selected step.',
         )}
       </p>
     </section>

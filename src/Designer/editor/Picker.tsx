@@ -140,7 +140,7 @@ export function Picker({
         </ul>
         {shown.length === 0 && (
           <p className="picker-none" role="status">
-            {t('Không tìm thấy. Đề nghị gõ từ khác.', 'Nothing found. Try other words.')}
+            {t('Không tìm thấy. Đề nghị gõ từ khác.', 'No results. Try a different search.')}
           </p>
         )}
       </div>

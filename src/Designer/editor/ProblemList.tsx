@@ -2,7 +2,8 @@ import { Fragment } from 'react';
 import type { Problem } from '../api/designer';
 import { Icon } from '../icons/Icon';
 import { pathOf } from '../model/json';
-import { formatNumber, t, localise } from '../words/locale';
+import { plural } from '../model/text';
+import { formatCount, formatNumber, localise, t } from '../words/locale';
 import { stepName } from './editActions';
 import { useSession, useWorkflow } from './context';
 import { showEnglish, useEnglish } from './english';
@@ -29,7 +30,7 @@ export function ProblemList({
     <li key={index}>
       <button type="button" className={problem.severity} onClick={() => open(problem)}>
         <span className={`tag ${problem.severity === 'error' ? 'late' : 'soon'}`}>
-          {problem.severity === 'error' ? t('Phải sửa', 'Must be mended') : t('Nên xem', 'Worth a look')}
+          {problem.severity === 'error' ? t('Phải sửa', 'Error') : t('Nên xem', 'Warning')}
         </span>
         <span className="problem-step">
           {problem.node === null ? t('Quy trình', 'Procedure') : stepName(workflow, problem.node)}
@@ -53,7 +54,7 @@ export function ProblemList({
     return (
       <Fragment key={check}>
         {problems.slice(0, shown).map(row)}
-        {folded(t(`và ${others.length} chỗ tương tự`, `and ${others.length} like it`), others)}
+        {folded(t(`và ${others.length} chỗ tương tự`, `and ${others.length} similar`), others)}
       </Fragment>
     );
   };
@@ -62,7 +63,7 @@ export function ProblemList({
       {problemIndex.all.length === 0 && (
         <p className="problems-none">
           <Icon name="circleCheck" />
-          {t('Không có điểm nào cần xem.', 'Nothing to look at.')}
+          {t('Không có điểm nào cần xem.', 'No problems found.')}
         </p>
       )}
       <ul className="problems-list">{[...byCheck(problemIndex.all)].map(group)}</ul>
@@ -79,11 +80,11 @@ function Untranslated({ count }: { readonly count: number }) {
       <span>
         {t(
           `Chưa có tiếng Anh: ${formatNumber(count)} chỗ. Người xem bản tiếng Anh thấy chữ tiếng Việt ở đó.`,
-          `Without English: ${formatNumber(count)}. Who reads English sees the Vietnamese words there.`,
+          `${plural(count, 'text has', 'texts have')} no English translation. The Vietnamese is shown instead.`,
         )}
       </span>
       <button type="button" className="pick small" aria-pressed={english} onClick={() => showEnglish(!english)}>
-        {english ? t('Thôi liệt kê', 'Do not list them') : t('Liệt kê từng chỗ', 'List them')}
+        {english ? t('Thôi liệt kê', 'Hide list') : t('Liệt kê từng chỗ', 'Show list')}
       </button>
     </p>
   );
@@ -93,8 +94,8 @@ export const problemCount = (problemIndex: ProblemIndex): string =>
   problemIndex.all.length === 0
     ? t('Không có lỗi', 'No errors')
     : [
-        problemIndex.errors > 0 ? t(`${problemIndex.errors} phải sửa`, `${problemIndex.errors} to mend`) : '',
-        problemIndex.warnings > 0 ? t(`${problemIndex.warnings} nên xem`, `${problemIndex.warnings} to look at`) : '',
+        problemIndex.errors > 0 ? formatCount(problemIndex.errors, 'phải sửa', 'error') : '',
+        problemIndex.warnings > 0 ? formatCount(problemIndex.warnings, 'nên xem', 'warning') : '',
       ]
         .filter(Boolean)
         .join(', ');

@@ -28,7 +28,7 @@ export function ProcedureLayout({
   return (
     <div className="workshop">
       <header className="bar-top">
-        <a className="back" href={editorUrl} aria-label={t('Về bản vẽ', 'To the drawing')}>
+        <a className="back" href={editorUrl} aria-label={t('Về bản vẽ', 'Back to the editor')}>
           <Icon name="arrowLeft" />
         </a>
         <div className="title">
@@ -36,7 +36,7 @@ export function ProcedureLayout({
         </div>
         {actions}
         <nav className="ways-on" aria-label={t('Quy trình này', 'This procedure')}>
-          {pageLink('simulator', 'flask', t('Chạy thử', 'Try it'))}
+          {pageLink('simulator', 'flask', t('Chạy thử', 'Simulate'))}
           {pageLink('versions', 'history', t('Phiên bản', 'Versions'))}
           {pageLink('publish', 'flag', t('Công bố', 'Publish'))}
         </nav>

@@ -7,22 +7,22 @@ function describeSaveState(save: SaveState): string {
   switch (save.kind) {
     case 'saved':
       return save.at === undefined
-        ? t('Mọi thay đổi đã lưu', 'Everything is saved')
+        ? t('Mọi thay đổi đã lưu', 'All changes saved')
         : t(`Đã lưu lúc ${formatTime(save.at)}`, `Saved at ${formatTime(save.at)}`);
     case 'waiting':
     case 'saving':
       return t('Đang lưu…', 'Saving…');
     case 'offline':
-      return t('Mất kết nối, thay đổi giữ trên máy này', 'No connection; changes are kept on this machine');
+      return t('Mất kết nối, thay đổi giữ trên máy này', 'Offline; changes are stored on this device');
     case 'signed-out':
       return t(
         'Phiên đăng nhập đã hết, thay đổi giữ trên máy này',
-        'Your sign-in has expired; changes are kept on this machine',
+        'Session expired; changes are stored on this device',
       );
     case 'no-right':
       return t(
         'Đồng chí không có quyền lưu, thay đổi giữ trên máy này',
-        'You may not save this; changes are kept on this machine',
+        'You do not have permission to save; changes are stored on this device',
       );
     case 'stale':
       return t('Có bản nháp khác mới hơn', 'There is a newer draft');

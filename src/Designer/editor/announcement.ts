@@ -15,7 +15,7 @@ export function announcementOf(step: string, workflow: Workflow, { kinds, vocabu
   const targetOf = (port: Port): string => {
     const line = connectionsOf(workflow).find((drawn) => drawn.source.activity === step && portOf(drawn) === port.id);
     if (line !== undefined) return stepName(workflow, line.target.activity);
-    return port.needsLine ? t('chưa nối', 'leads nowhere') : t('quay về', 'goes back');
+    return port.needsLine ? t('chưa nối', 'not connected') : t('quay về', 'goes back');
   };
   const exits = portsOf(activity, kind)
     .filter((port) => port.kind !== 'overdue')

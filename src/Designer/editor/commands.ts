@@ -58,7 +58,7 @@ export function commandFor(
 
 export const groupLabels = {
   steps: t('Bước', 'Steps'),
-  connections: t('Đường đi', 'Lines'),
+  connections: t('Đường đi', 'Connections'),
   view: t('Xem', 'View'),
   edit: t('Sửa', 'Edit'),
   procedure: t('Quy trình', 'Procedure'),

@@ -1,4 +1,5 @@
 import type { Catalogue } from '../api/vocabulary';
+import { plural } from '../model/text';
 import { graphOf, layout } from '../positions/layout';
 import {
   add,
@@ -109,7 +110,7 @@ export function editActionsOf(session: Session, catalogue: Catalogue): EditActio
     removeSelection: () => {
       const { selection, line } = session.state();
       if (line !== undefined) {
-        session.edit(disconnect(new Set([line])), t('Đã bỏ đường nối', 'Removed the line'));
+        session.edit(disconnect(new Set([line])), t('Đã bỏ đường nối', 'Deleted the connection'));
         session.selectLine(undefined);
       } else if (selection.length > 0) {
         const [first] = selection;
@@ -118,8 +119,8 @@ export function editActionsOf(session: Session, catalogue: Catalogue): EditActio
         session.edit(
           removeAndClose(new Set(selection), kinds),
           selection.length === 1 && first !== undefined
-            ? t(`Đã xóa bước ${name(first)}`, `Removed step ${name(first)}`)
-            : t(`Đã xóa ${selection.length} bước`, `Removed ${selection.length} steps`),
+            ? t(`Đã xóa bước ${name(first)}`, `Deleted step ${name(first)}`)
+            : t(`Đã xóa ${selection.length} bước`, `Deleted ${plural(selection.length, 'step')}`),
         );
         session.select(next !== undefined && activityOf(currentWorkflow(), next) !== undefined ? [next] : []);
       }
@@ -130,7 +131,7 @@ export function editActionsOf(session: Session, catalogue: Catalogue): EditActio
       const text = JSON.stringify(copied(currentWorkflow(), new Set(selection)), null, 2);
       sessionStorage.setItem(ClipKey, text);
       if (window.isSecureContext) await navigator.clipboard.writeText(text).catch(console.warn);
-      session.announce(t(`Đã chép ${selection.length} bước`, `Copied ${selection.length} steps`));
+      session.announce(t(`Đã chép ${selection.length} bước`, `Copied ${plural(selection.length, 'step')}`));
     },
     cutSelection: async () => {
       await actions.copySelection();
@@ -139,9 +140,7 @@ export function editActionsOf(session: Session, catalogue: Catalogue): EditActio
     pasteClip: (text) => {
       const clip = readClip((window.isSecureContext ? text : undefined) ?? sessionStorage.getItem(ClipKey) ?? '');
       if (clip === undefined) {
-        session.announce(
-          t('Bộ nhớ tạm không có bước nào của quy trình', 'The clipboard holds no steps of a procedure'),
-        );
+        session.announce(t('Bộ nhớ tạm không có bước nào của quy trình', 'There are no steps on the clipboard'));
         return;
       }
       const base = currentWorkflow();
@@ -154,7 +153,7 @@ export function editActionsOf(session: Session, catalogue: Catalogue): EditActio
       const staysLoose = outlet === undefined || clip.activities.some((step) => step.type === 'Elsa.Start');
       session.edit(
         () => (staysLoose ? workflow : spliceIn(first, outlet, kinds)(workflow)),
-        t(`Đã dán ${ids.length} bước`, `Pasted ${ids.length} steps`),
+        t(`Đã dán ${ids.length} bước`, `Pasted ${plural(ids.length, 'step')}`),
       );
       session.select(ids);
     },
@@ -163,12 +162,9 @@ export function editActionsOf(session: Session, catalogue: Catalogue): EditActio
       if (selection.length > 0) actions.pasteClip(JSON.stringify(copied(currentWorkflow(), new Set(selection))));
     },
     arrange: async () => {
-      session.announce(t('Đang xếp lại vị trí…', 'Renewing the positions…'));
+      session.announce(t('Đang xếp lại vị trí…', 'Updating the layout…'));
       try {
-        session.edit(
-          await layout(graphOf(currentWorkflow(), catalogue)),
-          t('Đã xếp lại vị trí', 'Renewed the positions'),
-        );
+        session.edit(await layout(graphOf(currentWorkflow(), catalogue)), t('Đã xếp lại vị trí', 'Updated the layout'));
       } catch {
         session.announce(t('Chưa sắp xếp được sơ đồ. Đề nghị tải lại trang.', 'The layout failed. Reload the page.'));
       }

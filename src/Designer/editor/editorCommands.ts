@@ -78,7 +78,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       label:
         line === undefined
           ? t('Thêm bước sau bước đang chọn', 'Add a step after this one')
-          : t('Chèn bước vào đường đang chọn', 'Insert a step on this line'),
+          : t('Chèn bước vào đường đang chọn', 'Insert a step on this connection'),
       icon: 'plus',
       group: groupLabels.steps,
       keys: 'A',
@@ -88,7 +88,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'rename',
-      label: t('Đổi tên bước', 'Rename the step'),
+      label: t('Đổi tên bước', 'Rename step'),
       icon: 'clipboardPen',
       group: groupLabels.steps,
       keys: 'F2',
@@ -99,7 +99,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'inspect',
-      label: t('Thuộc tính của bước', 'Properties of the step'),
+      label: t('Thuộc tính của bước', 'Step properties'),
       icon: 'settings',
       group: groupLabels.steps,
       run: () => {
@@ -109,7 +109,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'phase',
-      label: t('Mở đầu giai đoạn tại đây', 'Begin a phase here'),
+      label: t('Mở đầu giai đoạn tại đây', 'Start a phase here'),
       icon: 'listChecks',
       group: groupLabels.steps,
       run: () => {
@@ -119,7 +119,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'remove',
-      label: line === undefined ? t('Xóa bước', 'Delete the step') : t('Xóa đường nối', 'Delete the line'),
+      label: line === undefined ? t('Xóa bước', 'Delete step') : t('Xóa đường nối', 'Delete connection'),
       icon: 'trash',
       group: groupLabels.steps,
       keys: 'Del',
@@ -156,7 +156,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'arrange',
-      label: t('Xếp lại vị trí cho Elsa Studio và BPMN', 'Renew the positions for Elsa Studio and BPMN'),
+      label: t('Xếp lại vị trí cho Elsa Studio và BPMN', 'Update the layout for Elsa Studio and BPMN'),
       icon: 'layoutGrid',
       group: groupLabels.procedure,
       run: () => void actions.arrange(),
@@ -192,7 +192,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'place',
-      label: t('Đến một mục trong bảng thuộc tính', 'Go to a part of the properties'),
+      label: t('Đến một mục trong bảng thuộc tính', 'Go to a property'),
       icon: 'search',
       group: groupLabels.view,
       keys: 'Ctrl+G',
@@ -200,10 +200,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'pane',
-      label: t(
-        'Sang vùng kế tiếp: bản vẽ, thuộc tính, điểm cần xem',
-        'To the next part: drawing, properties, what needs a look',
-      ),
+      label: t('Sang vùng kế tiếp: bản vẽ, thuộc tính, điểm cần xem', 'Next pane: diagram, properties, problems'),
       icon: 'columns',
       group: groupLabels.view,
       keys: 'F6',
@@ -211,7 +208,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'pane-before',
-      label: t('Về vùng trước', 'To the part before'),
+      label: t('Về vùng trước', 'Previous pane'),
       icon: 'columns',
       group: groupLabels.view,
       keys: 'Shift+F6',
@@ -219,7 +216,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'problems',
-      label: t('Các điểm cần xem', 'What needs a look'),
+      label: t('Các điểm cần xem', 'Problems'),
       icon: 'triangleAlert',
       group: groupLabels.view,
       keys: 'Ctrl+M',
@@ -268,7 +265,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'paste',
-      label: t('Dán vào sau', 'Paste after this'),
+      label: t('Dán vào sau', 'Paste after selection'),
       icon: 'copy',
       group: groupLabels.edit,
       run: () => actions.pasteClip(),
@@ -285,7 +282,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'all',
-      label: t('Chọn mọi bước', 'Choose every step'),
+      label: t('Chọn mọi bước', 'Select all steps'),
       icon: 'check',
       group: groupLabels.edit,
       keys: 'Ctrl+A',
@@ -302,7 +299,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'properties',
-      label: t('Thuộc tính của quy trình', 'Properties of the procedure'),
+      label: t('Thuộc tính của quy trình', 'Procedure properties'),
       icon: 'settings',
       group: groupLabels.procedure,
       run: () => {
@@ -312,7 +309,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'simulate',
-      label: t('Chạy thử', 'Try it'),
+      label: t('Chạy thử', 'Simulate'),
       icon: 'flask',
       group: groupLabels.procedure,
       run: () => {
@@ -341,35 +338,35 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'svg',
-      label: t('Lưu sơ đồ thành ảnh SVG', 'Save the diagram as SVG'),
+      label: t('Lưu sơ đồ thành ảnh SVG', 'Export diagram as SVG'),
       icon: 'download',
       group: groupLabels.procedure,
       run: () => exportSvg(session.state().history.present, catalogue),
     },
     {
       id: 'png',
-      label: t('Lưu sơ đồ thành ảnh PNG', 'Save the diagram as PNG'),
+      label: t('Lưu sơ đồ thành ảnh PNG', 'Export diagram as PNG'),
       icon: 'download',
       group: groupLabels.procedure,
       run: () => void exportPng(session.state().history.present, catalogue),
     },
     {
       id: 'json',
-      label: t('Lưu quy trình thành tệp', 'Save the procedure as a file'),
+      label: t('Lưu quy trình thành tệp', 'Export procedure to a file'),
       icon: 'download',
       group: groupLabels.procedure,
       run: () => void exportJson(session.state().history.present),
     },
     {
       id: 'bpmn',
-      label: t('Lưu quy trình thành tệp BPMN', 'Save the procedure as BPMN'),
+      label: t('Lưu quy trình thành tệp BPMN', 'Export procedure as BPMN'),
       icon: 'download',
       group: groupLabels.procedure,
       run: () => void exportBpmn(session.state().history.present, catalogue),
     },
     {
       id: 'print',
-      label: t('Bản mô tả để in', 'Description for print'),
+      label: t('Bản mô tả để in', 'Printable description'),
       icon: 'printer',
       group: groupLabels.procedure,
       keys: 'Ctrl+P',
@@ -389,7 +386,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
     },
     {
       id: 'help',
-      label: t('Phím tắt', 'Keys'),
+      label: t('Phím tắt', 'Keyboard shortcuts'),
       icon: 'keyboard',
       group: groupLabels.view,
       keys: '?',

@@ -44,7 +44,7 @@ export function LoadFailure({ failure, reload }: { readonly failure: unknown; re
           t('Không kết nối được', 'No connection'),
           t(
             'Máy chủ chưa trả lời. Những thay đổi chưa gửi vẫn giữ trên máy này.',
-            'The server does not answer. Changes not sent yet are kept on this machine.',
+            'The server is not responding. Unsaved changes are stored on this device.',
           ),
           retry,
         ];
@@ -53,7 +53,7 @@ export function LoadFailure({ failure, reload }: { readonly failure: unknown; re
           t('Đồng chí chưa đăng nhập', 'You are not signed in'),
           t(
             'Phiên đăng nhập đã hết. Những thay đổi chưa gửi vẫn giữ trên máy này.',
-            'Your sign-in has expired. Changes not sent yet are kept on this machine.',
+            'Your session has expired. Unsaved changes are stored on this device.',
           ),
           <a key="a" className="button main" href={`/sign-in?to=${here}`}>
             {t('Đăng nhập', 'Sign in')}
@@ -61,21 +61,21 @@ export function LoadFailure({ failure, reload }: { readonly failure: unknown; re
         ];
       case 'no-right':
         return [
-          t('Đồng chí không có quyền thiết kế quy trình', 'You may not design procedures'),
+          t('Đồng chí không có quyền thiết kế quy trình', 'You do not have permission to design procedures'),
           t(
             'Việc này dành cho người quản trị. Quy trình đã công bố vẫn chạy bình thường.',
-            'This is for administrators. Published procedures run as before.',
+            'Only administrators can do this. Published procedures are not affected.',
           ),
           <a key="a" className="button" href="/work">
-            {t('Về việc của tôi', 'To my work')}
+            {t('Về việc của tôi', 'Back to my work')}
           </a>,
         ];
       case 'missing':
         return [
-          t('Không có quy trình này', 'There is no such procedure'),
-          t('Quy trình đã bị xóa, hoặc địa chỉ không đúng.', 'It was removed, or the address is wrong.'),
+          t('Không có quy trình này', 'Procedure not found'),
+          t('Quy trình đã bị xóa, hoặc địa chỉ không đúng.', 'It was deleted, or the address is wrong.'),
           <a key="a" className="button" href="/designer">
-            {t('Xem các quy trình', 'See the procedures')}
+            {t('Xem các quy trình', 'View procedures')}
           </a>,
         ];
       case 'refused':
@@ -84,7 +84,10 @@ export function LoadFailure({ failure, reload }: { readonly failure: unknown; re
         return [
           t('Hệ thống gặp sự cố', 'Something went wrong'),
           apiFailure.sentences[0] ??
-            t('Chưa tải được. Đề nghị thử lại sau ít phút.', 'It could not be loaded. Try again in a few minutes.'),
+            t(
+              'Chưa tải được. Đề nghị thử lại sau ít phút.',
+              'The page could not be loaded. Try again in a few minutes.',
+            ),
           retry,
         ];
       default:

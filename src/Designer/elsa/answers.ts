@@ -77,7 +77,7 @@ export function answersIn(file: Workflow): Answers {
       ...others,
       originalBehaviour: text(
         `Trong tệp: so kết quả của một bước trước bằng mã “${script}”. Ở đây điều kiện xem kết quả của bước đó.`,
-        `In the file: a script compares the answer of an earlier step, “${script}”. Here the condition looks at its outcome.`,
+        `In the file: the script “${script}” checks the result of an earlier step. Here, a condition checks that step’s outcome.`,
       ),
     };
   };

@@ -1,5 +1,5 @@
 import type { Text } from '../model/text';
-import { text } from '../model/text';
+import { plural, text } from '../model/text';
 
 /** A length of time, in seconds and in words. */
 interface Duration {
@@ -28,14 +28,14 @@ export const daysOf = ({ seconds }: Duration): number => (seconds < Day ? 0 : Ma
 function durationOf(seconds: number): Duration {
   const parts = (
     [
-      [Day, 'ngày', 'days'],
-      [3_600, 'giờ', 'hours'],
-      [60, 'phút', 'minutes'],
-      [1, 'giây', 'seconds'],
+      [Day, 'ngày', 'day'],
+      [3_600, 'giờ', 'hour'],
+      [60, 'phút', 'minute'],
+      [1, 'giây', 'second'],
     ] as const
   ).flatMap(([size, vi, en], index, all) => {
     const count = Math.floor((index === 0 ? seconds : seconds % (all[index - 1]?.[0] ?? 1)) / size);
-    return count === 0 ? [] : [text(`${count} ${vi}`, `${count} ${en}`)];
+    return count === 0 ? [] : [text(`${count} ${vi}`, plural(count, en))];
   });
   return {
     seconds,

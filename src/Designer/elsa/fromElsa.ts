@@ -3,7 +3,7 @@ import type { JsonObject } from '../model/json';
 import { isObject, listOf, objectOf, objectsOf, stringOf } from '../model/json';
 import type { Kinds } from '../model/kinds';
 import type { Text } from '../model/text';
-import { uniqueId, kebab, text } from '../model/text';
+import { kebab, plural, text, uniqueId } from '../model/text';
 import type { Activity, Point, Workflow } from '../model/workflow';
 import { activitiesOf, connectionsOf, portOf, positionOf, procedureOf } from '../model/workflow';
 import { localise } from '../words/locale';
@@ -129,8 +129,10 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): ConversionResult {
           ? between('Elsa.FlowJoin', text('Nhánh đến trước', 'The first branch'), joinMode('WaitAny'))
           : between('Elsa.FlowJoin', text('Chờ các nhánh', 'Wait for the branches'), joinMode('WaitAllActive'));
       }
-      added.push(text('thêm bước tách ở chỗ một lối dẫn đến nhiều bước', 'a fork where one way led to several steps'));
-      const fork = between('Elsa.FlowFork', text('Làm song song', 'Side by side'), {
+      added.push(
+        text('thêm bước tách ở chỗ một lối dẫn đến nhiều bước', 'a fork where one outcome led to several steps'),
+      );
+      const fork = between('Elsa.FlowFork', text('Làm song song', 'In parallel'), {
         branches: { typeName: null, expression: { type: 'Object', value: JSON.stringify(exits) } },
       });
       const labels = Object.fromEntries(
@@ -173,7 +175,7 @@ function fromElsa(file: Workflow, kinds: Kinds, at: string): ConversionResult {
         : [
             text(
               `Tệp có ${values} biến. Ở đây thông tin của hồ sơ nằm ở biểu mẫu của từng bước, nên cần đặt các trường vào biểu mẫu.`,
-              `The file has ${values} variables. Here what is known of a case stands in the forms of its steps: draw the fields there.`,
+              `The file has ${plural(values, 'variable')}. Here, case data is entered in forms, so add the fields you need to the steps.`,
             ),
           ]),
     ],

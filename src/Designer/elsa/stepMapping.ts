@@ -2,7 +2,7 @@ import type { JsonObject } from '../model/json';
 import { isObject, listOf, objectOf, stringOf } from '../model/json';
 import type { Kinds } from '../model/kinds';
 import type { Text } from '../model/text';
-import { kebab, text } from '../model/text';
+import { kebab, plural, text } from '../model/text';
 import { Day, daysOf, parseDuration } from './durations';
 import { readInput, readStrings, readItems, shortType, withoutScripts } from './reading';
 
@@ -57,7 +57,7 @@ function task(
   ports: readonly string[],
   open: Text = text(
     'Cần chọn ai làm bước này, hoặc xóa bước nếu không cần.',
-    'Choose who does it, or remove the step if it is not needed.',
+    'Choose an assignee, or delete the step if it is not needed.',
   ),
   labelOf: (port: string) => string = same,
 ): StepMapping {
@@ -89,8 +89,8 @@ function mail(originalBehaviour: Text, subject: string, body: string, rewrite: b
     port: always('Done'),
     originalBehaviour,
     open: rewrite
-      ? text('Cần chọn gửi cho ai và viết lại nội dung thư.', 'Choose who gets it, and write the mail anew.')
-      : text('Cần chọn gửi cho ai.', 'Choose who gets it.'),
+      ? text('Cần chọn gửi cho ai và viết lại nội dung thư.', 'Choose the recipients and rewrite the email.')
+      : text('Cần chọn gửi cho ai.', 'Choose the recipients.'),
   };
 }
 
@@ -133,9 +133,9 @@ function wait(activity: JsonObject): StepMapping {
       port: always('due'),
       originalBehaviour: text(
         `Trong tệp: chờ theo${quoted(value?.words ?? '')}.`,
-        `In the file: waits by${quoted(value?.words ?? '')}.`,
+        `In the file: waits according to${quoted(value?.words ?? '')}.`,
       ),
-      open: text('Cần chọn chờ đến ngày nào.', 'Choose the day to wait for.'),
+      open: text('Cần chọn chờ đến ngày nào.', 'Choose the date to wait until.'),
     };
   const days = daysOf(length);
   if (length.seconds === days * Day)
@@ -148,14 +148,14 @@ function wait(activity: JsonObject): StepMapping {
         'today',
         text(
           `Trong tệp: chờ ${length.words.vi}. Ở đây tính theo ngày nên hồ sơ đi tiếp ngay.`,
-          `In the file: waits ${length.words.en ?? ''}. Here days are counted, so the case goes on at once.`,
+          `In the file: waits ${length.words.en ?? ''}. Here, time is counted in days, so the case continues immediately.`,
         ),
       )
     : until(
         { addDays: ['today', days] },
         text(
           `Trong tệp: chờ ${length.words.vi}. Ở đây chờ ${days} ngày.`,
-          `In the file: waits ${length.words.en ?? ''}. Here it waits ${days} days.`,
+          `In the file: waits ${length.words.en ?? ''}. Here, it waits ${plural(days, 'day')}.`,
         ),
       );
 }
@@ -169,7 +169,7 @@ function userTask(activity: JsonObject, ports: readonly string[]): StepMapping {
   );
   const keys = actions.map((action) => action.key).filter(Boolean);
   const originalBehaviour = text('Trong tệp: một người chọn hành động.', 'In the file: a user chooses an action.');
-  const open = text('Cần chọn ai làm bước này.', 'Choose who does it.');
+  const open = text('Cần chọn ai làm bước này.', 'Choose an assignee.');
   const labelOf = (port: string): string => actions.find((action) => action.key === port)?.label || port;
   const title = readInput(activity, 'title');
   const called = title === undefined || title.isScript ? {} : { called: text(title.words) };
@@ -201,7 +201,7 @@ const asNoOp =
     return noOp(
       text(
         `Trong tệp: máy ${what}${found}. Ở đây hồ sơ đi qua, không làm gì; xóa bước cũng được.`,
-        `In the file: the machine ${en}${found}. Here the case passes by; the step may be removed.`,
+        `In the file: the system ${en}${found}. Here, the step does nothing and can be deleted.`,
       ),
       text(capital(what), capital(en)),
     );
@@ -222,7 +222,7 @@ const converters: Readonly<Record<string, Converter>> = {
     return mail(
       text(
         `Trong tệp: gửi thư tới địa chỉ ${to || 'tính bằng mã'}. Ở đây thư gửi cho chức danh.`,
-        `In the file: a mail to ${to || 'an address that a script finds'}. Here mails go to posts.`,
+        `In the file: sends an email to ${to || 'an address computed by a script'}. Here, emails are addressed to posts.`,
       ),
       kept(subject),
       kept(body),
@@ -246,7 +246,7 @@ const converters: Readonly<Record<string, Converter>> = {
     return mail(
       text(
         `Trong tệp: báo sự kiện${quoted(event)} cho quy trình khác. Ở đây thành thông báo.`,
-        `In the file: tells other workflows of the event${quoted(event)}. Here it is a notice.`,
+        `In the file: publishes the event${quoted(event)} to other workflows. Here it is a notice.`,
       ),
       event,
       '',
@@ -266,18 +266,18 @@ const converters: Readonly<Record<string, Converter>> = {
       'value',
     )(activity, ports);
   },
-  SetOutput: asNoOp('trả giá trị ra ngoài', 'gives out the value', 'outputName'),
+  SetOutput: asNoOp('trả giá trị ra ngoài', 'sets the output', 'outputName'),
   SetName: asNoOp('đặt tên lượt chạy', 'names the run', 'value'),
   Correlate: asNoOp('gắn mã theo dõi', 'sets a tracking id', 'correlationId'),
   Log: asNoOp('ghi nhật ký', 'writes to its log', 'message'),
-  WriteHttpResponse: asNoOp('trả lời hệ thống đã gọi đến', 'answers the system that called', 'content'),
-  WriteFileHttpResponse: asNoOp('gửi tệp cho hệ thống đã gọi đến', 'sends a file to the system that called'),
+  WriteHttpResponse: asNoOp('trả lời hệ thống đã gọi đến', 'responds to the calling system', 'content'),
+  WriteFileHttpResponse: asNoOp('gửi tệp cho hệ thống đã gọi đến', 'sends a file to the calling system'),
   RunJavaScript: (activity, ports) => task(script(readInput(activity, 'script')?.words ?? ''), ports),
   RunCSharp: (activity, ports) => task(script(readInput(activity, 'script')?.words ?? ''), ports),
   RunPython: (activity, ports) => task(script(readInput(activity, 'script')?.words ?? ''), ports),
   RunTask: asTask('giao việc cho hệ thống khác', 'gives another system the task', 'taskName'),
   Event: asTask('chờ sự kiện', 'waits for the event', 'eventName'),
-  HttpEndpoint: asTask('chờ hệ thống khác gọi đến', 'waits for a call of another system at', 'path'),
+  HttpEndpoint: asTask('chờ hệ thống khác gọi đến', 'waits for a request at', 'path'),
   SendHttpRequest: asTask('gọi hệ thống khác', 'calls another system', 'url'),
   FlowSendHttpRequest: asTask('gọi hệ thống khác', 'calls another system', 'url'),
   ExecuteWorkflow: asTask('chạy quy trình khác', 'runs another workflow', 'workflowDefinitionId'),
@@ -291,7 +291,7 @@ const converters: Readonly<Record<string, Converter>> = {
     ending(
       text(
         `Trong tệp: dừng vì lỗi${quoted(readInput(activity, 'message')?.words ?? '')}.`,
-        `In the file: stops with a fault${quoted(readInput(activity, 'message')?.words ?? '')}.`,
+        `In the file: stops with an error${quoted(readInput(activity, 'message')?.words ?? '')}.`,
       ),
       'stopped',
     ),
@@ -339,7 +339,7 @@ export function mapActivity(activity: JsonObject, type: string, ports: readonly 
       ? task(
           text(
             `Trong tệp: loại bước${quoted(stringOf(activity['type']))} không có ở đây.`,
-            `In the file: a kind of step${quoted(stringOf(activity['type']))} that is not known here.`,
+            `In the file: the step type${quoted(stringOf(activity['type']))}, which is not supported here.`,
           ),
           ports,
         )
@@ -374,9 +374,9 @@ export function mapActivity(activity: JsonObject, type: string, ports: readonly 
           open: type.startsWith('Elsa.Flow')
             ? text(
                 'Cần đặt lại điều kiện; hoặc xóa bước này và vẽ các kết quả ngay ở bước trước.',
-                'Set the condition anew, or remove this step and draw outcomes at the step before.',
+                'Set the condition again, or delete this step and add outcomes to the previous step.',
               )
-            : text('Cần điền lại chỗ đó.', 'Fill it in anew.'),
+            : text('Cần điền lại chỗ đó.', 'Enter the value again.'),
         }
       : {}),
   };
@@ -399,7 +399,7 @@ export function mapTrigger(activity: JsonObject): StepMapping {
       case 'Event':
         return text(`Trong tệp: bắt đầu khi có sự kiện${value}.`, `In the file: begins with the event${value}.`);
       default:
-        return text(`Trong tệp: bắt đầu theo lịch${value}.`, `In the file: begins by a timetable${value}.`);
+        return text(`Trong tệp: bắt đầu theo lịch${value}.`, `In the file: starts on a schedule${value}.`);
     }
   })();
   return {
@@ -408,7 +408,7 @@ export function mapTrigger(activity: JsonObject): StepMapping {
     port: always('Done'),
     originalBehaviour: text(
       `${originalBehaviour.vi} Ở đây có người mở hồ sơ, hoặc hồ sơ mở theo kỳ.`,
-      `${originalBehaviour.en ?? ''} Here somebody opens a case, or cases open by period.`,
+      `${originalBehaviour.en ?? ''} Here, a user opens a case, or cases open on a schedule.`,
     ),
   };
 }
@@ -437,7 +437,7 @@ export function mapContainer(activity: JsonObject, kinds: Kinds): StepMapping {
           made.originalBehaviour ??
           inside(
             'các bước nằm bên trong từng trường hợp; ở đây mỗi trường hợp là một lối đi.',
-            'the steps stand inside each case; here each case is a way on.',
+            'the steps are nested in each case; here, each case is a separate path.',
           ),
       };
     }
@@ -449,7 +449,7 @@ export function mapContainer(activity: JsonObject, kinds: Kinds): StepMapping {
           made.originalBehaviour ??
           inside(
             'các bước nằm bên trong hai nhánh; ở đây là hai lối đi.',
-            'the steps stand inside both branches; here they are two ways on.',
+            'the steps are nested in two branches; here, they are two separate paths.',
           ),
       };
     }
@@ -461,7 +461,7 @@ export function mapContainer(activity: JsonObject, kinds: Kinds): StepMapping {
         port: same,
         originalBehaviour: inside(
           'các nhánh song song nằm bên trong bước này; ở đây được vẽ ra.',
-          'the branches stand inside this step; here they are drawn.',
+          'the branches are nested in this step; here, they are shown in the diagram.',
         ),
       };
     default: {
@@ -472,7 +472,7 @@ export function mapContainer(activity: JsonObject, kinds: Kinds): StepMapping {
         port: same,
         originalBehaviour: inside(
           `các bước bên trong được lặp lại theo${rows || ' một danh sách'}. Ở đây hồ sơ quay lại cho đến khi điều kiện không còn đúng.`,
-          `the steps inside are repeated by${rows || ' a list'}. Here the case comes back until the condition holds no more.`,
+          `the nested steps repeat for${rows || ' a list'}. Here, the case loops until the condition is no longer met.`,
         ),
         open: text('Cần đặt điều kiện: còn phải làm nữa không.', 'Set the condition: is there more to do?'),
       };

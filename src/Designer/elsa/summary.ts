@@ -1,4 +1,5 @@
 import type { Kinds } from '../model/kinds';
+import { plural } from '../model/text';
 import { t, localise } from '../words/locale';
 import type { ConvertedStep } from './steps';
 
@@ -16,17 +17,20 @@ interface Part {
 }
 
 const titles: readonly (readonly [ConvertedStep['how'], (count: number) => string])[] = [
-  ['open', (count) => t(`${count} bước cần quyết định thêm`, `${count} steps need a decision`)],
-  ['nearest', (count) => t(`${count} bước thay bằng loại gần nhất`, `${count} steps became the nearest kind`)],
+  [
+    'open',
+    (count) => t(`${count} bước cần quyết định thêm`, `${plural(count, 'step needs', 'steps need')} a decision`),
+  ],
+  [
+    'nearest',
+    (count) => t(`${count} bước thay bằng loại gần nhất`, `${plural(count, 'step')} converted to the closest type`),
+  ],
   [
     'idle',
     (count) =>
-      t(
-        `${count} bước chỉ máy tính làm; ở đây hồ sơ đi qua`,
-        `${count} steps were a machine's own; here cases pass by`,
-      ),
+      t(`${count} bước chỉ máy tính làm; ở đây hồ sơ đi qua`, `${plural(count, 'technical step')} with no effect here`),
   ],
-  ['same', (count) => t(`${count} bước giữ nguyên`, `${count} steps stay as they are`)],
+  ['same', (count) => t(`${count} bước giữ nguyên`, `${plural(count, 'step')} unchanged`)],
 ];
 
 /** Sums up what became of the steps of a file. The open decisions come first. */

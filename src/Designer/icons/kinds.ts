@@ -7,7 +7,7 @@ import { iconNamed } from './Icon';
 type Group = 'common' | 'people' | 'system' | 'branches' | 'bounds';
 export const groups: readonly { readonly id: Group; readonly label: Text }[] = [
   { id: 'common', label: { vi: 'Hay dùng', en: 'Common' } },
-  { id: 'people', label: { vi: 'Người làm', en: 'People' } },
+  { id: 'people', label: { vi: 'Người làm', en: 'Manual' } },
   { id: 'system', label: { vi: 'Tự động', en: 'Automatic' } },
   { id: 'branches', label: { vi: 'Rẽ và gặp', en: 'Branches' } },
   { id: 'bounds', label: { vi: 'Bắt đầu, kết thúc', en: 'Start and end' } },

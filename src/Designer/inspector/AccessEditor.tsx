@@ -17,26 +17,26 @@ export function AccessEditor({ edits }: { readonly edits: Edits }) {
     .map((step) => ({ id: step.id, label: labelOf(step) }));
   const addLabel = t('Chọn bước', 'Choose a step');
   return (
-    <Section title={t('Ai được biết hồ sơ kín', 'Who may know a restricted case')} path={edits.path}>
+    <Section title={t('Ai được biết hồ sơ kín', 'Access to restricted cases')} path={edits.path}>
       <p className="hint">
-        {t('Người có việc trong hồ sơ thì được biết hồ sơ.', 'Whoever has work in a case may know it.')}
+        {t('Người có việc trong hồ sơ thì được biết hồ sơ.', 'Anyone with a task in a case has access to it.')}
       </p>
       <CheckField
-        label={t('Là công tác cán bộ', 'It is personnel work')}
+        label={t('Là công tác cán bộ', 'Personnel matter')}
         help={t(
           'Ban tổ chức giữ hồ sơ, thay cho ủy ban kiểm tra.',
-          'The organisation board keeps the case, in place of the inspection commission.',
+          'The organisation board manages the case instead of the inspection commission.',
         )}
         edits={at(access, 'personnel')}
       />
       <TermsField
-        label={t('Không bao giờ được biết', 'Never know it')}
-        help={t('Những người được nêu ở các trường này.', 'The people whom these fields name.')}
+        label={t('Không bao giờ được biết', 'Always deny access to')}
+        help={t('Những người được nêu ở các trường này.', 'The people named in these fields.')}
         edits={at(access, 'never')}
         pathsOnly
       />
       <KeyedField
-        label={t('Cũng được biết khi hồ sơ ở bước', 'Also know it while it waits at')}
+        label={t('Cũng được biết khi hồ sơ ở bước', 'Extra access during a step')}
         edits={at(access, 'knows')}
         keys={steps}
         addLabel={addLabel}
@@ -45,7 +45,7 @@ export function AccessEditor({ edits }: { readonly edits: Edits }) {
         {(entry, name) => <TermsField label={name} edits={entry} pathsOnly />}
       </KeyedField>
       <KeyedField
-        label={t('Người xử lý chỉ được xem một số bước', 'Handlers who read only some steps')}
+        label={t('Người xử lý chỉ được xem một số bước', 'Assignees limited to certain steps')}
         edits={at(access, 'sees')}
         keys={steps}
         addLabel={addLabel}
@@ -54,7 +54,7 @@ export function AccessEditor({ edits }: { readonly edits: Edits }) {
         {(entry, name) => <StepField label={name} edits={entry} many />}
       </KeyedField>
       <RuleField
-        label={t('Còn xem được sau khi kết thúc', 'Still readable after its end for')}
+        label={t('Còn xem được sau khi kết thúc', 'Access period after closing')}
         edits={at(access, 'afterClose')}
         kinds={['duration']}
       />

@@ -6,6 +6,7 @@ import { Icon } from '../icons/Icon';
 import type { Json, JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf } from '../model/json';
 import { placeOf } from '../model/defaults';
+import { plural } from '../model/text';
 import { activityOf, matterOf } from '../model/workflow';
 import { administrator, describeAssignee } from '../words/describe';
 import { substitutionNote } from '../words/substitution';
@@ -34,10 +35,13 @@ export function AssigneeEditor({ edits, name }: { readonly edits: Edits; readonl
         name={name}
         startsOpen={value.length === 1 && ['who', 'to'].includes(edits.path)}
         summary={(who) => describeAssignee(who, vocabulary)}
-        detail={(who) => (who['when'] === undefined ? '' : t('chỉ khi có điều kiện', 'only under a condition'))}
+        detail={(who) => (who['when'] === undefined ? '' : t('chỉ khi có điều kiện', 'conditional'))}
         initial={() => ({ role: '', of: vocabulary.places[0]?.id ?? 'cell' })}
         addLabel={t('Thêm chức danh', 'Add a post')}
-        empty={t('Chưa chọn ai. Thêm chức danh xử lý bước này.', 'Nobody yet. Add the post that handles this step.')}
+        empty={t(
+          'Chưa chọn ai. Thêm chức danh xử lý bước này.',
+          'No assignee yet. Add the post responsible for this step.',
+        )}
         body={(item, who) => <AssigneeSettings edits={item} who={who} unit={unit} setUnit={setUnit} />}
       />
     </>
@@ -117,7 +121,7 @@ function AssigneeSettings({
             )
           }
         />{' '}
-        {t('Mọi đảng viên của một tổ chức', 'Everybody who belongs to an organisation')}
+        {t('Mọi đảng viên của một tổ chức', 'All members of an organisation')}
       </label>
     </div>
   );
@@ -125,7 +129,7 @@ function AssigneeSettings({
     return (
       <>
         {members}
-        <SelectField label={t('Ở', 'At')} edits={at(edits, 'members')} options={vocabulary.places} />
+        <SelectField label={t('Ở', 'Level')} edits={at(edits, 'members')} options={vocabulary.places} />
         <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(edits, 'when')} />
       </>
     );
@@ -151,15 +155,15 @@ function AssigneeSettings({
       {person ? (
         <>
           <PathField
-            label={t('Người ở trường', 'The person in the field')}
+            label={t('Người ở trường', 'Person field')}
             edits={at(edits, 'person')}
             wants={(type) => type === 'member'}
           />
           <p className="hint">
-            {t('Khi người đó không có tài khoản, việc chuyển cho:', 'If they have no account, it goes to:')}
+            {t('Khi người đó không có tài khoản, việc chuyển cho:', 'If they have no account, assign the task to:')}
           </p>
           <SelectField label={t('Chức danh', 'Post')} edits={at(owner, 'role')} options={vocabulary.roles} />
-          <SelectField label={t('Ở', 'At')} edits={at(owner, 'of')} options={vocabulary.places} />
+          <SelectField label={t('Ở', 'Level')} edits={at(owner, 'of')} options={vocabulary.places} />
         </>
       ) : (
         <>
@@ -169,13 +173,13 @@ function AssigneeSettings({
             options={who['role'] === administrator.id ? [...vocabulary.roles, administrator] : vocabulary.roles}
           />
           <SelectField
-            label={t('Ở', 'At')}
+            label={t('Ở', 'Level')}
             edits={at(edits, 'of')}
             options={[...vocabulary.places, ...organisationOptions(inspector.paths)]}
           />
           {(mayNotifyEverybody || who['every'] === true) && (
             <CheckField
-              label={t('Ở mọi nơi như vậy trong tỉnh', 'In every such place of the province')}
+              label={t('Ở mọi nơi như vậy trong tỉnh', 'In every such unit in the province')}
               edits={at(edits, 'every')}
             />
           )}
@@ -184,12 +188,12 @@ function AssigneeSettings({
           )}
         </>
       )}
-      <More title={t('Thêm cho chức danh này', 'More of this post')} settings={[who['own'], who['part'], who['when']]}>
+      <More title={t('Thêm cho chức danh này', 'More post settings')} settings={[who['own'], who['part'], who['when']]}>
         <CheckField
           label={t('Kể cả khi hồ sơ về chính người đó', 'Even if the case is about that person')}
           edits={at(edits, 'own')}
         />
-        <PartField edits={at(edits, 'part')} empty={t('Mọi phần', 'Every part')} />
+        <PartField edits={at(edits, 'part')} empty={t('Mọi phần', 'All parts')} />
         <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(edits, 'when')} />
       </More>
     </>
@@ -223,9 +227,7 @@ export function PostAssignees({
   if (role === '' || place === '' || post === undefined) return null;
   if (post === 'away')
     return (
-      <p className="hint">
-        {t('Chưa xem được ai đang giữ chức danh này.', 'Who holds this post could not be looked up.')}
-      </p>
+      <p className="hint">{t('Chưa xem được ai đang giữ chức danh này.', 'Could not load the people in this post.')}</p>
     );
   const names = post.holders.map(({ name, how }) => {
     const substitution = substitutionNote(how);
@@ -240,7 +242,7 @@ export function PostAssignees({
           <strong>{names.join(', ')}</strong>
         ) : (
           <span className="tag late">
-            {post.at === null ? t('không có nơi này', 'there is no such place') : t('chưa có ai', 'nobody')}
+            {post.at === null ? t('không có nơi này', 'no such unit') : t('chưa có ai', 'vacant')}
           </span>
         )}
       </p>
@@ -249,11 +251,11 @@ export function PostAssignees({
           {post.without === 0
             ? t(
                 `Cả ${formatNumber(post.units)} đơn vị chạy quy trình này đều có người.`,
-                `All ${formatNumber(post.units)} units have somebody.`,
+                `This post is filled in every unit (${formatNumber(post.units)}).`,
               )
             : t(
                 `${formatNumber(post.without)} trong ${formatNumber(post.units)} đơn vị chưa có ai giữ chức danh này.`,
-                `In ${formatNumber(post.without)} of ${formatNumber(post.units)} units nobody holds this post.`,
+                `This post is vacant in ${formatNumber(post.without)} of ${plural(post.units, 'unit')}.`,
               )}
         </p>
       )}
@@ -291,7 +293,7 @@ export function UnitFinder({
   if (!finding)
     return (
       <button type="button" className="pick small" onClick={() => setFinding(true)}>
-        {t('Xem ở đơn vị khác', 'Look at another unit')}
+        {t('Xem ở đơn vị khác', 'Choose another unit')}
         {unit === undefined ? '' : ` (${shown})`}
       </button>
     );
@@ -301,8 +303,8 @@ export function UnitFinder({
         type="search"
         value={query}
         autoFocus
-        aria-label={t('Tên đơn vị', 'Name of a unit')}
-        placeholder={t('Tên đơn vị', 'Name of a unit')}
+        aria-label={t('Tên đơn vị', 'Unit name')}
+        placeholder={t('Tên đơn vị', 'Unit name')}
         onChange={(event) => setQuery(event.target.value)}
         onKeyDown={(event) => {
           if (event.key === 'Escape') {

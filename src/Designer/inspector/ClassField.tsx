@@ -38,12 +38,12 @@ export function ClassField({
         help={help}
         edits={{ ...edits, value: is, change: (next) => put(next, changes?.['until']) }}
         options={options}
-        empty={step === undefined ? undefined : t('Như hồ sơ', 'As the case')}
+        empty={step === undefined ? undefined : t('Như hồ sơ', 'Same as the case')}
       />
       {(step === undefined ? is === 'C' || changes !== undefined : stringOf(is) !== '') && (
         <StepField
           label={t('Chỉ giữ kín đến khi xong bước', 'Only until this step is done')}
-          help={t('Để trống: giữ kín mãi', 'Empty: for good')}
+          help={t('Để trống: giữ kín mãi', 'Leave empty for no time limit.')}
           edits={{ path: `${edits.path}.until`, value: changes?.['until'], change: (until) => put(is, until) }}
           outcomes
           itself

@@ -59,7 +59,7 @@ export function ConditionField({
           <div className="condition-box" id={id} role="group" aria-label={label} tabIndex={-1}>
             <Condition edits={shown} remove={() => edits.change(undefined)} rows={rows} />
             <p className="in-words">
-              {t('Nghĩa là: ', 'That is: ')}
+              {t('Nghĩa là: ', 'Meaning: ')}
               {describeCondition(value, { paths, vocabulary })}
             </p>
           </div>
@@ -113,17 +113,17 @@ function Condition({
   const head = (
     <div className="condition-head">
       <select
-        aria-label={t('Dạng điều kiện', 'Form of the condition')}
+        aria-label={t('Dạng điều kiện', 'Condition type')}
         value={form}
         disabled={locked}
         onChange={(event) => changeForm(event.target.value as Form)}
       >
-        <option value="row">{t('Một dòng', 'One row')}</option>
-        <option value="all">{t('Mọi dòng đều đúng', 'Every row holds')}</option>
-        <option value="any">{t('Ít nhất một dòng đúng', 'At least one row holds')}</option>
-        <option value="not">{t('Không đúng', 'It does not hold')}</option>
+        <option value="row">{t('Một dòng', 'Single condition')}</option>
+        <option value="all">{t('Mọi dòng đều đúng', 'All are true')}</option>
+        <option value="any">{t('Ít nhất một dòng đúng', 'At least one is true')}</option>
+        <option value="not">{t('Không đúng', 'Is not true')}</option>
         <option value="each">{t('Mọi dòng của danh sách', 'Every row of a list')}</option>
-        <option value="some">{t('Có dòng của danh sách', 'Some row of a list')}</option>
+        <option value="some">{t('Có dòng của danh sách', 'Any row of a list')}</option>
       </select>
       {!locked && (
         <button

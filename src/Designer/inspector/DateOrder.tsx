@@ -27,7 +27,7 @@ export function DateOrder({ term }: { readonly term: Json | undefined }) {
         `The form still accepts “${lastName}” before “${firstName}”. `,
       )}
       <button type="button" className="pick small" onClick={() => session.edit(limit)}>
-        {t('Không nhận nữa', 'Refuse that')}
+        {t('Không nhận nữa', 'Prevent this')}
       </button>
     </p>
   );

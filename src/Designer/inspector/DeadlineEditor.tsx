@@ -20,9 +20,9 @@ import { fieldsOfType } from './suggestions';
 import { TermField } from './TermEditor';
 
 const modes = {
-  lasts: t('Số ngày tự đặt, tính từ một ngày', 'A length of our own, counted from a day'),
-  rule: t('Theo quy định, tính từ một ngày', 'By a rule, counted from a day'),
-  due: t('Đến một ngày đã định', 'Until a fixed day'),
+  lasts: t('Số ngày tự đặt, tính từ một ngày', 'Custom duration from a date'),
+  rule: t('Theo quy định, tính từ một ngày', 'Duration set by a rule'),
+  due: t('Đến một ngày đã định', 'Fixed date'),
 } as const;
 type Mode = keyof typeof modes;
 const modeOf = (deadline: JsonObject): Mode =>
@@ -69,7 +69,7 @@ export function DeadlineEditor({ edits }: { readonly edits: Edits }) {
     <>
       {/* This field stays mounted when its first digit creates the deadline, so the user loses no digit. */}
       {(value === undefined || modeOf(value) === 'lasts') && (
-        <LengthField label={t('Phải xong trong', 'Has to be done within')} edits={length} />
+        <LengthField label={t('Phải xong trong', 'Complete within')} edits={length} />
       )}
       {value === undefined ? (
         <button
@@ -79,7 +79,7 @@ export function DeadlineEditor({ edits }: { readonly edits: Edits }) {
           onClick={() => edits.change({ ...initialDeadline('rule'), ...defaults })}
         >
           <Icon name="plus" size={16} />
-          {t('Theo quy định hoặc đến một ngày', 'By a rule, or until a day')}
+          {t('Theo quy định hoặc đến một ngày', 'Use a rule or a fixed date')}
         </button>
       ) : (
         <DeadlineSettings edits={edits} value={value} />
@@ -96,10 +96,10 @@ function DeadlineSettings({ edits, value }: { readonly edits: Edits; readonly va
   return (
     <>
       <div className="f">
-        <span className="label">{t('Cách đặt', 'Kind')}</span>
+        <span className="label">{t('Cách đặt', 'Type')}</span>
         <div className="row">
           <select
-            aria-label={t('Cách đặt thời hạn', 'Kind of deadline')}
+            aria-label={t('Cách đặt thời hạn', 'Deadline type')}
             value={mode}
             disabled={locked}
             onChange={(event) => {
@@ -134,15 +134,15 @@ function DeadlineSettings({ edits, value }: { readonly edits: Edits; readonly va
         </div>
       </div>
       {mode === 'rule' && (
-        <RuleField label={t('Thời gian', 'How long')} edits={at(own, 'rule')} kinds={['duration', 'deadline']} />
+        <RuleField label={t('Thời gian', 'Duration')} edits={at(own, 'rule')} kinds={['duration', 'deadline']} />
       )}
       {mode === 'due' ? (
-        <TermField type="date" label={t('Ngày đến hạn', 'Due day')} edits={at(own, 'due')} allowEmpty={false} />
+        <TermField type="date" label={t('Ngày đến hạn', 'Due date')} edits={at(own, 'due')} allowEmpty={false} />
       ) : (
         <TermField
           type="date"
           label={t('Tính từ', 'Counted from')}
-          help={t('Để trống: từ ngày bước mở.', 'Empty: from the day the step opened.')}
+          help={t('Để trống: từ ngày bước mở.', 'Leave empty to count from the start of the step.')}
           edits={{
             ...at(own, 'from'),
             change: (next, undoGroup) => own.change({ ...value, from: next ?? null }, undoGroup),
@@ -152,7 +152,7 @@ function DeadlineSettings({ edits, value }: { readonly edits: Edits; readonly va
       <ScheduleEditor edits={own} />
       <ExampleDates deadline={value} />
       <More
-        title={t('Thêm cho thời hạn này', 'More of this deadline')}
+        title={t('Thêm cho thời hạn này', 'More deadline settings')}
         settings={[isList(value['lasts']), value['when'], value['statutory'], value['breachReason']]}
       >
         {mode === 'lasts' && <OtherLengths edits={at(own, 'lasts')} />}
@@ -161,15 +161,15 @@ function DeadlineSettings({ edits, value }: { readonly edits: Edits; readonly va
           label={t('Thời hạn pháp định', 'Statutory')}
           help={t(
             'Vẫn tính khi yêu cầu bổ sung; quá hạn phải ghi lý do.',
-            'Runs on while papers are asked for; being late needs a reason.',
+            'Keeps running while more papers are requested. A reason is required if it is missed.',
           )}
           edits={{ ...at(own, 'statutory'), change: (next) => edits.change({ ...value, statutory: next === true }) }}
         />
         <SelectField
-          label={t('Trường ghi lý do quá hạn', 'Field for the reason of a delay')}
+          label={t('Trường ghi lý do quá hạn', 'Field for the overdue reason')}
           edits={at(own, 'breachReason')}
           options={fieldsOfType(fields, (type) => isLongText(type) || isShortText(type))}
-          empty={t('Không đòi lý do', 'No reason asked')}
+          empty={t('Không đòi lý do', 'No reason required')}
         />
       </More>
     </>
@@ -182,15 +182,15 @@ function OtherStarts({ own }: { readonly own: Edits<JsonObject> }) {
   const value = own.value ?? {};
   return (
     <div className="f">
-      <span className="label">{t('Tính từ ngày khác trong trường hợp', 'Counted from another day when')}</span>
+      <span className="label">{t('Tính từ ngày khác trong trường hợp', 'Conditional start dates')}</span>
       <ListEditor
         value={objectsOf(value['when'])}
         path={`${own.path}.when`}
-        name={t('Các trường hợp', 'Cases')}
+        name={t('Các trường hợp', 'Conditions')}
         change={(next, undoGroup) => at(own, 'when').change(next.length === 0 ? undefined : next, undoGroup)}
         summary={(alternative) => describeCondition(alternative['when'], { paths, vocabulary })}
         initial={() => ({ when: { field: '', op: 'is', value: '' }, from: 'today' })}
-        addLabel={t('Thêm trường hợp', 'Add a case')}
+        addLabel={t('Thêm trường hợp', 'Add a condition')}
         body={(item) => (
           <>
             <ConditionField label={t('Khi', 'When')} edits={at(item, 'when')} />

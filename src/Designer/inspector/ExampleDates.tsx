@@ -57,7 +57,7 @@ export function ExampleDates({ deadline }: { readonly deadline: JsonObject }) {
         show(
           fault instanceof ApiFailure && fault.sentences[0] !== undefined
             ? fault.sentences[0]
-            : t('Chưa tính được ngày. Sẽ thử lại khi có thay đổi.', 'The dates could not be counted.'),
+            : t('Chưa tính được ngày. Sẽ thử lại khi có thay đổi.', 'The dates could not be calculated.'),
         ),
       );
     }, 250);
@@ -71,7 +71,7 @@ export function ExampleDates({ deadline }: { readonly deadline: JsonObject }) {
       <p className="hint">
         {t(
           'Nhập thời gian hoặc chọn quy định để xem ngày cụ thể.',
-          'Type a length or choose a rule to see real dates.',
+          'Enter a duration or choose a rule to see example dates.',
         )}
       </p>
     );
@@ -127,7 +127,7 @@ export function ExampleDates({ deadline }: { readonly deadline: JsonObject }) {
             <ul>
               {preview.reminders.map((reminder, index) => (
                 <li key={index}>
-                  <time dateTime={reminder.on}>{formatDate(reminder.on)}</time> {t('nhắc', 'reminds')}{' '}
+                  <time dateTime={reminder.on}>{formatDate(reminder.on)}</time> {t('nhắc', 'reminder to')}{' '}
                   {localise(reminder.to)}
                 </li>
               ))}

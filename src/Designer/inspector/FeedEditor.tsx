@@ -13,31 +13,27 @@ export function FeedEditor({ edits }: { readonly edits: Edits }) {
   return (
     <>
       <SelectField
-        label={t('Tính vào số liệu', 'Feeds the figure')}
+        label={t('Tính vào số liệu', 'Counts towards')}
         edits={{ ...figure, change: choose }}
         options={vocabulary.feeds}
-        empty={t('Chưa chọn', 'None chosen')}
+        empty={t('Chưa chọn', 'None')}
       />
       {figure.value === 'proposals' && (
         <>
           <TextField
-            label={t('Mã kết quả “đã trả lời”', 'Id of the outcome that answers')}
+            label={t('Mã kết quả “đã trả lời”', 'Outcome ID for “answered”')}
             edits={at(feed, 'counts')}
             mono
           />
           <TextField
-            label={t('Mã kết quả hồ sơ không tính', 'Id of the result that is left out')}
+            label={t('Mã kết quả hồ sơ không tính', 'Result ID to exclude')}
             edits={at(feed, 'leavesOut')}
             mono
           />
         </>
       )}
       {figure.value === 'tasks' && (
-        <TextField
-          label={t('Mã kết quả “đúng hạn”', 'Id of the result that is in time')}
-          edits={at(feed, 'counts')}
-          mono
-        />
+        <TextField label={t('Mã kết quả “đúng hạn”', 'Result ID for “on time”')} edits={at(feed, 'counts')} mono />
       )}
     </>
   );

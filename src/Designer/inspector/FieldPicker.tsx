@@ -24,5 +24,5 @@ export function FieldPicker({ choices, ...picker }: Omit<ComponentProps<typeof P
       const label = names.get(choice.id) ?? choice.label;
       return label === choice.label ? choice : { ...choice, label, group: '' };
     });
-  return <Picker {...picker} placeholder={t('Tên trường hoặc tên bước', 'Name of a field or step')} choices={named} />;
+  return <Picker {...picker} placeholder={t('Tên trường hoặc tên bước', 'Field or step name')} choices={named} />;
 }

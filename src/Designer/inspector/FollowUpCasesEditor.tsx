@@ -13,7 +13,7 @@ import { InRow } from './Within';
 /** Cases of other procedures that an outcome or an interrupt opens. */
 export function FollowUpCasesEditor({ edits }: { readonly edits: Edits }) {
   const { vocabulary } = useInspector();
-  const name = t('Mở thêm hồ sơ', 'Opens other cases');
+  const name = t('Mở thêm hồ sơ', 'Cases to open');
   const published = vocabulary.published ?? [];
   const procedureName = (id: string): string => {
     const procedure = published.find((candidate) => candidate.id === id);
@@ -36,17 +36,17 @@ export function FollowUpCasesEditor({ edits }: { readonly edits: Edits }) {
             <SelectField label={t('Quy trình', 'Procedure')} edits={at(item, 'procedure')} options={published} />
             <PathField
               label={t('Cho từng dòng của', 'For each row of')}
-              help={t('Để trống: một hồ sơ.', 'Empty: one case.')}
+              help={t('Để trống: một hồ sơ.', 'Leave empty to open one case.')}
               edits={at(item, 'each')}
               wants={(type) => type === 'repeat'}
             />
             <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(item, 'when')} />
             <TermField
-              label={t('Về đảng viên, tổ chức', 'About the member or organisation')}
-              help={t('Để trống: như hồ sơ này.', 'Empty: as this case.')}
+              label={t('Về đảng viên, tổ chức', 'Subject (member or organisation)')}
+              help={t('Để trống: như hồ sơ này.', 'Leave empty to use the subject of this case.')}
               edits={at(item, 'of')}
             />
-            <PrefillEditor label={t('Điền sẵn', 'Filled in')} help={undefined} edits={at(item, 'data')} />
+            <PrefillEditor label={t('Điền sẵn', 'Prefilled values')} help={undefined} edits={at(item, 'data')} />
           </InRow>
         )}
       />

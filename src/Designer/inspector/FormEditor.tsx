@@ -26,10 +26,10 @@ import { TermField } from './TermEditor';
 import { InRow } from './Within';
 
 const optionSources = [
-  { id: 'cell-officials', label: { vi: 'Đảng viên chính thức của chi bộ', en: 'Official members of the cell' } },
+  { id: 'cell-officials', label: { vi: 'Đảng viên chính thức của chi bộ', en: 'Full members of the cell' } },
   {
     id: 'cell-candidates',
-    label: { vi: 'Đảng viên được ứng cử vào cấp ủy chi bộ', en: 'Members of the cell who may stand' },
+    label: { vi: 'Đảng viên được ứng cử vào cấp ủy chi bộ', en: 'Cell members eligible for election' },
   },
   { id: 'neighbour-cells', label: { vi: 'Các chi bộ khác cùng đảng bộ', en: 'Other cells of the same committee' } },
   { id: 'cell-members', label: { vi: 'Đảng viên của chi bộ', en: 'Members of the cell' } },
@@ -43,13 +43,10 @@ const optionSources = [
     label: { vi: 'Cấp ủy viên được phân công dự', en: 'Committee members assigned to the cell' },
   },
   { id: 'meeting-members', label: { vi: 'Thành viên của hội nghị', en: 'Members of the meeting' } },
-  {
-    id: 'meeting-officials',
-    label: { vi: 'Đảng viên chính thức của hội nghị', en: 'Official members of the meeting' },
-  },
+  { id: 'meeting-officials', label: { vi: 'Đảng viên chính thức của hội nghị', en: 'Full members at the meeting' } },
   { id: 'organisations', label: { vi: 'Các tổ chức đảng', en: 'Organisations' } },
   { id: 'cells', label: { vi: 'Các chi bộ của đảng bộ', en: 'Cells of the committee' } },
-  { id: 'dossier-codes', label: { vi: 'Giấy tờ trong hồ sơ', en: 'Papers of the dossier' } },
+  { id: 'dossier-codes', label: { vi: 'Giấy tờ trong hồ sơ', en: 'Papers in the dossier' } },
 ];
 
 const caseSources = [
@@ -57,7 +54,7 @@ const caseSources = [
     id: 'case.others',
     label: { vi: 'Hồ sơ khác đang mở về cùng đối tượng', en: 'Other open cases about the same subject' },
   },
-  { id: 'case.alike', label: { vi: 'Hồ sơ khác đang chờ ở cùng bước', en: 'Other cases that wait at the same step' } },
+  { id: 'case.alike', label: { vi: 'Hồ sơ khác đang chờ ở cùng bước', en: 'Other cases at the same step' } },
 ];
 
 const advancedSettings = [
@@ -101,7 +98,7 @@ export function FormEditor({
         [
           labelFor(vocabulary.fieldTypes, stringOf(field['type'])),
           field['required'] === true ? t('bắt buộc', 'required') : '',
-          field['requiredWhen'] !== undefined ? t('bắt buộc có điều kiện', 'required sometimes') : '',
+          field['requiredWhen'] !== undefined ? t('bắt buộc có điều kiện', 'conditionally required') : '',
           field['private'] === true ? t('riêng tư', 'private') : '',
         ]
           .filter(Boolean)
@@ -160,12 +157,7 @@ function FieldSettings({
     ...[...new Map(repeats.map((path) => [`from.${path.path.split('.').slice(1).join('.')}`, path.label]))].map(
       ([from, label]) => ({
         id: from,
-        label: {
-          vi: t(
-            `Các dòng “${label}” của bước vừa chuyển đến`,
-            `Rows of “${label}” of the step that sent the case here`,
-          ),
-        },
+        label: { vi: t(`Các dòng “${label}” của bước vừa chuyển đến`, `Rows of “${label}” from the previous step`) },
       }),
     ),
   ];
@@ -214,21 +206,21 @@ function FieldSettings({
       {choice && <Options edits={at(edits, 'options')} />}
       {traits.options !== 'none' && (
         <SelectField
-          label={t('Lấy danh sách từ', 'Choices come from')}
+          label={t('Lấy danh sách từ', 'Source of choices')}
           edits={at(edits, 'optionsFrom')}
           options={[
             ...optionSources,
             ...rowSources,
             ...(choice ? [...columnSources, ...caseSources, ...ruleSources] : []),
           ]}
-          empty={t('Không', 'Nowhere')}
+          empty={t('Không', 'None')}
         />
       )}
       {type === 'organisation' && <OfferedKinds edits={at(edits, 'for')} of={type} />}
       {isNumber(type) && (
         <div className="pair">
-          <NumberField label={t('Từ', 'From')} edits={at(edits, 'min')} />
-          <NumberField label={t('Đến', 'To')} edits={at(edits, 'max')} />
+          <NumberField label={t('Từ', 'Minimum')} edits={at(edits, 'min')} />
+          <NumberField label={t('Đến', 'Maximum')} edits={at(edits, 'max')} />
         </div>
       )}
       {isNumber(type) && (
@@ -240,18 +232,16 @@ function FieldSettings({
       {traits.holdsMany && (
         <div className="pair">
           <NumberField
-            label={
-              traits.value === 'file' ? t('Ít nhất (tệp)', 'At least (files)') : t('Ít nhất (dòng)', 'At least (rows)')
-            }
+            label={traits.value === 'file' ? t('Ít nhất (tệp)', 'Minimum files') : t('Ít nhất (dòng)', 'Minimum rows')}
             edits={at(edits, 'minItems')}
             min={0}
           />
-          <NumberField label={t('Nhiều nhất', 'At most')} edits={at(edits, 'maxItems')} min={1} />
+          <NumberField label={t('Nhiều nhất', 'Maximum')} edits={at(edits, 'maxItems')} min={1} />
         </div>
       )}
       {type === 'repeat' && (
         <div className="f">
-          <span className="label">{t('Các cột của nhóm lặp', 'Columns of the group')}</span>
+          <span className="label">{t('Các cột của nhóm lặp', 'Group columns')}</span>
           <InRow of={id}>
             <FormEditor edits={at(edits, 'fields')} name={t('Các cột', 'Columns')} inside />
           </InRow>
@@ -259,20 +249,17 @@ function FieldSettings({
       )}
       {type === 'scores' && <ScoresEditor edits={edits} />}
       <More
-        title={t('Thêm cho trường này', 'More of this field')}
+        title={t('Thêm cho trường này', 'More field settings')}
         settings={advancedSettings.map((name) => field[name])}
       >
         {columns.length === 0 && <CaseTitleField field={field} path={edits.path} />}
         <CheckField
-          label={t('Điều chính: hiện đầu tiên cho người quyết định', 'Key: shown first to who decides')}
+          label={t('Điều chính: hiện đầu tiên cho người quyết định', 'Key fact: shown first to the decision maker')}
           edits={at(edits, 'key')}
         />
-        <TextObject label={t('Giải thích dưới tên trường', 'Help under the label')} edits={at(edits, 'help')} />
+        <TextObject label={t('Giải thích dưới tên trường', 'Help text')} edits={at(edits, 'help')} />
         {isDate(type) && (
-          <CheckField
-            label={t('Được chọn ngày trong tương lai', 'May lie in the future')}
-            edits={at(edits, 'future')}
-          />
+          <CheckField label={t('Được chọn ngày trong tương lai', 'Allow future dates')} edits={at(edits, 'future')} />
         )}
         {traits.hasRange && (
           <>
@@ -282,7 +269,7 @@ function FieldSettings({
         )}
         <InRow of={isFixedRows(field['prefill']) ? id : ''}>
           <TermField
-            label={t('Điền sẵn', 'Filled in beforehand')}
+            label={t('Điền sẵn', 'Default value')}
             edits={at(edits, 'prefill')}
             options={options}
             rows={columns}
@@ -292,21 +279,15 @@ function FieldSettings({
         <ConditionField label={t('Chỉ hiện khi', 'Shown when')} edits={at(edits, 'shownWhen')} />
         <CheckField label={t('Chỉ để xem', 'Read only')} edits={at(edits, 'readOnly')} />
         <CheckField
-          label={t('Riêng tư: không hiện ở danh sách, thư, nhật ký', 'Private: never in lists, mail or logs')}
+          label={t('Riêng tư: không hiện ở danh sách, thư, nhật ký', 'Private: hidden from lists, emails and logs')}
           edits={at(edits, 'private')}
         />
         <CheckField
-          label={t(
-            'Nhận dạng: không có hai hồ sơ đang mở cùng giá trị',
-            'Identity: no two open cases with the same value',
-          )}
+          label={t('Nhận dạng: không có hai hồ sơ đang mở cùng giá trị', 'Identifier: unique among open cases')}
           edits={at(edits, 'identity')}
         />
         {columns.length > 0 && (
-          <CheckField
-            label={t('Không có hai dòng cùng giá trị', 'No two rows have the same value')}
-            edits={at(edits, 'unique')}
-          />
+          <CheckField label={t('Không có hai dòng cùng giá trị', 'No duplicate values')} edits={at(edits, 'unique')} />
         )}
         {type === 'repeat' ? (
           <NumberField label={t('Ví dụ (bản dùng thử): số dòng', 'Example (demo): rows')} edits={rows} min={1} />
@@ -319,10 +300,10 @@ function FieldSettings({
             rows={columns}
           />
         )}
-        <PartField edits={at(edits, 'part')} empty={t('Phần cuối', 'The last part')} />
+        <PartField edits={at(edits, 'part')} empty={t('Phần cuối', 'Last part')} />
         <TextField
-          label={t('Mã trường', 'Id of the field')}
-          help={t('Điều kiện và thư gọi trường bằng mã này.', 'Conditions and mails name the field by it.')}
+          label={t('Mã trường', 'Field ID')}
+          help={t('Điều kiện và thư gọi trường bằng mã này.', 'Conditions and emails refer to the field by this ID.')}
           edits={at(edits, 'id')}
           mono
         />
@@ -340,7 +321,7 @@ function CaseTitleField({ field, path }: { readonly field: JsonObject; readonly 
   if (step === undefined || !(chosen || canBeCaseTitle(field))) return null;
   return (
     <CheckField
-      label={t('Hồ sơ mang tên theo trường này', 'The case is called by it')}
+      label={t('Hồ sơ mang tên theo trường này', 'Use as the case title')}
       edits={{
         value: chosen,
         path: `${path}.title`,
@@ -375,7 +356,7 @@ function QuickOptions({ edits }: { readonly edits: Edits }) {
   };
   return (
     <AreaField
-      label={t('Các lựa chọn, mỗi dòng một lựa chọn', 'Choices, one in each line')}
+      label={t('Các lựa chọn, mỗi dòng một lựa chọn', 'Choices (one per line)')}
       edits={{ value: typed ?? '', path: `${edits.path}.typed`, change: (next) => take(stringOf(next)) }}
     />
   );
@@ -417,11 +398,11 @@ function Options({ edits }: { readonly edits: Edits }) {
           <>
             <TextPair label={t('Tên lựa chọn', 'Label')} edits={named(item, option)} />
             <TextField
-              label={t('Mã', 'Id')}
+              label={t('Mã', 'ID')}
               edits={at(item, 'id')}
               mono
               {...(taken(option).has(stringOf(option['id']))
-                ? { help: t('Mã này đã có ở lựa chọn khác.', 'Another choice has this id.') }
+                ? { help: t('Mã này đã có ở lựa chọn khác.', 'Another choice already uses this ID.') }
                 : {})}
             />
           </>
@@ -468,9 +449,9 @@ function Bounds({
           type="button"
           className="pick small"
           onClick={(event) => addAbove(event.currentTarget, () => put([...terms, first]))}
-          aria-label={t(`${label}: thêm giới hạn`, `${label}: add a bound`)}
+          aria-label={t(`${label}: thêm giới hạn`, `${label}: add a limit`)}
         >
-          {first === 'today' ? t('Thêm ngày', 'Add a date') : t('Thêm giới hạn', 'Add a bound')}
+          {first === 'today' ? t('Thêm ngày', 'Add a date') : t('Thêm giới hạn', 'Add a limit')}
         </button>
       )}
     </div>

@@ -270,7 +270,7 @@ function EventDate({ label, help, edits }: Control) {
       help={help}
       edits={edits}
       options={fieldsOfType(fields, isDate)}
-      empty={t('Ngày nhập vào hệ thống', 'The day it was entered')}
+      empty={t('Ngày nhập vào hệ thống', 'Date of entry')}
     />
   );
 }

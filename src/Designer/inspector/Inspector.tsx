@@ -7,6 +7,7 @@ import { Icon } from '../icons/Icon';
 import { withActivity } from '../model/edits';
 import type { Path } from '../model/json';
 import { objectsOf, stringOf, formatPath } from '../model/json';
+import { plural } from '../model/text';
 import { activityOf, procedureOf } from '../model/workflow';
 import { pathsFor } from '../words/workflowPaths';
 import { withPaths } from '../words/paths';
@@ -105,22 +106,25 @@ export function Inspector({
         <div className="inspector-top">
           <label className="english">
             <input type="checkbox" checked={english} onChange={(event) => showEnglish(event.target.checked)} />
-            <span>{t('Hiện chữ tiếng Anh', 'Show Vietnamese words')}</span>
+            <span>{t('Hiện chữ tiếng Anh', 'Show Vietnamese text')}</span>
           </label>
           <button
             type="button"
             className="quiet"
             onClick={close}
-            aria-label={t('Đóng bảng thuộc tính', 'Close the properties')}
+            aria-label={t('Đóng bảng thuộc tính', 'Close properties')}
           >
             <Icon name="x" />
           </button>
         </div>
         {selection.length > 1 ? (
           <div className="inspector-body">
-            <h2>{t(`${selection.length} bước đang chọn`, `${selection.length} steps chosen`)}</h2>
+            <h2>{t(`${selection.length} bước đang chọn`, `${plural(selection.length, 'step')} selected`)}</h2>
             <p className="hint">
-              {t('Ctrl+C để chép sang quy trình khác; Del để xóa.', 'Ctrl+C copies to another procedure; Del removes.')}
+              {t(
+                'Ctrl+C để chép sang quy trình khác; Del để xóa.',
+                'Press Ctrl+C to copy them to another procedure, or Del to delete them.',
+              )}
             </p>
           </div>
         ) : activity === undefined ? (

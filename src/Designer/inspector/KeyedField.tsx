@@ -75,7 +75,7 @@ export function KeyedField({
           {isPicking && (
             <Picker
               title={label}
-              placeholder={t('Tìm theo tên', 'Find by name')}
+              placeholder={t('Tìm theo tên', 'Search by name')}
               choices={offered.map((key) => ({ id: key, label: nameOf(key) }))}
               free={asTyped}
               close={() => setPicking(false)}

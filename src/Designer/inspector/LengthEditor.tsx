@@ -84,20 +84,20 @@ export function OtherLengths({ edits }: { readonly edits: Edits }) {
   return (
     <>
       <div className="f">
-        <span className="label">{t('Thời gian khác trong trường hợp', 'Another length when')}</span>
+        <span className="label">{t('Thời gian khác trong trường hợp', 'Conditional durations')}</span>
         <ListEditor
           value={othersOf(edits.value)}
           path={edits.path}
-          name={t('Thời gian khác', 'Other lengths')}
+          name={t('Thời gian khác', 'Conditional durations')}
           change={(next, undoGroup) => edits.change(lastsOf(usual, next), undoGroup)}
           summary={(length) => describeDuration(length)}
           detail={(length) => describeCondition(length['when'], { paths, vocabulary })}
           initial={() => ({ amount: 5, unit: 'working-days', when: { field: '', op: 'is', value: '' } })}
-          addLabel={t('Thêm thời gian khác', 'Add another length')}
+          addLabel={t('Thêm thời gian khác', 'Add a conditional duration')}
           body={(item) => (
             <>
               <LengthField
-                label={t('Thời gian', 'How long')}
+                label={t('Thời gian', 'Duration')}
                 edits={{
                   ...item,
                   change: (next, undoGroup) => {
@@ -112,13 +112,13 @@ export function OtherLengths({ edits }: { readonly edits: Edits }) {
       </div>
       {typeof usual?.['amount'] === 'number' && (
         <p className="hint">
-          {t('Nhiều quy trình cùng dùng thời hạn này?', 'Do several procedures use it?')}{' '}
+          {t('Nhiều quy trình cùng dùng thời hạn này?', 'Do several procedures use this deadline?')}{' '}
           <a
             href={`/rules/rule/new?${new URLSearchParams({ as: 'duration', amount: `${usual['amount']}`, unit: stringOf(usual['unit']) }).toString()}`}
             target="_blank"
             rel="noreferrer"
           >
-            {t('Đưa thành quy định dùng chung', 'Make a rule of it')}
+            {t('Đưa thành quy định dùng chung', 'Create a shared rule')}
           </a>
         </p>
       )}

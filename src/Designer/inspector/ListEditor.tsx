@@ -181,7 +181,7 @@ export function ListEditor({
                       setOver(undefined);
                     }}
                     aria-hidden
-                    title={t('Kéo để đổi thứ tự', 'Drag to change the order')}
+                    title={t('Kéo để đổi thứ tự', 'Drag to reorder')}
                   >
                     <Icon name="gripVertical" size={16} />
                   </span>
@@ -194,7 +194,7 @@ export function ListEditor({
                   title={
                     isReadOnly
                       ? undefined
-                      : t('Alt + mũi tên: đổi thứ tự; Del: bỏ', 'Alt + arrows: change the order; Del: remove')
+                      : t('Alt + mũi tên: đổi thứ tự; Del: bỏ', 'Alt + arrows: reorder; Del: remove')
                   }
                   onKeyDown={(event) => {
                     if (isReadOnly) return;
@@ -217,7 +217,7 @@ export function ListEditor({
                       title={rowProblems.map((problem) => localise(problem.text)).join('\n')}
                     >
                       <Icon name="triangleAlert" size={15} />
-                      <span className="unseen">{t('có điểm cần xem', 'needs a look')}</span>
+                      <span className="unseen">{t('có điểm cần xem', 'has problems')}</span>
                     </span>
                   )}
                 </button>

@@ -126,9 +126,9 @@ export function MailEditor({ edits }: { readonly edits: Edits }) {
   return (
     <div data-path={edits.path}>
       <TextObject label={t('Tiêu đề thư', 'Subject')} edits={subject} control={MergeText} />
-      <TextObject label={t('Nội dung thư', 'Text')} edits={body} control={MergeText} />
-      <figure className="mail" aria-label={t('Thư sẽ gửi', 'The mail as it will be sent')}>
-        <figcaption>{t('Thư sẽ gửi', 'The mail as it will be sent')}</figcaption>
+      <TextObject label={t('Nội dung thư', 'Message')} edits={body} control={MergeText} />
+      <figure className="mail" aria-label={t('Thư sẽ gửi', 'Email preview')}>
+        <figcaption>{t('Thư sẽ gửi', 'Email preview')}</figcaption>
         <p className="mail-subject">
           <Merged text={localise(textOf(subject.value)) || t('(chưa có tiêu đề)', '(no subject yet)')} paths={paths} />
         </p>

@@ -20,7 +20,7 @@ export function Notes({ activity, locked }: { readonly activity: Activity; reado
       withActivity(activity.id, (step) =>
         withNotes(step, [...notesOf(step), { text: typed.trim(), author: author(), at: new Date().toISOString() }]),
       ),
-      t('Đã ghim ghi chú', 'Comment pinned'),
+      t('Đã ghim ghi chú', 'Comment added'),
     );
     setTyped('');
   };
@@ -53,10 +53,10 @@ export function Notes({ activity, locked }: { readonly activity: Activity; reado
       </ul>
       {!locked && (
         <div className="f">
-          <label htmlFor="note">{t('Ghi chú cho người cùng thiết kế', 'A comment for who draws with you')}</label>
+          <label htmlFor="note">{t('Ghi chú cho người cùng thiết kế', 'Comment for other designers')}</label>
           <textarea id="note" rows={2} value={typed} onChange={(event) => setTyped(event.target.value)} />
           <AddButton disabled={typed.trim() === ''} onClick={add}>
-            {t('Ghim vào bước', 'Pin to the step')}
+            {t('Ghim vào bước', 'Add comment')}
           </AddButton>
         </div>
       )}

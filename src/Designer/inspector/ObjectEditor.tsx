@@ -116,11 +116,11 @@ export function ObjectsEditor({
           ))}
           {input.isNamed && (
             <TextField
-              label={t('Mã', 'Id')}
+              label={t('Mã', 'ID')}
               edits={at(item, 'id')}
               mono
               {...(taken(before).has(stringOf(before['id']))
-                ? { help: t('Mã này đã có ở dòng khác.', 'Another row has this id.') }
+                ? { help: t('Mã này đã có ở dòng khác.', 'Another row already uses this ID.') }
                 : {})}
             />
           )}

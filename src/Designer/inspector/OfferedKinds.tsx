@@ -6,7 +6,7 @@ import { useInspector } from './context';
 const memberStates = [
   { id: 'official', label: { vi: 'Đảng viên chính thức', en: 'Full members' } },
   { id: 'probationary', label: { vi: 'Đảng viên dự bị', en: 'Probationary members' } },
-  { id: 'expelled', label: { vi: 'Cả người đã bị khai trừ', en: 'Also those who were expelled' } },
+  { id: 'expelled', label: { vi: 'Cả người đã bị khai trừ', en: 'Include expelled members' } },
 ];
 
 /** Narrows what a chooser offers: organisations by their type, members by their state or post. */
@@ -15,8 +15,8 @@ export function OfferedKinds({ edits, of }: { readonly edits: Edits; readonly of
   const kinds = of === 'member' ? [...memberStates, ...vocabulary.roles] : vocabulary.types;
   return (
     <ManyField
-      label={t('Chỉ cho chọn', 'Offer only')}
-      help={t('Không đánh dấu: tất cả.', 'None ticked: all.')}
+      label={t('Chỉ cho chọn', 'Limit choices to')}
+      help={t('Không đánh dấu: tất cả.', 'Leave all unticked to allow any.')}
       edits={edits}
       options={kinds.map((kind) => ({ id: kind.id, label: localise(kind.label) }))}
     />

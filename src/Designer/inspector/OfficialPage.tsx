@@ -14,7 +14,7 @@ import { RemoveButton } from './buttons';
 import { useInspector } from './context';
 
 const PauseInTyping = 300;
-export const officialPage = t('Trang của người xử lý', 'The official’s page');
+export const officialPage = t('Trang của người xử lý', 'Assignee’s view');
 
 /**
  * Opens a sample case right at the step, so that the steps before it need not work yet.

@@ -17,11 +17,11 @@ import { TermField } from './TermEditor';
 import { TermsField } from './TermsField';
 import { AssigneeEditor } from './AssigneeEditor';
 
-const rounds = { id: 'rounds', label: { vi: 'Các ngày trong năm theo quy định', en: 'Days of the year by a rule' } };
+const rounds = { id: 'rounds', label: { vi: 'Các ngày trong năm theo quy định', en: 'On dates set by a rule' } };
 export const periods = [
   { id: 'month', label: { vi: 'Hằng tháng', en: 'Every month' } },
   { id: 'quarter', label: { vi: 'Hằng quý', en: 'Every quarter' } },
-  { id: 'half-year', label: { vi: 'Sáu tháng một lần', en: 'Every half-year' } },
+  { id: 'half-year', label: { vi: 'Sáu tháng một lần', en: 'Every six months' } },
   { id: 'year', label: { vi: 'Hằng năm', en: 'Every year' } },
 ];
 const recurrences = [...periods, rounds];
@@ -71,8 +71,8 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
         on: 'period.start',
         closes: { addWorkingDays: ['period.end', { rule: 'recurring.entry-grace' }] },
       })}
-      addLabel={t('Thêm việc mở theo kỳ', 'Add a recurring opening')}
-      empty={t('Không tự mở theo kỳ.', 'Nothing recurs.')}
+      addLabel={t('Thêm việc mở theo kỳ', 'Add a schedule')}
+      empty={t('Không tự mở theo kỳ.', 'No recurring cases.')}
       body={(item, opening) => {
         const scope = scopeOf(opening);
         return (
@@ -88,15 +88,15 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
             />
             {scope === 'records' && (
               <SelectField
-                label={t('Sổ theo dõi', 'Kind of record')}
+                label={t('Sổ theo dõi', 'Record type')}
                 edits={at(item, 'records')}
                 options={vocabulary.records ?? []}
               />
             )}
-            <ConditionField label={t('Những ai', 'Which of them')} edits={at(item, filterOf(scope))} />
+            <ConditionField label={t('Những ai', 'Filter')} edits={at(item, filterOf(scope))} />
             {scope !== 'records' && (
               <SelectField
-                label={t('Bao lâu một lần', 'How often')}
+                label={t('Bao lâu một lần', 'Frequency')}
                 options={recurrences}
                 empty={t('Một lần', 'Once')}
                 edits={{
@@ -108,7 +108,7 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
             )}
             {everyOf(opening) === rounds.id && (
               <RuleField
-                label={t('Các ngày trong năm', 'The days of the year')}
+                label={t('Các ngày trong năm', 'Dates in the year')}
                 kinds={['list']}
                 edits={{
                   value: objectOf(opening['every'])['rule'],
@@ -120,8 +120,11 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
             <TermField label={t('Dự kiến vào ngày', 'Planned for')} edits={at(item, 'planned')} />
             <TermField label={t('Mở từ ngày', 'Opens on')} edits={at(item, 'on')} allowEmpty={false} />
             <TermField
-              label={t('Nhập được đến hết ngày', 'May be entered until')}
-              help={t('Sau ngày này hồ sơ chưa có thông tin tự kết thúc.', 'What has no entry by then ends by itself.')}
+              label={t('Nhập được đến hết ngày', 'Last date for entry')}
+              help={t(
+                'Sau ngày này hồ sơ chưa có thông tin tự kết thúc.',
+                'Cases with no entry by this date close automatically.',
+              )}
               edits={at(item, 'closes')}
             />
             <TermsField label={t('Một lần cho mỗi', 'Once for each')} edits={at(item, 'once')} />
@@ -132,7 +135,7 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
               edits={at(item, 'minDays')}
             />
             <RuleField
-              label={t('Báo khi liền nhiều kỳ chưa có thông tin', 'Tell when so many periods in a row have no entry')}
+              label={t('Báo khi liền nhiều kỳ chưa có thông tin', 'Notify after this many missed periods in a row')}
               kinds={['count']}
               edits={at(
                 { value: objectOf(opening['alert']), path: `${item.path}.alert`, change: at(item, 'alert').change },
@@ -140,9 +143,9 @@ export function OpeningsEditor({ edits, name }: { readonly edits: Edits; readonl
               )}
             />
             <div className="f">
-              <span className="label">{t('Báo cho', 'Who is told')}</span>
+              <span className="label">{t('Báo cho', 'Notify')}</span>
               <AssigneeEditor
-                name={t('Báo cho', 'Who is told')}
+                name={t('Báo cho', 'Notify')}
                 edits={at(
                   { value: objectOf(opening['alert']), path: `${item.path}.alert`, change: at(item, 'alert').change },
                   'to',
@@ -174,13 +177,13 @@ function Suggestion({ edits }: { readonly edits: Edits }) {
       />
       {isSuggested && (
         <>
-          <TextPair label={t('Lời gợi ý', 'The suggestion')} edits={suggestion} control={MergeText} />
+          <TextPair label={t('Lời gợi ý', 'Suggestion text')} edits={suggestion} control={MergeText} />
           <div className="f">
             <span className="label">{to}</span>
             <AssigneeEditor name={to} edits={at(suggestion, 'to')} />
           </div>
           <InspectorContext value={{ ...inspector, fields: firstFormOf(inspector.workflow, inspector.kinds) }}>
-            <PrefillEditor label={t('Điền sẵn', 'Filled in')} help={undefined} edits={at(suggestion, 'data')} />
+            <PrefillEditor label={t('Điền sẵn', 'Prefilled values')} help={undefined} edits={at(suggestion, 'data')} />
           </InspectorContext>
         </>
       )}

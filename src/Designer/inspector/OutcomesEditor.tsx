@@ -58,7 +58,7 @@ export function OutcomesEditor({
         <p className="hint">
           {t(
             'Loại bước này có kết quả cố định; có thể đặt lời giải thích và hệ quả.',
-            'The outcomes of this kind are fixed; what they mean may be written.',
+            'This step type has fixed outcomes. You can edit their labels and descriptions.',
           )}
         </p>
       )}
@@ -99,15 +99,15 @@ function OutcomeId({ edits, others }: { readonly edits: Edits; readonly others: 
       }}
     >
       <TextField
-        label={t('Mã kết quả', 'Id of the outcome')}
+        label={t('Mã kết quả', 'Outcome ID')}
         mono
         edits={{ ...edits, value: typed ?? edits.value, change: (value) => setTyped(stringOf(value)) }}
         help={
           isInvalid
-            ? t('Mã này trống hoặc kết quả khác đã dùng.', 'Empty, or another outcome has it.')
+            ? t('Mã này trống hoặc kết quả khác đã dùng.', 'This ID is empty or already used by another outcome.')
             : t(
                 'Chữ thường không dấu, nối bằng gạch. Đường nối đi theo mã.',
-                'Lower-case ASCII with hyphens. Its line goes with it.',
+                'Use lower-case letters without accents, and hyphens. The connection is updated automatically.',
               )
         }
       />
@@ -154,98 +154,95 @@ function OutcomeSettings({
     <>
       <TextPair label={t('Tên kết quả', 'Label')} edits={named} />
       <TextObject
-        label={t('Hệ quả, nói với người chọn', 'What follows, told to who chooses')}
+        label={t('Hệ quả, nói với người chọn', 'Consequence shown to the user')}
         edits={at(edits, 'consequence')}
         control={AreaField}
       />
       <StepField
-        label={t('Trả về bước', 'Goes back to')}
+        label={t('Trả về bước', 'Return to step')}
         help={
           before === ''
-            ? t('Không cần đường nối; chỉ bước đã qua mới được chọn.', 'Needs no line; only steps passed are offered.')
-            : t(`Để trống thì về bước trước: ${before}.`, `Left empty, to the step before: ${before}.`)
+            ? t(
+                'Không cần đường nối; chỉ bước đã qua mới được chọn.',
+                'No connection is needed. Only completed steps are offered.',
+              )
+            : t(`Để trống thì về bước trước: ${before}.`, `Leave empty to return to the previous step: ${before}.`)
         }
         edits={at(edits, 'returnsTo')}
         many
         back
       />
-      <CheckField label={t('Phải ghi ý kiến', 'A comment is required')} edits={at(edits, 'commentRequired')} />
+      <CheckField label={t('Phải ghi ý kiến', 'Require a comment')} edits={at(edits, 'commentRequired')} />
       <More
-        title={t('Thêm cho kết quả này', 'More of this outcome')}
+        title={t('Thêm cho kết quả này', 'More outcome settings')}
         settings={Object.keys(outcome).filter((name) => !basicSettings.includes(name))}
       >
         <CheckField
-          label={t('Yêu cầu bổ sung, xong quay thẳng về đây', 'Supplement: comes straight back here')}
+          label={t('Yêu cầu bổ sung, xong quay thẳng về đây', 'Request more information, then return here')}
           help={t(
             'Thời hạn nội bộ của bước tạm dừng; biểu quyết đã có vẫn giữ.',
-            "The step's internal deadline rests; votes stand.",
+            'The step’s internal deadline is paused. Existing votes remain valid.',
           )}
           edits={at(edits, 'supplement')}
         />
         <CheckField
-          label={t('Không cần điền hết biểu mẫu', 'The form may stay unfinished')}
+          label={t('Không cần điền hết biểu mẫu', 'Allow an incomplete form')}
           edits={at(edits, 'unfinished')}
         />
         <CheckField
-          label={t('Hỏi lại một lần trước khi thực hiện', 'Asks once more before it is done')}
+          label={t('Hỏi lại một lần trước khi thực hiện', 'Ask for confirmation')}
           edits={at(edits, 'final')}
         />
         <ManyField
-          label={t('Giấy tờ hết giá trị', 'Papers that lapse')}
+          label={t('Giấy tờ hết giá trị', 'Papers that become invalid')}
           edits={at(edits, 'lapse')}
           options={papersOf(workflow)}
         />
-        <ConditionField label={t('Chỉ cho chọn khi', 'Offered only when')} edits={at(edits, 'when')} />
+        <ConditionField label={t('Chỉ cho chọn khi', 'Available only when')} edits={at(edits, 'when')} />
         {outcome['when'] !== undefined && (
           <TextObject
-            label={t('Câu nói khi chưa chọn được', 'The sentence when it is not offered')}
+            label={t('Câu nói khi chưa chọn được', 'Message when unavailable')}
             edits={at(edits, 'otherwise')}
           />
         )}
         <TextField
-          label={t('Mã mẫu văn bản gửi kèm', 'Code of the letter that goes out')}
+          label={t('Mã mẫu văn bản gửi kèm', 'Code of the accompanying letter')}
           edits={at(edits, 'document')}
         />
         <PathField
-          label={t('Chuyển hồ sơ đến tổ chức ở trường', 'Moves the case to the organisation in the field')}
+          label={t('Chuyển hồ sơ đến tổ chức ở trường', 'Transfer the case to the organisation in')}
           edits={at(edits, 'movesTo')}
           wants={(type) => type === 'organisation'}
         />
-        <TermField label={t('Tạm dừng hồ sơ đến ngày', 'Suspends the case until')} edits={at(edits, 'suspendsUntil')} />
-        <TermField label={t('Tự kết thúc như vậy vào ngày', 'Ends so by itself on')} edits={at(edits, 'byItself')} />
+        <TermField label={t('Tạm dừng hồ sơ đến ngày', 'Suspend the case until')} edits={at(edits, 'suspendsUntil')} />
+        <TermField label={t('Tự kết thúc như vậy vào ngày', 'Choose automatically on')} edits={at(edits, 'byItself')} />
         <FollowUpCasesEditor edits={at(edits, 'opens')} />
         <SelectField
-          label={t('Gộp vào hồ sơ có số ở trường', 'Joins the case whose number is in')}
+          label={t('Gộp vào hồ sơ có số ở trường', 'Merge into the case named in')}
           edits={at(edits, 'joins')}
           options={fieldsOfType(fields, isSingleChoice)}
-          empty={t('Không gộp', 'Joins none')}
+          empty={t('Không gộp', 'Do not merge')}
         />
         <CheckField
-          label={t(
-            'Hồ sơ đã gộp vào đây cũng kết thúc bước như vậy',
-            'Cases that have joined this one end the step so, too',
-          )}
+          label={t('Hồ sơ đã gộp vào đây cũng kết thúc bước như vậy', 'Apply this outcome to merged cases too')}
           edits={at(edits, 'forJoined')}
         />
         <CheckField
-          label={t('Trên đường quá hạn: đóng bước chính', 'On a side road: closes the step it came from')}
+          label={t('Trên đường quá hạn: đóng bước chính', 'On an overdue path: close the original step')}
           edits={at(edits, 'closesHost')}
         />
         <TermField
-          label={t(
-            'Trên đường quá hạn: gia hạn bước chính đến',
-            'On a side road: new due day of the step it came from',
-          )}
+          label={t('Trên đường quá hạn: gia hạn bước chính đến', 'On an overdue path: extend the original step until')}
           edits={at(edits, 'extendsHost')}
         />
         <SelectField
-          label={t('Mức bảo mật', 'Class')}
+          label={t('Mức bảo mật', 'Confidentiality')}
           edits={at(edits, 'class')}
           options={vocabulary.classes}
-          empty={t('Như bước', 'As the step')}
+          empty={t('Như bước', 'Same as the step')}
         />
         {outcome['class'] !== undefined && (
-          <TextObject label={t('Người khác thấy', 'Others see')} edits={at(edits, 'neutral')} />
+          <TextObject label={t('Người khác thấy', 'Text shown to others')} edits={at(edits, 'neutral')} />
         )}
         {!fixed && <OutcomeId edits={at(edits, 'id')} others={others} />}
       </More>

@@ -10,5 +10,5 @@ export function PartField({ edits, empty }: { readonly edits: Edits; readonly em
   const parts = kinds.get(activityOf(workflow, step)?.type ?? '')?.parts ?? [];
   const isOfStep = /^(fields|who)\[\d+\]\.part$/.test(edits.path);
   if (parts.length === 0 || !isOfStep) return null;
-  return <SelectField label={t('Thuộc phần', 'In the part')} edits={edits} options={parts} empty={empty} />;
+  return <SelectField label={t('Thuộc phần', 'Part')} edits={edits} options={parts} empty={empty} />;
 }

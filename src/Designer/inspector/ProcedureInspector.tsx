@@ -31,7 +31,7 @@ import { Daily, Interrupt, Terms } from './procedureParts';
 import { ExampleDates } from './ExampleDates';
 import { RelatedEditor } from './RelatedEditor';
 import { RulesOnEditor } from './RulesOnEditor';
-import { Section } from './Section';
+import { countSummary, Section } from './Section';
 import { FollowUpCasesEditor } from './FollowUpCasesEditor';
 import { SituationsEditor } from './SituationsEditor';
 import { columnOptions, paperDates, paperNumbers, paperOutcomes, papersOf } from './suggestions';
@@ -40,7 +40,7 @@ import { AssigneeEditor } from './AssigneeEditor';
 
 const subjects = [
   { id: 'applicant', label: { vi: 'Người xin vào Đảng', en: 'An applicant' } },
-  { id: 'member', label: { vi: 'Đảng viên', en: 'A member' } },
+  { id: 'member', label: { vi: 'Đảng viên', en: 'A Party member' } },
   { id: 'organisation', label: { vi: 'Tổ chức đảng', en: 'An organisation' } },
 ];
 
@@ -85,8 +85,8 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
     <div className="inspector-body">
       <p className="kind-line">
         <Icon name="workflow" size={16} />
-        {t('Quy trình', 'The procedure')}
-        <small>{t('Bấm vào một bước để xem thuộc tính của bước.', 'Press a step to see its properties.')}</small>
+        {t('Quy trình', 'Procedure')}
+        <small>{t('Bấm vào một bước để xem thuộc tính của bước.', 'Click a step to see its properties.')}</small>
       </p>
       {general.length > 0 && (
         <ul className="general">
@@ -98,27 +98,27 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
           ))}
         </ul>
       )}
-      <SplitText label={t('Tên quy trình', 'Name of the procedure')} {...top('name')} />
+      <SplitText label={t('Tên quy trình', 'Procedure name')} {...top('name')} />
       <SplitText label={t('Mô tả', 'Description')} control={AreaField} {...top('description')} />
       <TextField
-        label={t('Ký hiệu hồ sơ', 'Prefix of case numbers')}
-        help={t('Đứng trước số hồ sơ: KN 2026/0147.', 'Stands before the number: KN 2026/0147.')}
+        label={t('Ký hiệu hồ sơ', 'Case number prefix')}
+        help={t('Đứng trước số hồ sơ: KN 2026/0147.', 'Appears before the number: KN 2026/0147.')}
         edits={at(own, 'prefix')}
       />
       <SelectField
-        label={t('Hồ sơ về', 'A case is about')}
+        label={t('Hồ sơ về', 'Case subject')}
         edits={{ ...at(own, 'subject'), change: (next) => session.edit(withSubject(stringOf(next))) }}
         options={subjects}
       />
       <PathField
-        label={t('Gọi hồ sơ theo trường', 'A case is called by')}
-        help={t('Để trống: theo tên đối tượng.', 'Empty: by its subject’s name.')}
+        label={t('Gọi hồ sơ theo trường', 'Case title')}
+        help={t('Để trống: theo tên đối tượng.', 'Leave empty to use the subject’s name.')}
         edits={at(own, 'title')}
         wants={fitsInSentence}
       />
-      <ClassField label={t('Mức bảo mật', 'Class')} edits={at(own, 'class')} options={vocabulary.classes} />
+      <ClassField label={t('Mức bảo mật', 'Confidentiality')} edits={at(own, 'class')} options={vocabulary.classes} />
       <SelectField
-        label={t('Việc theo bảng thẩm quyền', 'Matter of the competence table')}
+        label={t('Việc theo bảng thẩm quyền', 'Matter in the competence table')}
         help={t(
           'Bảng thẩm quyền cho biết cấp nào đề nghị, cấp nào quyết định việc này.',
           'The competence table says who proposes and who decides in this matter.',
@@ -130,11 +130,11 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
             : procedure['matter'],
         }}
         options={vocabulary.matters}
-        empty={t('Không theo bảng thẩm quyền', 'Not by the competence table')}
+        empty={t('Không theo bảng thẩm quyền', 'Do not use the competence table')}
       />
       <PathField
-        label={t('Xét thẩm quyền theo tổ chức ở trường', 'Competence is read for the organisation in')}
-        help={t('Để trống: tổ chức của hồ sơ.', 'Empty: that of the case.')}
+        label={t('Xét thẩm quyền theo tổ chức ở trường', 'Determine competence for the organisation in')}
+        help={t('Để trống: tổ chức của hồ sơ.', 'Leave empty to use the case’s organisation.')}
         edits={at(own, 'matterAt')}
         wants={(type) => type === 'organisation'}
       />
@@ -143,20 +143,17 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
         label={t('Nhóm quy trình', 'Topic')}
         edits={at(own, 'topic')}
         options={vocabulary.topics}
-        empty={t('Chưa chọn', 'None chosen')}
+        empty={t('Chưa chọn', 'None')}
       />
       <SituationsEditor edits={at(own, 'situations')} />
       <Section
-        title={t('Ai bắt đầu', 'Who starts it')}
+        title={t('Ai bắt đầu', 'Who can open a case')}
         summary={describeAssignees(starting.value?.['who'], vocabulary)}
         path="start"
       >
-        <AssigneeEditor edits={at(starting, 'who')} name={t('Ai bắt đầu', 'Who starts it')} />
+        <AssigneeEditor edits={at(starting, 'who')} name={t('Ai bắt đầu', 'Who can open a case')} />
         <CheckField
-          label={t(
-            'Một đối tượng có thể có nhiều hồ sơ cùng lúc',
-            'Several cases about one subject may be open at once',
-          )}
+          label={t('Một đối tượng có thể có nhiều hồ sơ cùng lúc', 'Allow several open cases per subject')}
           edits={{
             value: starting.value?.['single'] === false,
             path: 'start.single',
@@ -167,36 +164,36 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
           <OfferedKinds edits={at(starting, 'for')} of={stringOf(procedure['subject'])} />
         )}
         <CheckField
-          label={t('Chỉ dùng sau khi có quyết định cho phép', 'Switched off until there is an order')}
+          label={t('Chỉ dùng sau khi có quyết định cho phép', 'Disabled until authorised by a decision')}
           edits={at(starting, 'byOrder')}
         />
         <SelectField
-          label={t('Mỗi kỳ chỉ một hồ sơ', 'One case in each period')}
+          label={t('Mỗi kỳ chỉ một hồ sơ', 'One case per period')}
           edits={at(starting, 'every')}
           options={periods}
           empty={t('Không đặt', 'Not set')}
         />
         {procedure['subject'] === 'applicant' && (
           <TextObject
-            label={t('Câu hỏi họ tên người mới', "How a new person's name is asked for")}
-            help={t('Để trống: “Họ và tên người xin vào Đảng”.', 'Empty: as for an applicant.')}
+            label={t('Câu hỏi họ tên người mới', 'Label for a new person’s name')}
+            help={t('Để trống: “Họ và tên người xin vào Đảng”.', 'Leave empty to ask for the applicant’s name.')}
             edits={at(starting, 'asks')}
           />
         )}
         <CheckField
-          label={t('Được hủy hồ sơ lập nhầm', 'A case that was opened by mistake may be discarded')}
+          label={t('Được hủy hồ sơ lập nhầm', 'Allow discarding a case opened by mistake')}
           edits={discardingOf(own)}
         />
         <Daily edits={at(starting, 'daily')} />
         <div className="f">
-          <span className="label">{t('Tự mở theo kỳ', 'Opened period by period')}</span>
-          <OpeningsEditor edits={at(starting, 'openings')} name={t('Tự mở theo kỳ', 'Opened period by period')} />
+          <span className="label">{t('Tự mở theo kỳ', 'Recurring cases')}</span>
+          <OpeningsEditor edits={at(starting, 'openings')} name={t('Tự mở theo kỳ', 'Recurring cases')} />
         </div>
       </Section>
       <AccessEditor edits={at(own, 'circle')} />
       <Section
         title={t('Danh mục giấy tờ', 'Dossier')}
-        summary={counted(dossier.value, t('giấy tờ', 'papers'))}
+        summary={countSummary(dossier.value, 'giấy tờ', 'paper')}
         path="dossier"
       >
         <ListEditor
@@ -205,7 +202,7 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
           summary={(line) => `${stringOf(line['code'])} – ${localise(textOf(line))}`}
           detail={(line) =>
             [
-              line['required'] === true ? t('phải có', 'required') : t('nếu có', 'if any'),
+              line['required'] === true ? t('phải có', 'required') : t('nếu có', 'optional'),
               line['when'] === undefined ? '' : describeCondition(line['when'], { paths, vocabulary }),
             ]
               .filter(Boolean)
@@ -226,27 +223,27 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
                 label={t('Phải có', 'Required')}
                 edits={{ ...at(item, 'required'), change: (value) => at(item, 'required').change(value === true) }}
               />
-              <ConditionField label={t('Chỉ đòi khi', 'Asked for only when')} edits={at(item, 'when')} />
+              <ConditionField label={t('Chỉ đòi khi', 'Required only when')} edits={at(item, 'when')} />
               <BasisField label={t('Căn cứ', 'Legal basis')} edits={at(item, 'basis')} />
               <SelectField
-                label={t('Mức bảo mật', 'Class')}
+                label={t('Mức bảo mật', 'Confidentiality')}
                 edits={at(item, 'class')}
                 options={vocabulary.classes}
-                empty={t('Như hồ sơ', 'As the case')}
+                empty={t('Như hồ sơ', 'Same as the case')}
               />
             </>
           )}
         />
       </Section>
       <Section
-        title={t('Văn bản in ra', 'Papers that are printed')}
-        summary={counted(papers.value, t('văn bản', 'papers'))}
+        title={t('Văn bản in ra', 'Printed papers')}
+        summary={countSummary(papers.value, 'văn bản', 'paper')}
         path="papers"
       >
         <ListEditor
           {...papers}
           change={(next, undoGroup) => papers.change(next, undoGroup)}
-          name={t('Văn bản in ra', 'Papers that are printed')}
+          name={t('Văn bản in ra', 'Printed papers')}
           summary={(paper) => `${stringOf(paper['code'])} – ${localise(textOf(paper))}`}
           initial={() => ({
             code: uniqueId('VB', new Set(papers.value.map((paper) => stringOf(paper['code'])))),
@@ -261,13 +258,13 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
               <TextPair label={t('Tên văn bản', 'Name')} edits={item} />
               <TextField label={t('Mẫu số', 'Code')} edits={at(item, 'code')} />
               <StepField
-                label={t('In từ bước, sự việc', 'Printed from the steps or interrupts')}
+                label={t('In từ bước, sự việc', 'Source steps or interrupts')}
                 edits={{ ...at(item, 'of'), change: (value) => at(item, 'of').change(value ?? []) }}
                 many
                 interrupts={interrupts.value}
               />
               <ManyField
-                label={t('Chỉ với kết quả', 'Only on the outcomes')}
+                label={t('Chỉ với kết quả', 'Only for these outcomes')}
                 edits={at(item, 'outcomes')}
                 options={paperOutcomes(paper, inspector)}
               />
@@ -276,7 +273,7 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
                 label={t('Nơi ban hành', 'Issued by')}
                 edits={at(item, 'issuer')}
                 options={[
-                  { id: 'handler', label: { vi: 'Tổ chức của người xử lý', en: "The handler's organisation" } },
+                  { id: 'handler', label: { vi: 'Tổ chức của người xử lý', en: 'The assignee’s organisation' } },
                   {
                     id: 'body',
                     label: { vi: 'Tổ chức có tập thể biểu quyết', en: 'The organisation whose body voted' },
@@ -285,14 +282,14 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
                 ]}
               />
               <NamedField
-                label={t('Số lấy từ trường', 'Number from the field')}
-                help={t('Để trống: ghi số bằng tay.', 'Empty: the number is written by hand.')}
+                label={t('Số lấy từ trường', 'Number field')}
+                help={t('Để trống: ghi số bằng tay.', 'Leave empty to write the number by hand.')}
                 edits={at(item, 'numberField')}
                 options={paperNumbers(paper, paths)}
               />
               <NamedField
-                label={t('Ngày lấy từ trường', 'Date from the field')}
-                help={t('Để trống: ngày thực hiện của bước.', "Empty: the step's event date.")}
+                label={t('Ngày lấy từ trường', 'Date field')}
+                help={t('Để trống: ngày thực hiện của bước.', 'Leave empty to use the step’s event date.')}
                 edits={at(item, 'dateField')}
                 options={paperDates(paper, paths)}
               />
@@ -303,13 +300,13 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
         <PaperButtons problemIndex={problemIndex} />
       </Section>
       <Section
-        title={t('Thời hạn nhiều bước', 'Deadlines over several steps')}
-        summary={counted(spans.value, t('thời hạn', 'deadlines'))}
+        title={t('Thời hạn nhiều bước', 'Multi-step deadlines')}
+        summary={countSummary(spans.value, 'thời hạn', 'deadline')}
         path="spans"
       >
         <ListEditor
           {...spans}
-          name={t('Thời hạn nhiều bước', 'Deadlines over several steps')}
+          name={t('Thời hạn nhiều bước', 'Multi-step deadlines')}
           summary={(span) => localise(textOf(span))}
           detail={(span) => describeDeadline(span, vocabulary)}
           initial={() => ({
@@ -328,12 +325,12 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
           body={(item, span) => (
             <>
               <TextPair label={t('Tên thời hạn', 'Name')} edits={item} />
-              <RuleField label={t('Thời gian', 'How long')} edits={at(item, 'rule')} kinds={['duration', 'deadline']} />
+              <RuleField label={t('Thời gian', 'Duration')} edits={at(item, 'rule')} kinds={['duration', 'deadline']} />
               <TermField label={t('Tính từ', 'Counted from')} edits={at(item, 'from')} />
-              <TermField label={t('Hoặc đến ngày đã định', 'Or until a fixed day')} edits={fixedDayOf(item)} />
+              <TermField label={t('Hoặc đến ngày đã định', 'Or a fixed due date')} edits={fixedDayOf(item)} />
               <StepField
                 label={t('Bắt đầu khi xong bước', 'Starts when this step is done')}
-                help={t('Để trống: từ khi mở hồ sơ.', 'Empty: with the case.')}
+                help={t('Để trống: từ khi mở hồ sơ.', 'Leave empty to start when the case opens.')}
                 edits={{ ...at(item, 'startsAt'), change: (value) => at(item, 'startsAt').change(value ?? null) }}
               />
               <StepField
@@ -348,33 +345,37 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
                 many
                 outcomes
               />
-              <StepField label={t('Không tính các bước', 'Without the steps')} edits={at(item, 'without')} many />
+              <StepField label={t('Không tính các bước', 'Excluded steps')} edits={at(item, 'without')} many />
               <div className="f">
-                <span className="label">{t('Ai chịu trách nhiệm', 'Who handles it')}</span>
-                <AssigneeEditor edits={at(item, 'who')} name={t('Ai chịu trách nhiệm', 'Who handles it')} />
+                <span className="label">{t('Ai chịu trách nhiệm', 'Assignees')}</span>
+                <AssigneeEditor edits={at(item, 'who')} name={t('Ai chịu trách nhiệm', 'Assignees')} />
               </div>
               <CheckField
                 label={t('Thời hạn pháp định', 'Statutory')}
                 edits={{ ...at(item, 'statutory'), change: (value) => at(item, 'statutory').change(value === true) }}
               />
               <CheckField
-                label={t('Chỉ để nhắc, không tính quá hạn', 'Only a day to be reminded of')}
+                label={t('Chỉ để nhắc, không tính quá hạn', 'Reminder only, never overdue')}
                 edits={at(item, 'watch')}
               />
               <ScheduleEditor edits={item} />
-              <RuleField label={t('Gia hạn theo', 'Extended by')} edits={at(item, 'extension')} kinds={['extension']} />
+              <RuleField
+                label={t('Gia hạn theo', 'Extension rule')}
+                edits={at(item, 'extension')}
+                kinds={['extension']}
+              />
               <div className="f">
-                <span className="label">{t('Ai được gia hạn', 'Who may extend it')}</span>
-                <AssigneeEditor edits={at(item, 'extendedBy')} name={t('Ai được gia hạn', 'Who may extend it')} />
+                <span className="label">{t('Ai được gia hạn', 'Who can extend it')}</span>
+                <AssigneeEditor edits={at(item, 'extendedBy')} name={t('Ai được gia hạn', 'Who can extend it')} />
               </div>
               <NamedField
-                label={t('Trường ghi lý do quá hạn', 'Field for the reason of a delay')}
+                label={t('Trường ghi lý do quá hạn', 'Field for the overdue reason')}
                 edits={at(item, 'breachReason')}
                 options={[stringOf(span['until']), ...stringsOf(span['until'])].flatMap((end) =>
                   columnOptions(paths, end.split('.')[0] ?? ''),
                 )}
               />
-              <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
+              <TextField label={t('Mã', 'ID')} edits={at(item, 'id')} mono />
               <ExampleDates deadline={span} />
             </>
           )}
@@ -399,101 +400,100 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
           addLabel={t('Thêm sự việc', 'Add an interrupt')}
           empty={t(
             'Chưa có sự việc nào. Hồ sơ không rút đơn được khi chưa có sự việc “rút”.',
-            'None yet. A case cannot be withdrawn without one.',
+            'None yet. Add a withdrawal so that cases can be withdrawn.',
           )}
           body={(item, interrupt) => (
             <Interrupt interrupt={interrupt}>
               <TextPair label={t('Tên sự việc', 'Name')} edits={item} />
               <SelectField
-                label={t('Loại', 'Kind')}
+                label={t('Loại', 'Type')}
                 edits={at(item, 'command')}
                 options={[
                   { id: 'withdraw', label: { vi: 'Rút đơn', en: 'Withdrawal' } },
-                  { id: 'move', label: { vi: 'Chuyển nơi sinh hoạt', en: 'Move' } },
-                  { id: 'event', label: { vi: 'Sự việc có tên riêng', en: 'A named event' } },
+                  { id: 'move', label: { vi: 'Chuyển nơi sinh hoạt', en: 'Transfer' } },
+                  { id: 'event', label: { vi: 'Sự việc có tên riêng', en: 'Custom event' } },
                 ]}
               />
               <TextObject
-                label={t('Hệ quả, nói với người chọn', 'What follows, told to who chooses')}
+                label={t('Hệ quả, nói với người chọn', 'Consequence shown to the user')}
                 edits={at(item, 'consequence')}
                 control={AreaField}
               />
               <div className="f">
-                <span className="label">{t('Ai được làm', 'Who may do it')}</span>
-                <AssigneeEditor edits={at(item, 'who')} name={t('Ai được làm', 'Who may do it')} />
+                <span className="label">{t('Ai được làm', 'Who can record it')}</span>
+                <AssigneeEditor edits={at(item, 'who')} name={t('Ai được làm', 'Who can record it')} />
               </div>
-              <StepField label={t('Chỉ khi đang ở bước', 'Only while waiting at')} edits={at(item, 'at')} many />
-              <StepField label={t('Sau khi xong bước', 'After the step')} edits={at(item, 'after')} />
-              <StepField label={t('Trước khi xong bước', 'Before the step')} edits={at(item, 'before')} />
+              <StepField label={t('Chỉ khi đang ở bước', 'Only at these steps')} edits={at(item, 'at')} many />
+              <StepField label={t('Sau khi xong bước', 'After step')} edits={at(item, 'after')} />
+              <StepField label={t('Trước khi xong bước', 'Before step')} edits={at(item, 'before')} />
               <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(item, 'when')} />
               <StepField
-                label={t('Chuyển đến bước', 'Goes to')}
-                help={t('Để trống: chỉ ghi nhận.', 'Empty: only recorded.')}
+                label={t('Chuyển đến bước', 'Go to step')}
+                help={t('Để trống: chỉ ghi nhận.', 'Leave empty to only record the event.')}
                 edits={at(item, 'goTo')}
               />
               <SelectField
                 label={t('Đóng lại', 'Closes')}
                 edits={at(item, 'scope')}
                 options={[
-                  { id: 'case', label: { vi: 'Mọi việc của hồ sơ', en: 'Everything of the case' } },
+                  { id: 'case', label: { vi: 'Mọi việc của hồ sơ', en: 'All tasks in the case' } },
                   { id: 'branch', label: { vi: 'Chỉ nhánh này', en: 'This branch only' } },
                 ]}
-                empty={t('Mọi việc của hồ sơ', 'Everything of the case')}
+                empty={t('Mọi việc của hồ sơ', 'All tasks in the case')}
               />
               <CheckField
-                label={t('Cấp nêu sự việc trực tiếp xem xét', 'Who raises it takes the matter over')}
+                label={t('Cấp nêu sự việc trực tiếp xem xét', 'The level that records it takes over the case')}
                 help={t(
                   'Từ đó cấp này, hoặc cấp trên có thẩm quyền, quyết định.',
-                  'From then on his level decides, or the next above that may.',
+                  'From then on, that level or the next competent level above it decides.',
                 )}
                 edits={at(item, 'takesOver')}
               />
               <ManyField
-                label={t('Giấy tờ hết giá trị', 'Papers that lapse')}
+                label={t('Giấy tờ hết giá trị', 'Papers that become invalid')}
                 edits={at(item, 'lapse')}
                 options={papersOf(workflow)}
               />
               <TextField
-                label={t('Mã mẫu văn bản gửi kèm', 'Code of the letter that goes out')}
+                label={t('Mã mẫu văn bản gửi kèm', 'Code of the accompanying letter')}
                 edits={at(item, 'document')}
               />
               <TermField
-                label={t('Tạm dừng hồ sơ đến ngày', 'Suspends the case until')}
-                help={t(
-                  'Hồ sơ dừng tại chỗ, thời hạn dừng theo.',
-                  'The case rests where it is, its deadlines with it.',
-                )}
+                label={t('Tạm dừng hồ sơ đến ngày', 'Suspend the case until')}
+                help={t('Hồ sơ dừng tại chỗ, thời hạn dừng theo.', 'The case and its deadlines are paused.')}
                 edits={at(item, 'suspendsUntil')}
               />
               <CheckField
-                label={t('Tự ghi khi danh sách đảng viên thay đổi', 'Raised by a change of the register')}
+                label={t('Tự ghi khi danh sách đảng viên thay đổi', 'Triggered by a change in the register')}
                 help={t(
                   'Với hồ sơ của một đợt: khi đảng viên được miễn, bị đình chỉ hoặc không còn sinh hoạt.',
-                  "In a campaign's case: when the member is excused, suspended or gone.",
+                  'For campaign cases: when the member is excused, is suspended or leaves.',
                 )}
                 edits={at(item, 'byRegister')}
               />
               <FollowUpCasesEditor edits={at(item, 'opens')} />
               <div className="f">
-                <span className="label">{t('Biểu mẫu (ngoài lý do và ngày)', 'Form (beside reason and date)')}</span>
+                <span className="label">
+                  {t('Biểu mẫu (ngoài lý do và ngày)', 'Form (in addition to reason and date)')}
+                </span>
                 <FormEditor edits={at(item, 'fields')} name={t('Biểu mẫu', 'Form')} />
               </div>
               <div className="f">
-                <span className="label">{t('Cập nhật danh sách', 'Register effects')}</span>
+                <span className="label">{t('Cập nhật danh sách', 'Register changes')}</span>
                 <EffectsEditor
                   edits={at(item, 'effects')}
-                  name={t('Cập nhật danh sách', 'Register effects')}
+                  name={t('Cập nhật danh sách', 'Register changes')}
                   human={false}
                 />
               </div>
-              <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
+              <TextField label={t('Mã', 'ID')} edits={at(item, 'id')} mono />
             </Interrupt>
           )}
         />
       </Section>
       <Section
         title={t('Giá trị tính sẵn', 'Named values')}
-        summary={counted(Object.keys(objectOf(procedure['terms'])), t('giá trị', 'values'))}
+        summary={countSummary(Object.keys(objectOf(procedure['terms'])), 'giá trị', 'value')}
         path="terms"
       >
         <Terms procedure={own} />
@@ -501,12 +501,9 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
       <RelatedEditor edits={at(own, 'related')} />
       <RulesOnEditor edits={at(own, 'rulesOn')} />
       {procedure['overrides'] !== undefined && (
-        <Section title={t('Quy định nhập kèm', 'Rules that came with the import')} path="overrides">
+        <Section title={t('Quy định nhập kèm', 'Imported rules')} path="overrides">
           <p className="hint">
-            {t(
-              'Trang “Công bố” nêu những quy định còn chờ thay.',
-              'The page “Publish” lists the rules that still wait.',
-            )}
+            {t('Trang “Công bố” nêu những quy định còn chờ thay.', 'The Publish page lists the pending rule changes.')}
           </p>
           <button
             type="button"
@@ -514,13 +511,13 @@ export function ProcedureInspector({ problemIndex }: { readonly problemIndex: Pr
             disabled={inspector.locked}
             onClick={() => session.edit(withoutOverrides)}
           >
-            {t('Không thay các quy định còn chờ', 'Drop the rules that wait')}
+            {t('Không thay các quy định còn chờ', 'Discard pending rule changes')}
           </button>
         </Section>
       )}
-      <Section title={t('Bản ghi JSON', 'As JSON')} whileOpen>
+      <Section title={t('Bản ghi JSON', 'JSON')} whileOpen>
         <JsonEditor
-          label={t('Thuộc tính của quy trình', 'Properties of the procedure')}
+          label={t('Thuộc tính của quy trình', 'Procedure properties')}
           edits={{
             value: procedure,
             path: '',
@@ -551,6 +548,3 @@ function fixedDayOf(span: Edits<JsonObject>): Edits {
   const { rule: _rule, from: _from, ...rest } = span.value ?? {};
   return at({ ...span, value: rest }, 'due');
 }
-
-const counted = (value: readonly unknown[], noun: string): string =>
-  value.length === 0 ? '' : `${value.length} ${noun}`;

@@ -13,12 +13,12 @@ import { ListEditor } from './ListEditor';
 import { Loading } from './Loading';
 import { Section } from './Section';
 
-const sameSubject = { id: 'subject', label: text('Cùng đối tượng', 'The same subject') };
+const sameSubject = { id: 'subject', label: text('Cùng đối tượng', 'Same subject') };
 
 /** The other cases about which conditions may ask. */
 export function RelatedEditor({ edits }: { readonly edits: Edits }) {
   const { vocabulary } = useInspector();
-  const name = t('Hồ sơ liên quan', 'Other cases');
+  const name = t('Hồ sơ liên quan', 'Related cases');
   const all = objectsOf(edits.value);
   const ids = new Set(all.map((related) => stringOf(related['id'])));
   return (
@@ -31,7 +31,7 @@ export function RelatedEditor({ edits }: { readonly edits: Edits }) {
         summary={(related) => relatedName(related, vocabulary)}
         initial={() => ({ id: uniqueId('ho-so', ids), procedure: '', of: sameSubject.id })}
         addLabel={t('Thêm quy trình', 'Add a procedure')}
-        empty={t('Điều kiện chưa hỏi đến hồ sơ nào khác.', 'Conditions ask about no other case.')}
+        empty={t('Điều kiện chưa hỏi đến hồ sơ nào khác.', 'No related cases.')}
         body={(item) => <Related edits={item} />}
       />
     </Section>
@@ -56,7 +56,7 @@ function Related({ edits }: { readonly edits: Edits<JsonObject> }) {
       <InspectorContext value={{ ...inspector, paths: theirPaths }}>
         <ConditionField label={t('Chỉ khi', 'Only when')} edits={at(edits, 'when')} />
       </InspectorContext>
-      <TextField label={t('Mã', 'Id')} edits={at(edits, 'id')} mono />
+      <TextField label={t('Mã', 'ID')} edits={at(edits, 'id')} mono />
     </>
   );
 }

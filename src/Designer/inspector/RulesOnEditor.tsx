@@ -1,4 +1,5 @@
 import { objectsOf, stringsOf } from '../model/json';
+import { plural } from '../model/text';
 import { t } from '../words/locale';
 import { describeTerm } from '../words/sentences';
 import type { Edits } from './context';
@@ -11,10 +12,10 @@ import { TermField } from './TermEditor';
 /** Edits the rules that a case reads on a fixed date, such as the end of the rated year. */
 export function RulesOnEditor({ edits }: { readonly edits: Edits }) {
   const inspector = useInspector();
-  const name = t('Quy định lấy theo một ngày khác', 'Rules as of another day');
+  const name = t('Quy định lấy theo một ngày khác', 'Rules as of another date');
   const groupOf = (pattern: string): { readonly id: string; readonly label: string } => {
     const count = inspector.vocabulary.rules.filter((rule) => rule.id.startsWith(pattern.slice(0, -1))).length;
-    return { id: pattern, label: t(`Cả nhóm ${count} quy định`, `A whole group of ${count} rules`) };
+    return { id: pattern, label: t(`Cả nhóm ${count} quy định`, `Group of ${plural(count, 'rule')}`) };
   };
   return (
     <Section title={name} path={edits.path}>
@@ -25,8 +26,8 @@ export function RulesOnEditor({ edits }: { readonly edits: Edits }) {
         name={name}
         summary={(row) => describeTerm(row['on'], inspector)}
         initial={() => ({ rules: [], on: 'today' })}
-        addLabel={t('Thêm ngày áp dụng', 'Add a day')}
-        empty={t('Mọi quy định lấy theo ngày thực hiện bước.', "Every rule is read on the step's event date.")}
+        addLabel={t('Thêm ngày áp dụng', 'Add a date')}
+        empty={t('Mọi quy định lấy theo ngày thực hiện bước.', 'All rules apply as of the step’s event date.')}
         body={(item, row) => (
           <>
             <RulesField

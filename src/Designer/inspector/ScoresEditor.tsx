@@ -8,13 +8,13 @@ import { RuleField } from './pickers';
 import { fieldsOfType } from './suggestions';
 
 const typed = [
-  { id: 'criteria', label: { vi: 'Từng tiêu chí', en: 'Every criterion' } },
-  { id: 'groups', label: { vi: 'Từng nhóm tiêu chí', en: 'Every group of criteria' } },
-  { id: 'total', label: { vi: 'Một tổng điểm', en: 'One total' } },
+  { id: 'criteria', label: { vi: 'Từng tiêu chí', en: 'Per criterion' } },
+  { id: 'groups', label: { vi: 'Từng nhóm tiêu chí', en: 'Per group of criteria' } },
+  { id: 'total', label: { vi: 'Một tổng điểm', en: 'Total only' } },
 ];
 
 const columns = [
-  { id: 'self', label: { vi: 'Tự chấm', en: 'Self' } },
+  { id: 'self', label: { vi: 'Tự chấm', en: 'Self-assessment' } },
   { id: 'user', label: { vi: 'Nơi sử dụng cán bộ', en: 'Place of work' } },
   { id: 'cell', label: { vi: 'Chi bộ', en: 'Cell' } },
   { id: 'decider', label: { vi: 'Cấp quyết định', en: 'Deciding level' } },
@@ -31,28 +31,28 @@ export function ScoresEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
     <>
       <RuleField label={t('Tiêu chí', 'Criteria')} edits={at(edits, 'criteria')} kinds={['criteria']} />
       <div className="pair">
-        <SelectField label={t('Nhập', 'Typed in')} edits={at(edits, 'by')} options={typed} />
-        <SelectField label={t('Ai chấm', 'Who gives them')} edits={at(edits, 'column')} options={columns} />
+        <SelectField label={t('Nhập', 'Score entry')} edits={at(edits, 'by')} options={typed} />
+        <SelectField label={t('Ai chấm', 'Scored by')} edits={at(edits, 'column')} options={columns} />
       </div>
       <ManyField
-        label={t('Hiện bên cạnh điểm đã chấm', 'Earlier points beside them')}
+        label={t('Hiện bên cạnh điểm đã chấm', 'Earlier scores to show')}
         edits={at(edits, 'before')}
         options={earlier}
       />
-      <RuleField label={t('Mức theo điểm', 'Grades by points')} edits={at(edits, 'bands')} kinds={['bands']} />
-      <RuleField label={t('Điều kiện chặn', 'Gates')} edits={at(edits, 'gates')} kinds={['gates']} />
+      <RuleField label={t('Mức theo điểm', 'Grade bands')} edits={at(edits, 'bands')} kinds={['bands']} />
+      <RuleField label={t('Điều kiện chặn', 'Grade restrictions')} edits={at(edits, 'gates')} kinds={['gates']} />
       <SelectField
-        label={t('Mức đề nghị', 'Grade beside them')}
-        help={t('Không vượt mức cao nhất được xếp', 'Not beyond the best one that is open')}
+        label={t('Mức đề nghị', 'Proposed grade')}
+        help={t('Không vượt mức cao nhất được xếp', 'Cannot exceed the highest eligible grade')}
         edits={at(edits, 'grade')}
         options={fieldsOfType(fields, isSingleChoice)}
         empty={t('Không', 'None')}
       />
       <SelectField
-        label={t('Lý do khi khác mức trước', 'Reason for another grade than before')}
+        label={t('Lý do khi khác mức trước', 'Reason for a changed grade')}
         edits={at(edits, 'reason')}
         options={[...fieldsOfType(fields, isLongText), ...fieldsOfType(fields, isShortText)]}
-        empty={t('Không đòi lý do', 'No reason asked')}
+        empty={t('Không đòi lý do', 'No reason required')}
       />
     </>
   );

@@ -2,7 +2,9 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import type { Problem } from '../api/designer';
 import { Icon } from '../icons/Icon';
-import { t, localise } from '../words/locale';
+import type { Json } from '../model/json';
+import { isList } from '../model/json';
+import { formatCount, localise, t } from '../words/locale';
 import { InspectorContext, useInspector } from './context';
 
 /** The problems of a property and of its parts. */
@@ -47,7 +49,7 @@ export function Section({
         {own.length > 0 && (
           <span className={`item-bad ${own.some((problem) => problem.severity === 'error') ? '' : 'soft-bad'}`}>
             <Icon name="triangleAlert" size={15} />
-            <span className="unseen">{t(`${own.length} điểm cần xem`, `${own.length} to look at`)}</span>
+            <span className="unseen">{formatCount(own.length, 'điểm cần xem', 'problem')}</span>
           </span>
         )}
       </summary>
@@ -89,3 +91,7 @@ export function More({
     </details>
   );
 }
+
+/** The summary of a section that holds a list: "3 papers", or nothing while it is empty. */
+export const countSummary = (list: Json | undefined, vi: string, singular: string, several?: string): string =>
+  isList(list) && list.length > 0 ? formatCount(list.length, vi, singular, several) : '';

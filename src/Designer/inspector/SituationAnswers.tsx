@@ -10,7 +10,7 @@ import { fieldOptions } from './suggestions';
 
 const chosenMember = {
   id: '{member}',
-  label: text('Người được chọn khi lập hồ sơ', 'The member whom the starter chooses'),
+  label: text('Người được chọn khi lập hồ sơ', 'The member selected when the case is opened'),
 };
 
 /** The choices of the first form that a situation answers beforehand. Other values of the file stay as they are. */
@@ -32,10 +32,10 @@ export function SituationAnswers({ fields, edits }: { readonly fields: readonly 
     return (
       <SelectField
         key={id}
-        label={t(`Điền sẵn: ${name}`, `Starts with: ${name}`)}
+        label={t(`Điền sẵn: ${name}`, `Prefill: ${name}`)}
         edits={answer}
         options={options}
-        empty={t('Không điền sẵn', 'Nothing')}
+        empty={t('Không điền sẵn', 'None')}
       />
     );
   });

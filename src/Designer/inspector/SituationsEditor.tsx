@@ -24,15 +24,15 @@ const icons = [
   { id: 'heart-pulse', label: text('Sức khỏe', 'Health') },
   { id: 'id-card', label: text('Thẻ', 'Card') },
   { id: 'list-checks', label: text('Danh sách', 'List') },
-  { id: 'log-in', label: text('Đi vào', 'Coming in') },
-  { id: 'log-out', label: text('Đi ra', 'Going out') },
+  { id: 'log-in', label: text('Đi vào', 'Entry') },
+  { id: 'log-out', label: text('Đi ra', 'Exit') },
   { id: 'mail', label: text('Phong thư', 'Envelope') },
-  { id: 'merge', label: text('Nhập lại', 'Merging') },
+  { id: 'merge', label: text('Nhập lại', 'Merge') },
   { id: 'message-square', label: text('Lời nhắn', 'Message') },
   { id: 'pencil', label: text('Bút chì', 'Pencil') },
   { id: 'scale', label: text('Cán cân', 'Scales') },
   { id: 'search', label: text('Kính lúp', 'Magnifier') },
-  { id: 'split', label: text('Tách ra', 'Splitting') },
+  { id: 'split', label: text('Tách ra', 'Split') },
   { id: 'stamp', label: text('Con dấu', 'Stamp') },
   { id: 'star', label: text('Ngôi sao', 'Star') },
   { id: 'user-check', label: text('Người được công nhận', 'Person with a tick') },
@@ -49,8 +49,14 @@ export function SituationsEditor({ edits }: { readonly edits: Edits }) {
   const name = t('Tình huống', 'Situations');
   const withoutAny =
     edits.value === undefined
-      ? t('Chưa có: quy trình hiện bằng tên và mô tả.', 'None yet: it shows under its name and description.')
-      : t('Không có: quy trình chỉ hiện trong danh sách theo tên.', 'None: it shows only in the list of names.');
+      ? t(
+          'Chưa có: quy trình hiện bằng tên và mô tả.',
+          'None yet. The procedure is listed by its name and description.',
+        )
+      : t(
+          'Không có: quy trình chỉ hiện trong danh sách theo tên.',
+          'None. The procedure appears only in the list by name.',
+        );
   return (
     <Section
       title={name}
@@ -70,13 +76,13 @@ export function SituationsEditor({ edits }: { readonly edits: Edits }) {
         empty={withoutAny}
         body={(item) => (
           <>
-            <TextPair label={t('Việc xảy ra', 'What has happened')} edits={item} />
-            <TextObject label={t('Điều tiếp theo', 'What follows')} edits={at(item, 'follows')} />
-            <TextObject label={t('Cần có sẵn', 'What to have at hand')} edits={at(item, 'needs')} />
-            <TextField label={t('Từ để tìm', 'Search words')} edits={at(item, 'words')} />
+            <TextPair label={t('Việc xảy ra', 'Situation')} edits={item} />
+            <TextObject label={t('Điều tiếp theo', 'What happens next')} edits={at(item, 'follows')} />
+            <TextObject label={t('Cần có sẵn', 'What you need')} edits={at(item, 'needs')} />
+            <TextField label={t('Từ để tìm', 'Search keywords')} edits={at(item, 'words')} />
             <NumberField
               label={t('Thứ tự', 'Order')}
-              help={t('Số nhỏ đứng trước.', 'Lower numbers stand first.')}
+              help={t('Số nhỏ đứng trước.', 'Lower numbers appear first.')}
               edits={at(item, 'order')}
             />
             <SelectField
@@ -85,7 +91,7 @@ export function SituationsEditor({ edits }: { readonly edits: Edits }) {
               options={icons}
               empty={t('Không đặt', 'Not set')}
             />
-            <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
+            <TextField label={t('Mã', 'ID')} edits={at(item, 'id')} mono />
             <SituationAnswers fields={firstFormOf(workflow, kinds)} edits={at(item, 'data')} />
           </>
         )}

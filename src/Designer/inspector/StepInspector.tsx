@@ -27,7 +27,7 @@ import { Notes } from './Notes';
 import { OfficialPage, officialPage } from './OfficialPage';
 import { UnconnectedOutcomes } from './UnconnectedOutcomes';
 import { JsonEditor } from './others';
-import { Section } from './Section';
+import { countSummary, Section } from './Section';
 
 /** Compound properties have a section of their own; the simple ones share a section. */
 const plainEditors: ReadonlySet<Input['editor']> = new Set([
@@ -125,9 +125,7 @@ export function StepInspector({
       {showsPage === true && <OfficialPage close={() => setShowsPage(false)} />}
       <p className="kind-line">
         <Icon name={iconOf(kind)} size={16} />
-        {kind === undefined
-          ? t('Loại bước hệ thống chưa biết', 'A kind of step that is not known')
-          : localise(kind.name)}
+        {kind === undefined ? t('Loại bước hệ thống chưa biết', 'Unknown step type') : localise(kind.name)}
         {kind?.isHuman === true && (
           <button
             type="button"
@@ -141,7 +139,7 @@ export function StepInspector({
         {kind?.isHuman === false && <small>{localise(kind.description)}</small>}
       </p>
       <SplitText
-        label={t('Tên bước', 'Name of the step')}
+        label={t('Tên bước', 'Step name')}
         property="displayText"
         path="name"
         control={AreaField}
@@ -174,12 +172,12 @@ export function StepInspector({
         </Section>
         {others.filter((input) => !isPlain(input)).map(sectionOf)}
         <PhaseSection activity={activity} edits={edits} />
-        <Section title={t('Bản ghi JSON', 'As JSON')} whileOpen>
+        <Section title={t('Bản ghi JSON', 'JSON')} whileOpen>
           <JsonEditor
-            label={t('Toàn bộ bước', 'The whole step')}
+            label={t('Toàn bộ bước', 'Step definition')}
             help={t(
               'Dành cho người quen định dạng này; thay đổi có hiệu lực khi rời ô.',
-              'For who knows the format; taken when the field is left.',
+              'For advanced users. Changes apply when you leave the field.',
             )}
             edits={{
               value: activity,
@@ -208,7 +206,7 @@ export function StepInspector({
       <p className="inspector-acts">
         {activitiesOf(workflow).length > 0 && !locked && (
           <button type="button" className="button plain" onClick={() => session.select([])}>
-            {t('Thuộc tính của quy trình', 'Properties of the procedure')}
+            {t('Thuộc tính của quy trình', 'Procedure properties')}
           </button>
         )}
       </p>
@@ -237,23 +235,23 @@ function StepId({ activity }: { readonly activity: Activity }) {
       }}
     >
       <TextField
-        label={t('Mã bước', 'Id of the step')}
+        label={t('Mã bước', 'Step ID')}
         mono
         help={
           isInvalid
-            ? t('Mã này trống hoặc đã có bước khác dùng.', 'Empty, or another step has it.')
+            ? t('Mã này trống hoặc đã có bước khác dùng.', 'This ID is empty or already used by another step.')
             : isReferenced(workflow, activity.id)
               ? t(
                   'Nơi nào nhắc đến bước này cũng đổi theo. Hồ sơ đang chạy ở bản đã công bố không đổi.',
-                  'Whatever speaks of the step changes with it.',
+                  'References to this step are updated automatically. Running cases are not affected.',
                 )
-              : t('Chữ thường không dấu, nối bằng gạch.', 'Lower-case ASCII with hyphens.')
+              : t('Chữ thường không dấu, nối bằng gạch.', 'Use lower-case letters without accents, and hyphens.')
         }
         edits={{ value: typed ?? activity.id, path: 'id', change: (value) => setTyped(stringOf(value)) }}
       />
       {suggested !== activity.id && !isReferenced(workflow, activity.id) && (
         <button type="button" className="pick small" onClick={() => rename(suggested)}>
-          {t(`Đặt mã theo tên: ${suggested}`, `Take the name: ${suggested}`)}
+          {t(`Đặt mã theo tên: ${suggested}`, `Use the name as ID: ${suggested}`)}
         </button>
       )}
     </div>
@@ -304,7 +302,7 @@ function summaryOf(
         .map((field) => localise(textOf(field)) || describePath(stringOf(field['id']), paths))
         .join(' · ');
     case 'dossier':
-      return count(value, t('giấy tờ', 'papers'));
+      return countSummary(value, 'giấy tờ', 'paper');
     case 'outcomes':
       return kind === undefined
         ? ''
@@ -312,11 +310,11 @@ function summaryOf(
             .map((outcome) => localise(textOf(outcome)))
             .join(' · ');
     case 'checks':
-      return count(value, t('điều kiện', 'checks'));
+      return countSummary(value, 'điều kiện', 'check');
     case 'deadline':
       return describeDeadline(value, vocabulary);
     case 'reminders':
-      return count(value, t('việc nhắc', 'reminders'));
+      return countSummary(value, 'việc nhắc', 'reminder');
     case 'effects':
       return objectsOf(value)
         .map((effect) => describeEffect(effect, vocabulary))
@@ -328,11 +326,11 @@ function summaryOf(
           ? ''
           : t('đã đặt', 'set');
     case 'cases':
-      return count(value, t('trường hợp', 'cases'));
+      return countSummary(value, 'trường hợp', 'condition');
     case 'branches':
-      return count(value, t('nhánh', 'branches'));
+      return countSummary(value, 'nhánh', 'branch', 'branches');
     case 'list':
-      return count(value, t('dòng', 'rows'));
+      return countSummary(value, 'dòng', 'row');
     case 'term':
       return value === undefined
         ? ''
@@ -358,6 +356,3 @@ function summaryOf(
       return '';
   }
 }
-
-const count = (value: Json | undefined, noun: string): string =>
-  isList(value) && value.length > 0 ? `${value.length} ${noun}` : '';

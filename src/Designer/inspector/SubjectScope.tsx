@@ -38,7 +38,7 @@ export function SubjectScope({ of, children }: { readonly of: InputScope; readon
 }
 
 const inScope = t('Từng đơn vị, đảng viên', 'Each unit or member');
-const subCase = t('Hồ sơ con', 'The sub-case');
+const subCase = t('Hồ sơ con', 'Sub-case');
 
 const ofScope = (paths: Paths): readonly KnownPath[] =>
   [...paths.values()]

@@ -100,7 +100,7 @@ export function Term({
   return (
     <div className="term">
       <select
-        aria-label={t(`${label}: cách tính`, `${label}: how it comes about`)}
+        aria-label={t(`${label}: cách tính`, `${label}: value type`)}
         value={form?.id ?? ''}
         disabled={locked}
         onChange={(event) => {
@@ -179,7 +179,7 @@ function Body({
       return (
         <>
           <RuleField label={t('Quy định', 'Rule')} edits={main} />
-          <TermField label={t('Tính trên', 'Of')} edits={at(own, 'of')} allowEmpty={false} rows={rows} />
+          <TermField label={t('Tính trên', 'Based on')} edits={at(own, 'of')} allowEmpty={false} rows={rows} />
         </>
       );
     case 'holds':

@@ -2,6 +2,7 @@ import { useSession } from '../editor/context';
 import { Icon } from '../icons/Icon';
 import { connect } from '../model/edits';
 import { outcomesOf, portsOf } from '../model/kinds';
+import { plural } from '../model/text';
 import { activitiesOf, connectionsOf, labelOf, portOf } from '../model/workflow';
 import { t, localise } from '../words/locale';
 import { useInspector } from './context';
@@ -30,11 +31,11 @@ export function UnconnectedOutcomes({ id }: { readonly id: string }) {
   const connectAll = () =>
     session.edit(
       (before) => exits.reduce((now, exit) => connect(exit.step, exit.port, id)(now), before),
-      t(`Đã dẫn ${exits.length} lối về đây`, `${exits.length} ways lead here`),
+      t(`Đã dẫn ${exits.length} lối về đây`, `Connected ${plural(exits.length, 'outcome')}`),
     );
   return (
     <div className="f open-ways">
-      <span className="label">{t('Lối chưa dẫn đến đâu', 'Ways that lead nowhere yet')}</span>
+      <span className="label">{t('Lối chưa dẫn đến đâu', 'Unconnected outcomes')}</span>
       <ul>
         {exits.map((exit) => (
           <li key={`${exit.step}:${exit.port}`}>{exit.name}</li>
@@ -43,14 +44,14 @@ export function UnconnectedOutcomes({ id }: { readonly id: string }) {
       <p className="hint">
         {t(
           'Hồ sơ đi các lối này sẽ mang kết quả của bước này. Lối từ chối nên có bước kết thúc riêng.',
-          'Their cases would get the result of this step. Give refusals an end of their own.',
+          'Cases with these outcomes would get the result of this step. Use a separate end step for refusals.',
         )}
       </p>
       <button type="button" className="button small" onClick={connectAll}>
         <Icon name="flag" size={16} />
         {exits.length === 1
-          ? t('Dẫn về đây', 'Lead it here')
-          : t(`Dẫn cả ${exits.length} lối về đây`, `Lead all ${exits.length} here`)}
+          ? t('Dẫn về đây', 'Connect it here')
+          : t(`Dẫn cả ${exits.length} lối về đây`, `Connect all ${exits.length} here`)}
       </button>
     </div>
   );

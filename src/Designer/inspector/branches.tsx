@@ -30,8 +30,11 @@ export function CasesEditor({ edits, name }: { readonly edits: Edits; readonly n
         label: uniqueId('nhanh', labels),
         condition: { type: 'Condition', value: { field: '', op: 'is', value: '' } },
       })}
-      addLabel={t('Thêm trường hợp', 'Add a case')}
-      empty={t('Chưa có trường hợp nào; mọi hồ sơ đi lối “Còn lại”.', 'No cases yet; everything goes “Otherwise”.')}
+      addLabel={t('Thêm trường hợp', 'Add a condition')}
+      empty={t(
+        'Chưa có trường hợp nào; mọi hồ sơ đi lối “Còn lại”.',
+        'No conditions yet. All cases take the “Otherwise” path.',
+      )}
       body={(item, switchCase) => (
         <>
           <PortLabel
@@ -40,7 +43,7 @@ export function CasesEditor({ edits, name }: { readonly edits: Edits; readonly n
             rename={(id) => item.change({ ...switchCase, label: id })}
           />
           <ConditionField
-            label={t('Đi lối này khi', 'Taken when')}
+            label={t('Đi lối này khi', 'Take this path when')}
             edits={{
               value: objectOf(switchCase['condition'])['value'],
               path: `${item.path}.condition`,
@@ -96,12 +99,12 @@ function PortLabel({
   const isInvalid = typed !== undefined && (kebab(typed) === '' || (kebab(typed) !== id && taken.has(kebab(typed))));
   return (
     <>
-      <TextPair label={t('Tên trên sơ đồ', 'Words on the flowchart')} edits={name} />
+      <TextPair label={t('Tên trên sơ đồ', 'Diagram label')} edits={name} />
       <Field
-        label={t('Mã lối đi', 'Id of the way')}
+        label={t('Mã lối đi', 'Path ID')}
         path=""
         {...(isInvalid
-          ? { help: t('Mã phải khác các lối khác và không trống.', 'It must differ from the others and not be empty.') }
+          ? { help: t('Mã phải khác các lối khác và không trống.', 'The ID must be unique and cannot be empty.') }
           : {})}
       >
         {({ id: control }) => (

@@ -76,7 +76,7 @@ export function StepDossierEditor({ edits, name }: { readonly edits: Edits; read
         lines.length === 0
           ? t(
               'Quy trình chưa có danh mục giấy tờ. Thêm ở phần “Giấy tờ” của quy trình.',
-              'The procedure has no dossier yet. Add it among the properties of the procedure.',
+              'The procedure has no dossier yet. Add one in the procedure properties.',
             )
           : t('Bước này không xử lý giấy tờ nào.', 'No papers are handled here.')
       }
@@ -135,7 +135,7 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
         vi: '',
       })}
       addLabel={t('Thêm điều kiện phải đạt', 'Add a check')}
-      empty={t('Không có điều kiện nào phải đạt.', 'Nothing has to hold.')}
+      empty={t('Không có điều kiện nào phải đạt.', 'No checks.')}
       body={(item, check) => (
         <>
           <ManyField
@@ -143,21 +143,17 @@ export function ChecksEditor({ edits, name }: { readonly edits: Edits; readonly 
             edits={at(item, 'outcomes')}
             options={[...outcomes, ...parts]}
           />
-          <ConditionField label={t('Phải đúng', 'Must hold')} edits={at(item, 'that')} />
+          <ConditionField label={t('Phải đúng', 'Condition')} edits={at(item, 'that')} />
           <InRow of={listOf(check)}>
-            <TextPair
-              label={t('Câu nói khi không đạt', 'The sentence when it does not')}
-              edits={item}
-              control={MergeText}
-            />
+            <TextPair label={t('Câu nói khi không đạt', 'Message if not met')} edits={item} control={MergeText} />
           </InRow>
-          <CheckField label={t('Chỉ nhắc, vẫn gửi được', 'Only warns, nothing is refused')} edits={at(item, 'warns')} />
+          <CheckField label={t('Chỉ nhắc, vẫn gửi được', 'Warn only, do not block')} edits={at(item, 'warns')} />
           <NamedField
-            label={t('Hiện ở trường', 'Shown at the field')}
+            label={t('Hiện ở trường', 'Show at field')}
             edits={{ ...at(item, 'path'), change: (next, undoGroup) => at(item, 'path').change(next ?? '', undoGroup) }}
             options={checkPlaces(inspector, listOf(check))}
           />
-          <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
+          <TextField label={t('Mã', 'ID')} edits={at(item, 'id')} mono />
         </>
       )}
     />
@@ -199,7 +195,7 @@ export function EffectsEditor({
           <InRow of={list}>
             {human && (
               <SelectField
-                label={t('Khi kết quả là', 'On the outcome')}
+                label={t('Khi kết quả là', 'For outcome')}
                 edits={at(item, 'on')}
                 options={outcomes.map((outcome) => ({ id: outcome.id, label: { vi: outcome.label } }))}
                 empty={t('Mọi kết quả', 'Any outcome')}
@@ -244,7 +240,7 @@ export function EffectsEditor({
             )}
             {!(kind?.values ?? []).some((parameter) => parameter.name === 'of') && (
               <TermField
-                label={t('Về ai (để trống: người của hồ sơ)', 'About whom (empty: the case’s subject)')}
+                label={t('Về ai (để trống: người của hồ sơ)', 'Applies to (default: the case subject)')}
                 edits={at(item, 'of')}
                 type="member"
                 {...rows}
@@ -307,28 +303,28 @@ export function RemindersEditor({ edits, name }: { readonly edits: Edits; readon
       addLabel={t('Thêm việc nhắc', 'Add a reminder')}
       empty={t(
         'Không nhắc theo dòng. Nhắc trước và sau hạn đặt ở mục “Thời hạn”.',
-        'No reminders by row. Reminders before and after the due day are under “Deadline”.',
+        'No per-row reminders. Set reminders before and after the due date under “Deadline”.',
       )}
       body={(item, reminder) => (
         <>
           <PathField
-            label={t('Các dòng được hỏi', 'Rows that were asked')}
+            label={t('Các dòng được hỏi', 'Request rows')}
             edits={at(item, 'rows')}
             wants={(type) => type === 'repeat'}
           />
           <NamedField
-            label={t('Ngày gửi: trường của dòng', 'Sent on: field of the row')}
+            label={t('Ngày gửi: trường của dòng', 'Column with the date sent')}
             edits={at(item, 'from')}
             options={columnOptions(paths, stringOf(reminder['rows']))}
           />
-          <RuleField label={t('Nhắc sau', 'Reminded after')} edits={at(item, 'rule')} kinds={['duration']} />
+          <RuleField label={t('Nhắc sau', 'Remind after')} edits={at(item, 'rule')} kinds={['duration']} />
           <PathField
-            label={t('Các dòng trả lời của bước này', 'Rows of answers at this step')}
+            label={t('Các dòng trả lời của bước này', 'Response rows in this step')}
             edits={at(item, 'answers')}
             wants={(type) => type === 'repeat'}
           />
           <NamedField
-            label={t('Trường chỉ dòng được hỏi', 'Field that names the row asked')}
+            label={t('Trường chỉ dòng được hỏi', 'Column that identifies the request')}
             edits={at(item, 'key')}
             options={columnOptions(paths, stringOf(reminder['answers']))}
           />
@@ -344,7 +340,7 @@ export function RemindersEditor({ edits, name }: { readonly edits: Edits; readon
           <InRow of={stringOf(reminder['rows'])}>
             <MailEditor edits={at(item, 'mail')} />
           </InRow>
-          <TextField label={t('Mã', 'Id')} edits={at(item, 'id')} mono />
+          <TextField label={t('Mã', 'ID')} edits={at(item, 'id')} mono />
         </>
       )}
     />
@@ -403,9 +399,9 @@ export function BodyEditor({
         }}
         options={options}
       />
-      {isNamed && <PathField label={t('Danh sách', 'The list')} edits={at(own, 'rows')} />}
+      {isNamed && <PathField label={t('Danh sách', 'List')} edits={at(own, 'rows')} />}
       {!isNamed && !byTable && kind !== '' && (
-        <SelectField label={t('Ở', 'At')} edits={at(own, 'of')} options={vocabulary.places} />
+        <SelectField label={t('Ở', 'Level')} edits={at(own, 'of')} options={vocabulary.places} />
       )}
     </>
   );
@@ -422,7 +418,7 @@ export function DocumentEditor({ edits }: { readonly edits: Edits }) {
   return (
     <>
       <WordingEditor paper={own} />
-      <TextPair label={t('Tên văn bản', 'Name of the paper')} edits={own} />
+      <TextPair label={t('Tên văn bản', 'Paper name')} edits={own} />
       <TextField
         label={t('Mẫu số', 'Code')}
         help={t('Nếu có, ví dụ 9-KNĐ', 'If it has one, such as 9-KNĐ')}
@@ -448,16 +444,16 @@ export function DocumentEditor({ edits }: { readonly edits: Edits }) {
         empty={t('Không, một văn bản', 'No, one paper')}
       />
       <SelectField
-        label={t('Số lấy từ trường', 'Number from the field')}
+        label={t('Số lấy từ trường', 'Number field')}
         edits={at(own, 'numberField')}
         options={inRows ?? fieldsOfType(fields, (type) => isShortText(type) || isNumber(type))}
-        empty={t('Số kế tiếp trong sổ', 'The next number of the register')}
+        empty={t('Số kế tiếp trong sổ', 'Next number in the register')}
       />
       <SelectField
-        label={t('Ngày lấy từ trường', 'Date from the field')}
+        label={t('Ngày lấy từ trường', 'Date field')}
         edits={at(own, 'dateField')}
         options={inRows ?? fieldsOfType(fields, isDate)}
-        empty={t('Ngày nhập', 'The day it was entered')}
+        empty={t('Ngày nhập', 'Date of entry')}
       />
       <Printed edits={own} />
     </>
@@ -477,12 +473,12 @@ export function Printed({ edits }: { readonly edits: Edits<JsonObject> }) {
               ? undefined
               : t(
                   'Văn bản này in theo lời văn đã sửa trong quy trình.',
-                  'This paper prints as it is reworded in the procedure.',
+                  'This paper uses the text edited in this procedure.',
                 )
           }
           edits={at(edits, 'template')}
           options={vocabulary.templates ?? []}
-          empty={t('Mẫu chung', 'The plain template')}
+          empty={t('Mẫu chung', 'Default template')}
         />
       )}
       <SelectField
@@ -496,7 +492,7 @@ export function Printed({ edits }: { readonly edits: Edits<JsonObject> }) {
         edits={at(edits, 'list')}
       />
       <RulesField
-        label={t('Căn cứ nêu trong văn bản', 'Grounds that it cites')}
+        label={t('Căn cứ nêu trong văn bản', 'Legal basis')}
         edits={at(edits, 'grounds')}
         extra={[{ id: 'competence', label: t('Bảng thẩm quyền', 'The competence table') }]}
       />
@@ -551,7 +547,7 @@ export function JsonEditor({
             <span className="error" role="alert">
               {t(
                 'Chưa đúng cách viết; nội dung đang gõ được giữ, chưa lưu.',
-                'This cannot be read yet; it is kept here and not saved.',
+                'This is not valid JSON. Your text is kept here but has not been saved.',
               )}
             </span>
           )}
@@ -584,7 +580,7 @@ export function BasisField({
       )}
       <button type="button" className="pick small" onClick={() => setAsRule(!asRule)}>
         <Icon name="scale" size={14} />
-        {asRule ? t('Viết thành câu', 'Write a sentence') : t('Chọn từ các quy định', 'Choose a rule')}
+        {asRule ? t('Viết thành câu', 'Enter text') : t('Chọn từ các quy định', 'Choose a rule')}
       </button>
     </>
   );

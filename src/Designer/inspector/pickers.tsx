@@ -40,7 +40,7 @@ export const pathChoices = (
 /** Accepts typed text that has the form of a path or an id. */
 export const asTyped = (typed: string): Choice | undefined =>
   /^\p{L}[\p{L}\p{N}_.-]*$/u.test(typed)
-    ? { id: typed, label: typed, detail: t('Dùng đúng như đã gõ', 'Take it as typed') }
+    ? { id: typed, label: typed, detail: t('Dùng đúng như đã gõ', 'Use as typed') }
     : undefined;
 
 /** A button that shows what is chosen in words and opens the list. */
@@ -138,8 +138,8 @@ export function PathField({
 }
 
 const stateWords = {
-  confirmed: t('đã đọc văn bản', 'text read'),
-  reported: t('đọc gián tiếp', 'read second-hand'),
+  confirmed: t('đã đọc văn bản', 'confirmed'),
+  reported: t('đọc gián tiếp', 'from a secondary source'),
   assumed: t('giả định', 'assumed'),
 } as const;
 
@@ -220,7 +220,7 @@ export function RuleField({
           {picking && (
             <Picker
               title={t('Chọn quy định', 'Choose a rule')}
-              placeholder={t('Tên hoặc nội dung quy định', 'Name or words of a rule')}
+              placeholder={t('Tên hoặc nội dung quy định', 'Search rules')}
               choices={choices}
               close={() => setPicking(false)}
               choose={(chosen) => {
@@ -283,14 +283,14 @@ export function RulesField({
             aria-describedby={describedBy}
             aria-haspopup="dialog"
             onClick={() => setPicking(true)}
-            aria-label={t(`${label}: thêm căn cứ`, `${label}: add a ground`)}
+            aria-label={t(`${label}: thêm căn cứ`, `${label}: add a legal basis`)}
           >
-            {t('Thêm căn cứ', 'Add a ground')}
+            {t('Thêm căn cứ', 'Add a legal basis')}
           </AddButton>
           {picking && (
             <Picker
               title={label}
-              placeholder={t('Tên hoặc nội dung quy định', 'Name or words of a rule')}
+              placeholder={t('Tên hoặc nội dung quy định', 'Search rules')}
               choices={[...extra, ...ruleChoices(vocabulary, vocabulary.rules)].filter(
                 (choice) => !ids.includes(choice.id),
               )}
@@ -332,7 +332,7 @@ const outcomeChoices = ({ workflow, kinds }: InspectorScope): readonly Choice[] 
       : outcomes.map((outcome) => ({
           id: `${activity.id}.${stringOf(outcome['id'])}`,
           label: `${localise(labelOf(activity))}: ${localise(textOf(outcome))}`,
-          group: t('Chỉ khi có kết quả', 'With one outcome alone'),
+          group: t('Chỉ khi có kết quả', 'Specific outcome'),
         }));
   });
 
@@ -416,7 +416,7 @@ export function StepField({
           {picking && (
             <Picker
               title={label}
-              placeholder={t('Tên bước', 'Name of a step')}
+              placeholder={t('Tên bước', 'Step name')}
               choices={[
                 ...stepChoices(inspector, back ? (type) => inspector.kinds.get(type)?.isHuman === true : undefined),
                 ...others,

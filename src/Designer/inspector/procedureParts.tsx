@@ -29,7 +29,7 @@ export function Interrupt({ interrupt, children }: { readonly interrupt: JsonObj
     ...formPaths('', interrupt['fields'], here),
     { path: 'on', label: t('Ngày', 'Date'), group: here, type: 'date', options: [] },
     { path: 'reason', label: t('Lý do', 'Reason'), group: here, type: 'longText', options: [] },
-    ...(interrupt['command'] === 'move' ? [unlisted('organisation', t('Nơi đến', 'To'), here)] : []),
+    ...(interrupt['command'] === 'move' ? [unlisted('organisation', t('Nơi đến', 'Destination'), here)] : []),
   ];
   return (
     <InspectorContext
@@ -65,13 +65,13 @@ export function Daily({ edits }: { readonly edits: Edits }) {
               )
             }
           />{' '}
-          {t('Tự mở hằng ngày cho đảng viên đến hạn', 'Opened daily for members who are due')}
+          {t('Tự mở hằng ngày cho đảng viên đến hạn', 'Open automatically each day for members who are due')}
         </label>
       </div>
       {value !== undefined && (
         <>
           <ConditionField label={t('Đảng viên nào', 'Which members')} edits={at(own, 'members')} />
-          <TermField label={t('Từ ngày', 'From the day')} edits={at(own, 'on')} allowEmpty={false} />
+          <TermField label={t('Từ ngày', 'From date')} edits={at(own, 'on')} allowEmpty={false} />
           <TermsField
             label={t('Một lần cho mỗi', 'Once for each')}
             edits={{ ...at(own, 'once'), change: (next, undoGroup) => at(own, 'once').change(next ?? [], undoGroup) }}
@@ -150,8 +150,8 @@ export function Terms({ procedure }: { readonly procedure: Edits<JsonObject> }) 
         <div className="row">
           <input
             type="text"
-            aria-label={t('Tên giá trị mới', 'Name of a new value')}
-            placeholder={t('Tên giá trị mới', 'Name of a new value')}
+            aria-label={t('Tên giá trị mới', 'New value name')}
+            placeholder={t('Tên giá trị mới', 'New value name')}
             value={name}
             onChange={(event) => setName(event.target.value)}
             onKeyDown={(event) => {

@@ -50,13 +50,13 @@ export function Alternatives({ label, edits }: ListProps) {
       name={label}
       summary={(choice) => describeAlternative(choice, inspector)}
       initial={() => ({ is: '' })}
-      addLabel={t('Thêm trường hợp', 'Add a case')}
-      empty={t('Trường hợp đúng đầu tiên cho giá trị.', 'The first case that holds gives the value.')}
+      addLabel={t('Thêm trường hợp', 'Add a condition')}
+      empty={t('Trường hợp đúng đầu tiên cho giá trị.', 'The first matching condition sets the value.')}
       body={(choice) => (
         <>
           <ConditionField
             label={t('Nếu', 'If')}
-            help={t('Để trống: mọi trường hợp còn lại.', 'Empty: in every other case.')}
+            help={t('Để trống: mọi trường hợp còn lại.', 'Leave empty to match everything else.')}
             edits={at(choice, 'when')}
           />
           <TermField
@@ -120,15 +120,15 @@ export function RowsTerm({
     <>
       <PathButton label={label} value={list} choose={source.change} wants={isRows} />
       <InRow of={list}>
-        <ConditionField label={t('Chỉ các dòng có', 'Only the rows with')} edits={at(term, 'that')} />
+        <ConditionField label={t('Chỉ các dòng có', 'Row filter')} edits={at(term, 'that')} />
         {operator === 'run' && (
-          <NamedField label={t('Cột ghi năm', 'Column with the year')} edits={at(term, 'by')} options={columns} />
+          <NamedField label={t('Cột ghi năm', 'Year column')} edits={at(term, 'by')} options={columns} />
         )}
         {operator === 'values' && (
           <>
             <NamedField
-              label={t('Chỉ lấy cột', 'Only the column')}
-              help={t('Để trống: cả dòng.', 'Empty: whole rows.')}
+              label={t('Chỉ lấy cột', 'Column to return')}
+              help={t('Để trống: cả dòng.', 'Leave empty to return whole rows.')}
               edits={at(term, 'of')}
               options={columns}
             />
@@ -168,7 +168,7 @@ export const MembersTerm = ({ term }: TermProps) => (
     <ConditionField label={t('Đảng viên nào', 'Which members')} edits={operand(term, 'members')} />
     <TermField
       label={t('Thuộc tổ chức', 'In the organisation')}
-      help={t('Để trống: tổ chức của hồ sơ.', 'Empty: that of the case.')}
+      help={t('Để trống: tổ chức của hồ sơ.', 'Leave empty to use the case’s organisation.')}
       edits={at(term, 'of')}
     />
     <ComputedColumns term={term} />
@@ -191,7 +191,7 @@ function Equalities({ term, columns }: TermProps & { readonly columns: readonly 
   );
 }
 
-const rowCount = { id: 'count', label: text('Số dòng', 'The number of rows') };
+const rowCount = { id: 'count', label: text('Số dòng', 'Number of rows') };
 
 export function RecordsTerm({ term }: TermProps) {
   const { vocabulary } = useInspector();
@@ -199,12 +199,12 @@ export function RecordsTerm({ term }: TermProps) {
   const fields = recordFields(stringOf(kind.value), vocabulary).filter(({ path }) => path !== 'keptBy');
   return (
     <>
-      <SelectField label={t('Sổ theo dõi', 'Kind of record')} edits={kind} options={vocabulary.records ?? []} />
-      <TermField label={t('Chỉ của đảng viên', 'Only of the member')} edits={at(term, 'member')} />
-      <TermField label={t('Chỉ do tổ chức này quản lý', 'Only those kept by')} edits={at(term, 'keptBy')} />
+      <SelectField label={t('Sổ theo dõi', 'Record type')} edits={kind} options={vocabulary.records ?? []} />
+      <TermField label={t('Chỉ của đảng viên', 'Only for member')} edits={at(term, 'member')} />
+      <TermField label={t('Chỉ do tổ chức này quản lý', 'Only those managed by')} edits={at(term, 'keptBy')} />
       <Equalities term={term} columns={fields} />
       <SelectField
-        label={t('Chỉ lấy', 'Gives only')}
+        label={t('Chỉ lấy', 'Return')}
         edits={at(term, 'give')}
         options={[rowCount, ...recordColumns(stringOf(kind.value), vocabulary).map(columnOption)]}
         empty={t('Cả dòng', 'Whole rows')}
@@ -215,7 +215,7 @@ export function RecordsTerm({ term }: TermProps) {
 
 const caseFigures = [
   { id: 'attendance', label: text('Tỷ lệ dự họp', 'Attendance') },
-  { id: 'score', label: text('Điểm bình quân', 'Mean points') },
+  { id: 'score', label: text('Điểm bình quân', 'Average score') },
 ];
 
 export function CasesTerm({ term }: TermProps) {
@@ -225,7 +225,7 @@ export function CasesTerm({ term }: TermProps) {
   const ends = found.flatMap(activitiesOf).filter((step) => step.type === 'Elsa.Finish');
   const results = new Map(ends.map((end) => [stringOf(unwrapped(end['result'])) || end.id, localise(labelOf(end))]));
   results.set('no-entry', t('Chưa có thông tin', 'No entry'));
-  results.set('merged', t('Đã gộp vào hồ sơ khác', 'Joined to another case'));
+  results.set('merged', t('Đã gộp vào hồ sơ khác', 'Merged into another case'));
   return (
     <>
       <SelectField label={t('Quy trình', 'Procedure')} edits={procedure} options={vocabulary.published ?? []} />
@@ -234,13 +234,13 @@ export function CasesTerm({ term }: TermProps) {
         <Loading />
       ) : (
         <ManyField
-          label={t('Chỉ với kết quả', 'Only with the results')}
+          label={t('Chỉ với kết quả', 'Only with these results')}
           edits={at(term, 'ended')}
           options={[...results].map(([id, label]) => ({ id, label }))}
         />
       )}
       <SelectField
-        label={t('Số liệu', 'Figure')}
+        label={t('Số liệu', 'Statistic')}
         edits={at(term, 'give')}
         options={caseFigures}
         empty={t('Số hồ sơ', 'Number of cases')}

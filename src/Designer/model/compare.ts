@@ -3,7 +3,7 @@ import { objectOf, deepEqual } from './json';
 import type { Kinds } from './kinds';
 import { mainPortOf, phaseAt } from './phases';
 import type { Text } from './text';
-import { inLanguage } from './text';
+import { inLanguage, plural } from './text';
 import type { Activity, Workflow } from './workflow';
 import { activitiesOf, connectionsOf, labelOf, lineId, procedureOf } from './workflow';
 
@@ -23,13 +23,13 @@ const header: readonly (readonly [string, Text])[] = [
 export const procedurePartLabels: Readonly<Record<string, Text>> = {
   prefix: { vi: 'ký hiệu hồ sơ', en: 'prefix' },
   subject: { vi: 'đối tượng', en: 'subject' },
-  class: { vi: 'mức bảo mật', en: 'class' },
-  matter: { vi: 'việc theo bảng thẩm quyền', en: 'matter of the competence table' },
-  start: { vi: 'ai bắt đầu', en: 'who starts' },
+  class: { vi: 'mức bảo mật', en: 'confidentiality' },
+  matter: { vi: 'việc theo bảng thẩm quyền', en: 'matter in the competence table' },
+  start: { vi: 'ai bắt đầu', en: 'who can open a case' },
   terms: { vi: 'giá trị tính sẵn', en: 'named values' },
-  termNames: { vi: 'tên các giá trị tính sẵn', en: 'names of the named values' },
+  termNames: { vi: 'tên các giá trị tính sẵn', en: 'labels of named values' },
   dossier: { vi: 'danh mục giấy tờ', en: 'dossier' },
-  spans: { vi: 'thời hạn nhiều bước', en: 'spans' },
+  spans: { vi: 'thời hạn nhiều bước', en: 'multi-step deadlines' },
   interrupts: { vi: 'sự việc giữa chừng', en: 'interrupts' },
   papers: { vi: 'văn bản in ra', en: 'papers' },
 };
@@ -79,9 +79,16 @@ export function differences(before: Workflow, after: Workflow, kinds: Kinds): re
   const [was, is] = [lines(before), lines(after)];
   const added = [...is].filter((line) => !was.has(line)).length;
   const removed = [...was].filter((line) => !is.has(line)).length;
-  if (added > 0) found.push({ step: undefined, text: { vi: `Thêm ${added} đường nối`, en: `Added ${added} lines` } });
+  if (added > 0)
+    found.push({
+      step: undefined,
+      text: { vi: `Thêm ${added} đường nối`, en: `Added ${plural(added, 'connection')}` },
+    });
   if (removed > 0)
-    found.push({ step: undefined, text: { vi: `Bỏ ${removed} đường nối`, en: `Removed ${removed} lines` } });
+    found.push({
+      step: undefined,
+      text: { vi: `Bỏ ${removed} đường nối`, en: `Removed ${plural(removed, 'connection')}` },
+    });
   return found;
 }
 
@@ -89,7 +96,7 @@ const byId = (workflow: Workflow): ReadonlyMap<string, Activity> =>
   new Map(activitiesOf(workflow).map((step) => [step.id, step]));
 
 function changedIn(before: Activity, after: Activity, kinds: Kinds): readonly Text[] {
-  if (before.type !== after.type) return [{ vi: 'loại bước', en: 'its kind' }];
+  if (before.type !== after.type) return [{ vi: 'loại bước', en: 'step type' }];
   const inputs = kinds.get(after.type)?.inputs ?? [];
   const properties = new Set(
     [...Object.keys(before), ...Object.keys(after)].filter((name) => !ignoredProperties.has(name)),
@@ -111,8 +118,8 @@ function changedIn(before: Activity, after: Activity, kinds: Kinds): readonly Te
       : [{ vi: 'tên', en: 'name' }]),
     ...(deepEqual(reading(before), reading(after))
       ? []
-      : [{ vi: 'giai đoạn hoặc lối chính', en: 'phase or main way' }]),
-    ...(deepEqual(english(before), english(after)) ? [] : [{ vi: 'chữ tiếng Anh', en: 'English words' }]),
+      : [{ vi: 'giai đoạn hoặc lối chính', en: 'phase or main path' }]),
+    ...(deepEqual(english(before), english(after)) ? [] : [{ vi: 'chữ tiếng Anh', en: 'English text' }]),
     ...[...properties].filter((name) => !deepEqual(before[name], after[name])).map(label),
   ];
 }

@@ -24,6 +24,6 @@ export function dependentsOf(workflow: Workflow, ids: readonly string[]): readon
     ...steps.map(labelOf),
     ...named,
     ...values.map(([key]) => termNameOf(others, key)),
-    ...(named.length < parts.length ? [text('Phần chung của quy trình', "The procedure's own part")] : []),
+    ...(named.length < parts.length ? [text('Phần chung của quy trình', 'Procedure properties')] : []),
   ];
 }

@@ -473,7 +473,7 @@ const withdrawal: JsonObject = {
   who: [],
   consequence: {
     vi: 'Hồ sơ đóng lại là đã rút; việc đang chờ không còn phải làm.',
-    en: 'The case is closed as withdrawn; nobody has to act in it any more.',
+    en: 'The case is closed as withdrawn, and its open tasks are cancelled.',
   },
 };
 

@@ -12,6 +12,10 @@ export const text = (vi: string, en?: string): Text => (en === undefined ? { vi 
 export const inLanguage = (words: Text, language: Language): string =>
   language === 'en' && words.en ? words.en : words.vi || words.en || '';
 
+/** A count in English: "1 step", "1,200 steps". Vietnamese has no plural forms. */
+export const plural = (count: number, singular: string, several = `${singular}s`): string =>
+  `${count.toLocaleString('en-GB')} ${count === 1 ? singular : several}`;
+
 /** Reads the properties `vi` and `en` of an object. */
 export const textOf = (value: unknown): Text => {
   const { vi, en } = objectOf(value as JsonObject);

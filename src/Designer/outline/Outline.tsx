@@ -70,7 +70,7 @@ export function Outline({ problemIndex, open, connect }: OutlineProps) {
 
   const removeLine = (exit: ExitRow): void => {
     const line = `${exit.from}:${exit.port.id}>${exit.to}`;
-    session.edit(disconnect(new Set([line])), t('Đã bỏ đường nối', 'Removed the line'));
+    session.edit(disconnect(new Set([line])), t('Đã bỏ đường nối', 'Deleted the connection'));
   };
 
   /** What a key does on a row; undefined when the outline leaves the key to the editor. */
@@ -133,7 +133,7 @@ export function Outline({ problemIndex, open, connect }: OutlineProps) {
     <div className="outline">
       <ul
         role="tree"
-        aria-label={t('Dàn ý quy trình', 'Outline of the procedure')}
+        aria-label={t('Dàn ý quy trình', 'Procedure outline')}
         ref={tree}
         onKeyDown={onKeyDown}
         onFocus={() => {

@@ -6,7 +6,7 @@ import { iconOf, isControl } from '../icons/kinds';
 import { activityOf, labelOf, notesOf } from '../model/workflow';
 import { describeDeadline } from '../words/describe';
 import { stepSummary } from '../words/sentences';
-import { t, localise } from '../words/locale';
+import { formatCount, localise, t } from '../words/locale';
 import type { Row, StepRow, ExitRow } from './rows';
 import { rowOfStep } from './rows';
 
@@ -18,7 +18,7 @@ export function StepContent({ row, problemIndex }: { readonly row: StepRow; read
   if (activity === undefined) return null;
 
   const kind = kinds.get(activity.type);
-  const kindName = kind === undefined ? t('loại chưa biết', 'unknown kind') : localise(kind.name);
+  const kindName = kind === undefined ? t('loại chưa biết', 'unknown step type') : localise(kind.name);
   const isPlainControl = isControl(activity.type) && activity.type !== 'Elsa.FlowDecision';
   const who = isPlainControl ? '' : stepSummary(activity, vocabulary, workflow, kinds);
   const deadline = describeDeadline(activity['deadline'], vocabulary);
@@ -36,14 +36,14 @@ export function StepContent({ row, problemIndex }: { readonly row: StepRow; read
       {comments > 0 && (
         <span className="card-mark">
           <Icon name="messageSquare" size={14} />
-          <span className="unseen">{t(`${comments} ghi chú`, `${comments} comments`)}</span>
+          <span className="unseen">{formatCount(comments, 'ghi chú', 'comment')}</span>
         </span>
       )}
       {problems.length > 0 && (
         <span className={`card-mark ${worstOf(problems) === 'error' ? 'late-ink' : 'soon-ink'}`}>
           <Icon name="triangleAlert" size={14} />
           {problems.length}
-          <span className="unseen"> {t('điểm cần xem', 'to look at')}</span>
+          <span className="unseen"> {t('điểm cần xem', 'to review')}</span>
         </span>
       )}
     </>
@@ -71,6 +71,6 @@ export function ExitContent({ row, rows }: { readonly row: ExitRow; readonly row
 }
 
 function withoutLine({ port }: ExitRow): string {
-  if (port.needsLine) return t('chưa nối đến bước nào', 'leads nowhere yet');
+  if (port.needsLine) return t('chưa nối đến bước nào', 'not connected');
   return port.kind === 'overdue' ? '' : t('quay về bước trước', 'goes back');
 }

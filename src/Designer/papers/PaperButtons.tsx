@@ -61,7 +61,7 @@ export function PaperButtons({ problemIndex }: { readonly problemIndex: ProblemI
             onClick={() => setOpened(place)}
           >
             <Icon name={problemsOf(place).length > 0 ? 'triangleAlert' : 'fileBadge'} size={16} />
-            {t('Xem, sửa lời văn', 'See and reword')}: {localise(textOf(value))}
+            {t('Xem, sửa lời văn', 'Preview and edit')}: {localise(textOf(value))}
           </button>
         );
       })}

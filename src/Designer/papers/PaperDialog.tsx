@@ -40,14 +40,14 @@ export function PaperDialog({ paper, place, problems, close }: PaperDialogProps)
           {problems.map((problem) => (
             <ErrorLine key={problem.text.vi} text={shownContent(localise(problem.text), marks)} />
           ))}
-          {preview === undefined && <p role="status">{t('Đang in thử…', 'Printing an example…')}</p>}
+          {preview === undefined && <p role="status">{t('Đang in thử…', 'Loading preview…')}</p>}
           {/* the host has checked the template and escaped every value */}
           {typeof preview?.html === 'string' && (
             <article
               className="paper"
               lang="vi"
               tabIndex={0}
-              aria-label={t('Bản in thử', 'Example')}
+              aria-label={t('Bản in thử', 'Preview')}
               dangerouslySetInnerHTML={{ __html: preview.html }}
             />
           )}
@@ -58,7 +58,7 @@ export function PaperDialog({ paper, place, problems, close }: PaperDialogProps)
           {t('Xong', 'Done')}
         </button>
         <span className="hint">
-          {t('Lời văn mới có hiệu lực khi công bố quy trình.', 'The new words apply once the procedure is published.')}
+          {t('Lời văn mới có hiệu lực khi công bố quy trình.', 'The new text applies once the procedure is published.')}
         </span>
       </div>
     </Dialog>

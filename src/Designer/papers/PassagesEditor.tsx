@@ -74,7 +74,7 @@ export function PassagesEditor({ edits, preview }: { readonly edits: Edits; read
       <p className="hint">
         {t(
           'Bấm vào đoạn cần sửa. Chữ trong [ ] được lấy từ hồ sơ.',
-          'Click the passage to change. Words in [ ] come from the case.',
+          'Click a passage to edit it. Text in [ ] is filled in from the case.',
         )}
       </p>
       {passages.map((listed, index) => (
@@ -91,7 +91,7 @@ export function PassagesEditor({ edits, preview }: { readonly edits: Edits; read
       ))}
       {html !== template && (
         <button type="button" className="pick small" disabled={locked} onClick={() => change(template)}>
-          {t('Dùng lại mẫu của cơ quan', "Use the office's template again")}
+          {t('Dùng lại mẫu của cơ quan', 'Restore the office’s template')}
         </button>
       )}
       {isPicking && (

@@ -62,7 +62,7 @@ export function WordingEditor({ paper }: { readonly paper: Edits<JsonObject> }) 
         label={t('Soạn văn bản tại đây', 'Write the paper here')}
         help={t(
           'Phần đầu và chỗ ký được điền sẵn. Xem bản in ở “Xem, sửa lời văn”.',
-          'The head and the signature are filled in. “See and reword” shows the paper.',
+          'The header and signature are added automatically. Use “Preview and edit” to see the paper.',
         )}
         edits={{ ...pattern, change: choose }}
         options={patterns.map(({ id, name }) => ({ id, label: name }))}
@@ -77,12 +77,12 @@ export function WordingParts({ wording }: { readonly wording: Edits<JsonObject> 
   const fields = usePaperFields();
   return (
     <>
-      <MergeText label={t('Trích yếu', 'What it is about')} rows={2} edits={at(wording, 'about')} fields={fields} />
+      <MergeText label={t('Trích yếu', 'Subject')} rows={2} edits={at(wording, 'about')} fields={fields} />
       <MergeText
         label={t('Nội dung văn bản', 'Text')}
         help={t(
           'Mỗi dòng là một đoạn. Chữ trong [ ] được lấy từ hồ sơ.',
-          'Each line is a paragraph. Words in [ ] come from the case.',
+          'Each line is a paragraph. Text in [ ] is filled in from the case.',
         )}
         rows={10}
         edits={at(wording, 'text')}

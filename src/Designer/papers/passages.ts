@@ -37,7 +37,7 @@ const Names: Readonly<Record<string, string>> = {
   '</strong>': t('hết đậm', 'end of bold'),
   '<em>': t('nghiêng', 'italic'),
   '</em>': t('hết nghiêng', 'end of italic'),
-  '<span class="words">': t('giữ dòng', 'keep lines'),
+  '<span class="words">': t('giữ dòng', 'keep line breaks'),
   '</span>': t('hết', 'end'),
   '{{else}}': t('nếu không', 'otherwise'),
   '{{/if}}': t('hết nếu', 'end of if'),

@@ -20,9 +20,9 @@ export function PhaseSection({
   if (activity.type === 'Elsa.Start') return null;
   const ports = portsOf(activity, kinds.get(activity.type)).filter((port) => port.kind !== 'overdue');
   return (
-    <Section title={t('Giai đoạn, lối chính', 'Phase, main path')} summary={phaseAt(activity)?.vi ?? ''}>
+    <Section title={t('Giai đoạn, lối chính', 'Phase and main path')} summary={phaseAt(activity)?.vi ?? ''}>
       <TextObject
-        label={t('Mở đầu giai đoạn', 'Begins the phase')}
+        label={t('Mở đầu giai đoạn', 'Phase that starts here')}
         help={t(
           'Ghi tên giai đoạn bắt đầu từ bước này. Bước phụ (8a, 8b…) luôn thuộc giai đoạn của bước chính.',
           'Name the phase that begins here. A lettered step (8a, 8b…) always belongs to the phase of its main step.',

@@ -27,7 +27,7 @@ export async function exportJson(workflow: Workflow): Promise<void> {
   const procedureBundle = await bundleOf(workflow).catch(() => undefined);
   const question = t(
     'Chưa lấy được các mẫu, quy định và kịch bản kèm theo. Chỉ lưu sơ đồ?',
-    'The templates, rules and scenarios could not be fetched. Save the drawing alone?',
+    'The templates, rules and scenarios could not be loaded. Export only the workflow?',
   );
   if (procedureBundle === undefined && !confirm(question)) return;
   const json = JSON.stringify({ $schema: ElsaSchema, ...workflow, procedureBundle }, null, 2);

@@ -15,16 +15,13 @@ export function BundleChoice({ bundled: { items, fault }, ...choosing }: Choosin
   if (fault !== undefined)
     return (
       <p className="error" role="alert">
-        {fault} {t('Chỉ nhập được sơ đồ.', 'Only the drawing can be imported.')}
+        {fault} {t('Chỉ nhập được sơ đồ.', 'Only the workflow can be imported.')}
       </p>
     );
   const groups = [
+    { title: t('Kèm theo, ở đây chưa có', 'New items'), items: items.filter((item) => !item.exists && !item.fault) },
     {
-      title: t('Kèm theo, ở đây chưa có', 'Comes along, new here'),
-      items: items.filter((item) => !item.exists && !item.fault),
-    },
-    {
-      title: t('Khác với bản đang dùng ở đây', 'Differs from what is used here'),
+      title: t('Khác với bản đang dùng ở đây', 'Items that differ from yours'),
       hint: t(
         'Chỉ đánh dấu mục muốn thay. Mẫu và quy định được thay khi công bố quy trình này, và áp dụng cho mọi quy trình, kể cả hồ sơ đang chạy.',
         'Tick only what you want to replace. Templates and rules change when you publish this procedure, for all procedures and running cases.',
@@ -32,10 +29,7 @@ export function BundleChoice({ bundled: { items, fault }, ...choosing }: Choosin
       items: items.filter((item) => item.exists && !item.same),
     },
     { title: t('Không nhập được', 'Cannot be imported'), items: items.filter((item) => item.fault) },
-    {
-      title: t('Ở đây đã có, giống trong tệp', 'Here already, as in the file'),
-      items: items.filter((item) => item.same),
-    },
+    { title: t('Ở đây đã có, giống trong tệp', 'Unchanged items'), items: items.filter((item) => item.same) },
   ];
   return groups
     .filter((group) => group.items.length > 0)
@@ -71,7 +65,7 @@ function Item({ item, chosen, choose }: Choosing & { readonly item: BundleItem }
       />
       <label htmlFor={id}>
         {name}
-        {item.here && <small>{t(`Ở đây: ${item.here}`, `Here: ${item.here}`)}</small>}
+        {item.here && <small>{t(`Ở đây: ${item.here}`, `Current: ${item.here}`)}</small>}
         {item.inFile.map((line) => (
           <small key={line}>{t(`Trong tệp: ${line}`, `In the file: ${line}`)}</small>
         ))}

@@ -7,6 +7,7 @@ import { ErrorLine, errorMessageOf } from '../editor/states';
 import { withoutIdle } from '../elsa/fromElsa';
 import { summaryOf } from '../elsa/summary';
 import type { Kinds } from '../model/kinds';
+import { plural } from '../model/text';
 import { activitiesOf, nameOf } from '../model/workflow';
 import { formatNumber, t, localise } from '../words/locale';
 import { BundleChoice, isHarmless } from './BundleChoice';
@@ -53,18 +54,18 @@ export function Import({
   };
   if (result !== undefined)
     return (
-      <Dialog title={t('Đã nhập quy trình', 'The procedure was taken in')} close={() => done(name)} wide>
+      <Dialog title={t('Đã nhập quy trình', 'Procedure imported')} close={() => done(name)} wide>
         <p role="status">
-          {t(`“${name}” đã thành bản nháp.`, `“${name}” is a draft now.`)}
+          {t(`“${name}” đã thành bản nháp.`, `“${name}” was imported as a draft.`)}
           {convertedSteps.length > 0 &&
             t(
               ' Mỗi bước đã đổi có ghi chú nói trước đây bước làm gì.',
-              ' Each step that changed has a note of what it did.',
+              ' Each converted step has a comment that describes what it did before.',
             )}
           {result.awaitsApproval &&
             t(
               ' Các mẫu và quy định kèm theo đang chờ người thứ hai duyệt; đồng chí theo dõi ở mục Duyệt quyền.',
-              ' Its templates and rules wait for a second person; follow them under Approvals.',
+              ' Its templates and rules need a second person’s approval. You can track them under Approvals.',
             )}
         </p>
         <ConversionSummary importing={importing} kinds={kinds} without={dropsIdleSteps} />
@@ -83,14 +84,14 @@ export function Import({
       <p>
         {t(
           `Tệp ${file}: “${name}”, ${activitiesOf(workflow).length} bước.`,
-          `File ${file}: “${name}”, ${activitiesOf(workflow).length} steps.`,
+          `File ${file}: “${name}”, ${plural(activitiesOf(workflow).length, 'step')}.`,
         )}
       </p>
       {existingDraft === undefined ? (
         <p>
           {t(
             'Quy trình này chưa có; sẽ tạo thành bản nháp mới.',
-            'There is no such procedure yet; it becomes a new draft.',
+            'This procedure does not exist yet. It will be created as a draft.',
           )}
         </p>
       ) : (
@@ -99,14 +100,14 @@ export function Import({
             <strong>
               {t(
                 'Quy trình này đã có. Nhập sẽ ghi đè bản nháp của nó; bản đã công bố và hồ sơ đang chạy không đổi.',
-                'It exists. Its draft will be overwritten; what is published and running stays.',
+                'This procedure already exists, and its draft will be overwritten. Published versions and running cases are not affected.',
               )}
             </strong>
           </p>
-          <h3>{t('Những điểm khác', 'What differs')}</h3>
+          <h3>{t('Những điểm khác', 'Differences')}</h3>
           {changes.length === 0 ? (
             <p className="hint">
-              {t('Không có điểm nào khác, ngoài vị trí trên sơ đồ.', 'Nothing but places on the flowchart.')}
+              {t('Không có điểm nào khác, ngoài vị trí trên sơ đồ.', 'No differences, apart from the diagram layout.')}
             </p>
           ) : (
             <ul className="changes">
@@ -138,7 +139,7 @@ export function Import({
           <label htmlFor="import-lean">
             {t(
               `Bỏ ${idle} bước chỉ máy tính làm và nối liền đường đi`,
-              `Leave out the ${idle} steps of machines and close the gaps`,
+              `Remove ${plural(idle, 'technical step')} and reconnect the path`,
             )}
           </label>
         </div>
@@ -147,7 +148,7 @@ export function Import({
       <div className="acts">
         <button type="button" className="button main" disabled={busy} onClick={submit}>
           {existingDraft === undefined
-            ? t('Nhập thành bản nháp', 'Take it in')
+            ? t('Nhập thành bản nháp', 'Import as draft')
             : t('Ghi đè bản nháp', 'Overwrite the draft')}
         </button>
         <button type="button" className="button" onClick={close}>
@@ -168,7 +169,7 @@ function ConversionSummary({
   readonly without: boolean;
 }) {
   return (
-    <section className="became" aria-label={t('Các bước trong tệp', 'The steps of the file')}>
+    <section className="became" aria-label={t('Các bước trong tệp', 'Steps in the file')}>
       {summaryOf(convertedSteps, kinds)
         .filter((part) => !without || part.how !== 'idle')
         .map((part) => (

@@ -16,7 +16,7 @@ const subjects = [
     id: 'organisation',
     label: t('Tổ chức đảng (đề nghị, báo cáo, góp ý …)', 'An organisation (requests, reports, opinions …)'),
   },
-  { id: 'member', label: t('Đảng viên', 'A member') },
+  { id: 'member', label: t('Đảng viên', 'A Party member') },
   { id: 'applicant', label: t('Người xin vào Đảng', 'An applicant') },
 ];
 
@@ -77,7 +77,7 @@ export function NewProcedure({
   };
   const create = () => {
     if (name.trim() === '') {
-      setError(t('Đề nghị đặt tên quy trình.', 'Give the procedure a name.'));
+      setError(t('Đề nghị đặt tên quy trình.', 'Enter a name for the procedure.'));
       return;
     }
     setBusy(true);
@@ -107,7 +107,7 @@ export function NewProcedure({
           </p>
         )}
         <div className={`f ${error === '' ? '' : 'wrong'}`}>
-          <label htmlFor="new-name">{t('Tên quy trình', 'Name of the procedure')}</label>
+          <label htmlFor="new-name">{t('Tên quy trình', 'Procedure name')}</label>
           <input
             id="new-name"
             type="text"
@@ -120,15 +120,15 @@ export function NewProcedure({
           />
         </div>
         <div className="f">
-          <label htmlFor="new-from">{t('Bắt đầu từ', 'Begins from')}</label>
+          <label htmlFor="new-from">{t('Bắt đầu từ', 'Start from')}</label>
           <select
             id="new-from"
             value={formatSource(source)}
             onChange={(event) => setSource(parseSource(event.target.value))}
           >
-            <option value="">{t('Trang trắng', 'An empty page')}</option>
+            <option value="">{t('Trang trắng', 'Blank workflow')}</option>
             {models.length > 0 && (
-              <optgroup label={t('Mẫu có sẵn', 'Patterns')}>
+              <optgroup label={t('Mẫu có sẵn', 'Templates')}>
                 {models.map((pattern) => (
                   <option key={pattern.id} value={`pattern:${pattern.id}`}>
                     {localise(nameOf(pattern.definition))}
@@ -137,7 +137,7 @@ export function NewProcedure({
               </optgroup>
             )}
             {known.length > 0 && (
-              <optgroup label={t('Chép từ', 'A copy of')}>
+              <optgroup label={t('Chép từ', 'Copy of')}>
                 {known.map((procedure) => (
                   <option key={procedure.id} value={`copy:${procedure.id}`}>
                     {procedure.name}
@@ -148,13 +148,13 @@ export function NewProcedure({
           </select>
           {chosen !== undefined && (
             <small className="help">
-              {localise(descriptionOf(chosen))} {t('Mọi bước đều sửa được.', 'Every step may be changed.')}
+              {localise(descriptionOf(chosen))} {t('Mọi bước đều sửa được.', 'You can change any step.')}
             </small>
           )}
         </div>
         {source.kind === 'blank' && (
           <div className="f">
-            <label htmlFor="new-subject">{t('Hồ sơ về', 'A case is about')}</label>
+            <label htmlFor="new-subject">{t('Hồ sơ về', 'Case subject')}</label>
             <select id="new-subject" value={subject} onChange={(event) => setSubject(event.target.value)}>
               {subjects.map((option) => (
                 <option key={option.id} value={option.id}>
@@ -165,11 +165,11 @@ export function NewProcedure({
           </div>
         )}
         <div className="f">
-          <label htmlFor="new-prefix">{t('Ký hiệu hồ sơ', 'Prefix of case numbers')}</label>
+          <label htmlFor="new-prefix">{t('Ký hiệu hồ sơ', 'Case number prefix')}</label>
           <small className="help" id="new-prefix-help">
             {t(
               'Đứng trước số hồ sơ, ví dụ KN 2026/0147. Để trống thì lấy chữ đầu của tên.',
-              'Stands before the number, for example KN 2026/0147. Empty: the initials of the name.',
+              'Appears before the number, for example KN 2026/0147. Leave empty to use the initials of the name.',
             )}
           </small>
           <input
@@ -183,7 +183,7 @@ export function NewProcedure({
         </div>
         <div className="acts">
           <button type="submit" className="button main" disabled={busy}>
-            {t('Tạo và mở', 'Make and open')}
+            {t('Tạo và mở', 'Create')}
           </button>
           <button type="button" className="button" onClick={close}>
             {t('Thôi', 'Cancel')}

@@ -135,7 +135,7 @@ export function ProceduresPage() {
           <p className="soft">
             {t(
               'Vẽ, kiểm tra, chạy thử và công bố quy trình. Hồ sơ đang chạy giữ phiên bản của mình.',
-              'Draw, check, try and publish procedures. Running cases keep their version.',
+              'Design, check, simulate and publish procedures. Running cases keep their version.',
             )}
           </p>
         </div>
@@ -156,7 +156,7 @@ export function ProceduresPage() {
         accept=".json,.bpmn,.xml,application/json"
         hidden
         data-import
-        aria-label={t('Tệp quy trình', 'File of a procedure')}
+        aria-label={t('Tệp quy trình', 'Procedure file')}
         onChange={(event) => {
           const [chosen] = event.target.files ?? [];
           if (chosen !== undefined) void importFile(chosen);
@@ -183,7 +183,7 @@ export function ProceduresPage() {
           <p>
             {t(
               'Bấm “Quy trình mới” để vẽ từ trang trắng, hoặc nhập từ tệp.',
-              'Press “New procedure” to draw one, or import a file.',
+              'Click “New procedure” to create one, or import a file.',
             )}
           </p>
         </div>
@@ -196,7 +196,7 @@ export function ProceduresPage() {
                 value={query}
                 onChange={(event) => setQuery(event.target.value)}
                 aria-label={t('Tìm quy trình', 'Find a procedure')}
-                placeholder={t('Tìm theo tên', 'Find by name')}
+                placeholder={t('Tìm theo tên', 'Search by name')}
               />
             </p>
           )}
@@ -204,13 +204,13 @@ export function ProceduresPage() {
             <thead>
               <tr>
                 <th scope="col">{t('Tên', 'Name')}</th>
-                <th scope="col">{t('Trạng thái', 'State')}</th>
+                <th scope="col">{t('Trạng thái', 'Status')}</th>
                 <th scope="col" className="number">
                   {t('Hồ sơ đang chạy', 'Running cases')}
                 </th>
-                <th scope="col">{t('Sửa lần cuối', 'Last edit')}</th>
+                <th scope="col">{t('Sửa lần cuối', 'Last edited')}</th>
                 <th scope="col">
-                  <span className="unseen">{t('Việc khác', 'More')}</span>
+                  <span className="unseen">{t('Việc khác', 'Actions')}</span>
                 </th>
               </tr>
             </thead>
@@ -231,7 +231,7 @@ export function ProceduresPage() {
                         <small className="soft">{procedure.description}</small>
                       )}
                     </td>
-                    <td data-label={t('Trạng thái', 'State')}>
+                    <td data-label={t('Trạng thái', 'Status')}>
                       {procedure.published !== undefined && (
                         <span className="tag done">
                           {t(`Đã công bố, bản ${procedure.published}`, `Published, version ${procedure.published}`)}
@@ -239,10 +239,10 @@ export function ProceduresPage() {
                       )}{' '}
                       {procedure.off && (
                         <a className="tag soon" href="/administration/switches">
-                          {t('Đang tắt, chờ quyết định', 'Off, waits for an order')}
+                          {t('Đang tắt, chờ quyết định', 'Disabled, awaiting authorisation')}
                         </a>
                       )}{' '}
-                      {procedure.retired && <span className="tag">{t('Thôi dùng', 'Not in use any more')}</span>}{' '}
+                      {procedure.retired && <span className="tag">{t('Thôi dùng', 'Retired')}</span>}{' '}
                       {!procedure.isPublished && !(procedure.retired && procedure.version === 1) && (
                         <span className="tag soon">
                           {t(`Bản nháp ${procedure.version}`, `Draft ${procedure.version}`)}
@@ -252,7 +252,7 @@ export function ProceduresPage() {
                     <td className="number" data-label={t('Hồ sơ đang chạy', 'Running cases')}>
                       {procedure.running === undefined ? '–' : formatNumber(procedure.running)}
                     </td>
-                    <td data-label={t('Sửa lần cuối', 'Last edit')}>
+                    <td data-label={t('Sửa lần cuối', 'Last edited')}>
                       <time dateTime={procedure.savedAt ?? procedure.createdAt}>
                         {formatDateTime(procedure.savedAt ?? procedure.createdAt)}
                       </time>
@@ -263,8 +263,8 @@ export function ProceduresPage() {
                         type="button"
                         className="quiet"
                         onClick={() => void download(procedure.definitionId)}
-                        title={t('Lưu thành tệp', 'Save as a file')}
-                        aria-label={t(`Lưu ${procedure.name} thành tệp`, `Save ${procedure.name} as a file`)}
+                        title={t('Lưu thành tệp', 'Export')}
+                        aria-label={t(`Lưu ${procedure.name} thành tệp`, `Export ${procedure.name}`)}
                       >
                         <Icon name="download" />
                       </button>
@@ -281,8 +281,8 @@ export function ProceduresPage() {
                           type="button"
                           className="quiet"
                           onClick={() => setRetiring(procedure)}
-                          title={t('Thôi dùng', 'Stop using it')}
-                          aria-label={t(`Thôi dùng ${procedure.name}`, `Stop using ${procedure.name}`)}
+                          title={t('Thôi dùng', 'Retire')}
+                          aria-label={t(`Thôi dùng ${procedure.name}`, `Retire ${procedure.name}`)}
                         >
                           <Icon name="circleStop" />
                         </button>
@@ -295,7 +295,7 @@ export function ProceduresPage() {
                             reactivateProcedure(procedure.definitionId).then(
                               () => {
                                 setNotice({
-                                  words: t(`Đã dùng lại “${procedure.name}”.`, `“${procedure.name}” is in use again.`),
+                                  words: t(`Đã dùng lại “${procedure.name}”.`, `“${procedure.name}” was reactivated.`),
                                   isError: false,
                                 });
                                 reload();
@@ -303,8 +303,8 @@ export function ProceduresPage() {
                               (reason: unknown) => setNotice({ words: failureMessage(reason), isError: true }),
                             );
                           }}
-                          title={t('Dùng lại', 'Use it again')}
-                          aria-label={t(`Dùng lại ${procedure.name}`, `Use ${procedure.name} again`)}
+                          title={t('Dùng lại', 'Reactivate')}
+                          aria-label={t(`Dùng lại ${procedure.name}`, `Reactivate ${procedure.name}`)}
                         >
                           <Icon name="refresh" />
                         </button>
@@ -313,8 +313,8 @@ export function ProceduresPage() {
                         type="button"
                         className="quiet"
                         onClick={() => setRemoving(procedure)}
-                        title={t('Xóa', 'Remove')}
-                        aria-label={t(`Xóa ${procedure.name}`, `Remove ${procedure.name}`)}
+                        title={t('Xóa', 'Delete')}
+                        aria-label={t(`Xóa ${procedure.name}`, `Delete ${procedure.name}`)}
                       >
                         <Icon name="trash" />
                       </button>
@@ -325,7 +325,7 @@ export function ProceduresPage() {
             ))}
           </table>
           {shown.length === 0 && (
-            <p className="empty">{t('Không có quy trình nào tên như vậy.', 'No procedure has such a name.')}</p>
+            <p className="empty">{t('Không có quy trình nào tên như vậy.', 'No procedures match your search.')}</p>
           )}
         </>
       )}
@@ -354,7 +354,7 @@ export function ProceduresPage() {
             setNotice({
               words: t(
                 `Đã thôi dùng “${retiring.name}”. Hồ sơ đang chạy đi tiếp.`,
-                `“${retiring.name}” is not in use any more. Running cases go on.`,
+                `“${retiring.name}” was retired. Running cases will continue.`,
               ),
               isError: false,
               ...(retiring.running === 0 ? {} : { closes: retiring.definitionId }),
@@ -371,7 +371,7 @@ export function ProceduresPage() {
           done={(name) => {
             setImporting(undefined);
             setNotice({
-              words: t(`Đã nhập “${name}” thành bản nháp.`, `“${name}” was taken in as a draft.`),
+              words: t(`Đã nhập “${name}” thành bản nháp.`, `“${name}” was imported as a draft.`),
               isError: false,
             });
             reload();
@@ -384,7 +384,7 @@ export function ProceduresPage() {
           close={() => setRemoving(undefined)}
           done={() => {
             setRemoving(undefined);
-            setNotice({ words: t(`Đã xóa “${removing.name}”.`, `“${removing.name}” was removed.`), isError: false });
+            setNotice({ words: t(`Đã xóa “${removing.name}”.`, `“${removing.name}” was deleted.`), isError: false });
             reload();
           }}
         />
@@ -398,7 +398,7 @@ const failureMessage = (reason: unknown): string =>
     ? reason.sentences.join(' ')
     : reason instanceof ApiFailure && reason.kind === 'offline'
       ? t('Mất kết nối. Đề nghị thử lại.', 'No connection. Try again.')
-      : t('Chưa làm được. Đề nghị thử lại.', 'It did not work. Try again.');
+      : t('Chưa làm được. Đề nghị thử lại.', 'Something went wrong. Try again.');
 
 function DeleteDialog({
   removing,
@@ -411,12 +411,12 @@ function DeleteDialog({
 }) {
   const [error, setError] = useState('');
   return (
-    <Dialog title={t(`Xóa “${removing.name}”?`, `Remove “${removing.name}”?`)} close={close}>
+    <Dialog title={t(`Xóa “${removing.name}”?`, `Delete “${removing.name}”?`)} close={close}>
       <ErrorLine text={error} />
       <p>
         {t(
           'Mọi phiên bản của quy trình bị xóa và không lấy lại được. Quy trình có hồ sơ thì không xóa được.',
-          'Every version is removed for good. A procedure that has cases cannot be removed.',
+          'All versions will be permanently deleted. A procedure that has cases cannot be deleted.',
         )}
       </p>
       <div className="acts">
@@ -427,7 +427,7 @@ function DeleteDialog({
             deleteDefinition(removing.definitionId).then(done, (reason: unknown) => setError(failureMessage(reason)));
           }}
         >
-          {t('Xóa quy trình', 'Remove the procedure')}
+          {t('Xóa quy trình', 'Delete procedure')}
         </button>
         <button type="button" className="button" onClick={close}>
           {t('Thôi', 'Cancel')}

@@ -2,6 +2,7 @@ import { useId, useState } from 'react';
 import { retireProcedure } from '../api/designer';
 import { Dialog } from '../editor/Dialog';
 import { ErrorLine, errorMessageOf } from '../editor/states';
+import { plural } from '../model/text';
 import { formatNumber, t } from '../words/locale';
 
 /** Asks for confirmation before a procedure is retired, and says what happens to its running cases. */
@@ -30,28 +31,28 @@ export function Retire({
     });
   };
   return (
-    <Dialog title={t(`Thôi dùng “${name}”?`, `Stop using “${name}”?`)} close={close}>
+    <Dialog title={t(`Thôi dùng “${name}”?`, `Retire “${name}”?`)} close={close}>
       <ErrorLine text={error} />
       <p>
         {t(
           'Từ bây giờ không mở hồ sơ mới theo quy trình này, kể cả hồ sơ tự mở theo kỳ.',
-          'No case begins by this procedure any more, nor does one open by itself.',
+          'No new cases can be opened under this procedure, including recurring ones.',
         )}{' '}
         {running === undefined || running === 0
           ? ''
           : t(
               `${formatNumber(running)} hồ sơ đang chạy vẫn đi tiếp. Sau bước này đồng chí có thể đóng cả loạt.`,
-              `${formatNumber(running)} running cases go on. You can close them all afterwards.`,
+              `${plural(running, 'running case')} will continue. You can close running cases in bulk afterwards.`,
             )}
       </p>
-      <p>{t('Lúc nào cũng dùng lại được ở trang này.', 'It can be taken back into use on this page.')}</p>
+      <p>{t('Lúc nào cũng dùng lại được ở trang này.', 'You can reactivate it on this page at any time.')}</p>
       <div className="field">
         <label htmlFor={field}>{t('Lý do', 'Reason')}</label>
         <textarea id={field} rows={2} required value={why} onChange={(event) => setWhy(event.target.value)} />
       </div>
       <div className="acts">
         <button type="button" className="button main" disabled={busy} onClick={stop}>
-          {t('Thôi dùng', 'Stop using it')}
+          {t('Thôi dùng', 'Retire')}
         </button>
         <button type="button" className="button" onClick={close}>
           {t('Quay lại', 'Back')}

@@ -35,7 +35,7 @@ it.each([
         activities: Array.from({ length: 5_000 }, (_, index) => ({ id: `${index}`, type: 'Elsa.End' })),
       },
     }),
-    '5000 bước',
+    '5.000 bước',
   ],
   ['{"definitionId":"x","root":{"type":"Elsa.Flowchart","connections":[{"source":"a"}]}}', 'đường nối'],
 ])('says what is wrong with %.40s', (content, words) => {

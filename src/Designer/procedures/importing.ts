@@ -24,7 +24,7 @@ export async function readImport(file: File, context: ImportContext): Promise<Pe
   if (file.size > MaxBytes)
     return t(
       `Tệp quá lớn (${Math.round(file.size / 1024 / 1024)} MB). Một quy trình không quá 5 MB.`,
-      `The file is too large (${Math.round(file.size / 1024 / 1024)} MB). A procedure has at most 5 MB.`,
+      `The file is too large (${Math.round(file.size / 1024 / 1024)} MB). The limit is 5 MB.`,
     );
   const content = decoded(new Uint8Array(await file.arrayBuffer()));
   if (content.trimStart().startsWith('<')) return readBpmn(content, file.name, context);
@@ -71,7 +71,7 @@ export function workflowIn(content: string): Workflow | string {
   } catch {
     return t(
       'Tệp này không phải là quy trình: không đọc được theo định dạng JSON.',
-      'This is not a procedure: it cannot be read as JSON.',
+      'This file is not a procedure: it is not valid JSON.',
     );
   }
   const file = isObject(value) ? toCurrentFormat(value) : {};
@@ -79,18 +79,18 @@ export function workflowIn(content: string): Workflow | string {
   if (root === undefined && isList(file['activities'] ?? file['Activities']))
     return t(
       'Đây là tệp của Elsa 2. Hệ thống chỉ đọc định dạng của Elsa 3; đề nghị vẽ lại quy trình.',
-      'This is an Elsa 2 file. Only the format of Elsa 3 can be read; draw the procedure again.',
+      'This is an Elsa 2 file. Only Elsa 3 files can be imported, so you will need to recreate the procedure.',
     );
   if (!isObject(root) || typeof file['definitionId'] !== 'string' || file['definitionId'] === '')
     return t(
       'Tệp này đọc được nhưng không phải là một quy trình (thiếu mã quy trình hoặc sơ đồ).',
-      'The file can be read but is no procedure (its id or its drawing is missing).',
+      'This file is not a procedure: its ID or workflow is missing.',
     );
   const isChain = root['type'] === 'Elsa.Sequence' && isList(root['activities']);
   if (root['type'] !== 'Elsa.Flowchart' && !isChain)
     return t(
       'Chỉ nhập được quy trình vẽ dạng sơ đồ hoặc dạng các bước nối tiếp.',
-      'Only procedures drawn as a flowchart or a sequence can be taken in.',
+      'Only flowcharts and sequences can be imported.',
     );
   const activities = root['activities'];
   if (
@@ -99,15 +99,12 @@ export function workflowIn(content: string): Workflow | string {
       objectsOf(activities).length !== activities.length ||
       objectsOf(activities).some((step) => typeof step['id'] !== 'string' || typeof step['type'] !== 'string'))
   )
-    return t(
-      'Có bước trong tệp không đọc được (thiếu mã hoặc loại).',
-      'Some step of the file cannot be read (its id or type is missing).',
-    );
+    return t('Có bước trong tệp không đọc được (thiếu mã hoặc loại).', 'A step in the file has no ID or type.');
   if (isList(activities) && activities.length > MaxSteps) return tooManySteps(activities.length);
   const lines = root['connections'];
   if (isList(lines) && lines.length > MaxLines) return tooManyLines(lines.length);
   if (lines !== undefined && (!isList(lines) || readConnections(root).length !== lines.length))
-    return t('Có đường nối trong tệp không đọc được.', 'Some line of the file cannot be read.');
+    return t('Có đường nối trong tệp không đọc được.', 'A connection in the file is invalid.');
   return file as unknown as Workflow;
 }
 

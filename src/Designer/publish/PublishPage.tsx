@@ -12,10 +12,11 @@ import { useLoaded } from '../editor/useLoaded';
 import { ProcedureLayout } from '../editor/ProcedureLayout';
 import { Icon } from '../icons/Icon';
 
+import { plural } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, labelOf } from '../model/workflow';
 import { DiagramComparison } from '../picture/DiagramComparison';
-import { formatNumber, t, localise } from '../words/locale';
+import { formatCount, formatNumber, localise, t } from '../words/locale';
 import { chosenMoves, groupKey, mayPublish, revisionIn } from './choices';
 import { MoveLater } from './MoveLater';
 import { RehearsalReport } from './RehearsalReport';
@@ -47,7 +48,7 @@ async function open(id: string): Promise<Opened> {
 export function PublishPage({ id }: { readonly id: string }) {
   const { opened, failure, reload } = useLoaded(id, open, 'clear');
   if (failure !== undefined) return <LoadFailure failure={failure} reload={reload} />;
-  if (opened === undefined) return <Loading what={t('Đang xem thay đổi…', 'Looking at what changed…')} />;
+  if (opened === undefined) return <Loading what={t('Đang xem thay đổi…', 'Loading changes…')} />;
   return (
     <ProcedureLayout id={id} workflow={opened.draft} page="publish">
       <Publishing id={id} {...opened} reload={reload} />
@@ -117,11 +118,11 @@ function Publishing({
   if (awaited !== undefined)
     return (
       <section className="sheet" role="status">
-        <h2>{t('Đang chờ người thứ hai duyệt', 'A second person must approve')}</h2>
+        <h2>{t('Đang chờ người thứ hai duyệt', 'Awaiting a second person’s approval')}</h2>
         <p>{awaited}</p>
         <p className="acts">
           <a className="button main" href="/approvals">
-            {t('Xem các đề nghị', 'See the requests')}
+            {t('Xem các đề nghị', 'View requests')}
           </a>
         </p>
       </section>
@@ -163,7 +164,7 @@ function Publishing({
     );
   if (preview === undefined)
     return error === undefined ? (
-      <Loading what={t('Đang xem thay đổi…', 'Looking at what changed…')} />
+      <Loading what={t('Đang xem thay đổi…', 'Loading changes…')} />
     ) : (
       <div className="note late" role="alert">
         <p>{error}</p>
@@ -175,7 +176,7 @@ function Publishing({
   const recorded =
     broken === 0
       ? reason.trim()
-      : `${reason.trim()} (${t(`${broken} kịch bản không đúng`, `${broken} scenarios fail`)}: ${justification.trim()})`;
+      : `${reason.trim()} (${formatCount(broken, 'kịch bản không đúng', 'scenario fails', 'scenarios fail')}: ${justification.trim()})`;
   const update = async (files: readonly string[]): Promise<void> => {
     await updateScenarios(id, revisionIn(revision), files);
     setPreview(await previewPublication(id, mapping));
@@ -185,9 +186,9 @@ function Publishing({
   return (
     <>
       <section className="sheet" aria-labelledby={`${field}-changes`}>
-        <h2 id={`${field}-changes`}>{t('Thay đổi so với bản đang dùng', 'What changes')}</h2>
+        <h2 id={`${field}-changes`}>{t('Thay đổi so với bản đang dùng', 'Changes')}</h2>
         {preview.changes.length === 0 ? (
-          <p>{t('Bản nháp không khác bản đang dùng.', 'The draft is as the version in use.')}</p>
+          <p>{t('Bản nháp không khác bản đang dùng.', 'The draft is the same as the current version.')}</p>
         ) : (
           <ul className="changes">
             {preview.changes.map((change, index) => (
@@ -201,7 +202,7 @@ function Publishing({
           <h2>
             {t(
               `Còn ${errors.length} lỗi phải sửa trước khi công bố`,
-              `${errors.length} errors to mend before publishing`,
+              `${plural(errors.length, 'error')} to fix before publishing`,
             )}
           </h2>
           <ul>
@@ -211,7 +212,7 @@ function Publishing({
           </ul>
           <p>
             <a className="button" href={`/designer/${encodeURIComponent(id)}`}>
-              {t('Mở bản vẽ để sửa', 'Open the drawing to mend')}
+              {t('Mở bản vẽ để sửa', 'Fix in the editor')}
             </a>
           </p>
         </div>
@@ -223,11 +224,11 @@ function Publishing({
         <details className="more" open>
           <summary>
             <Icon name="chevronRight" size={16} />
-            {t('So hai bản vẽ', 'The two drawings')}
+            {t('So hai bản vẽ', 'Compare diagrams')}
           </summary>
           <DiagramComparison
-            before={{ title: t('Bản đang dùng', 'The version in use'), workflow: before }}
-            after={{ title: t('Bản nháp', 'The draft'), workflow: draft }}
+            before={{ title: t('Bản đang dùng', 'Current version'), workflow: before }}
+            after={{ title: t('Bản nháp', 'Draft'), workflow: draft }}
             catalogue={catalogue}
           />
         </details>
@@ -235,13 +236,13 @@ function Publishing({
       <section className="sheet" aria-labelledby={`${field}-cases`}>
         <h2 id={`${field}-cases`}>{t('Hồ sơ đang chạy', 'Running cases')}</h2>
         {preview.cases.length === 0 ? (
-          <p>{t('Không có hồ sơ nào đang chạy theo bản cũ.', 'No case runs on an earlier version.')}</p>
+          <p>{t('Không có hồ sơ nào đang chạy theo bản cũ.', 'No cases are running on an earlier version.')}</p>
         ) : (
           <>
             <p>
               {t(
                 `${formatNumber(preview.running)} hồ sơ giữ bản của mình, trừ những nhóm đồng chí chọn chuyển sang bản mới.`,
-                `${formatNumber(preview.running)} cases keep their version, but for the groups that you let move.`,
+                `${plural(preview.running, 'case stays on its', 'cases stay on their')} current version, except for the groups you choose to move.`,
               )}
             </p>
             <div className="choice">
@@ -258,7 +259,7 @@ function Publishing({
                 <tr>
                   <th>{t('Chuyển sang bản mới', 'Move')}</th>
                   <th>{t('Bản', 'Version')}</th>
-                  <th>{t('Đang ở bước', 'At step')}</th>
+                  <th>{t('Đang ở bước', 'Current step')}</th>
                   <th className="number">{t('Hồ sơ', 'Cases')}</th>
                   <th>{t('Nếu chuyển', 'If moved')}</th>
                 </tr>
@@ -307,7 +308,7 @@ function Publishing({
           <small className="help">
             {t(
               'Ghi vào danh sách phiên bản và lịch sử các hồ sơ được chuyển.',
-              'Stands in the list of versions and in the history of cases that move.',
+              'Shown in the version list and in the history of moved cases.',
             )}
           </small>
           <textarea id={`${field}-why`} rows={2} value={reason} onChange={(event) => setReason(event.target.value)} />
@@ -317,7 +318,7 @@ function Publishing({
             <label htmlFor={`${field}-excuse`}>
               {t(
                 `Vì sao vẫn công bố khi ${broken} kịch bản không đúng?`,
-                `Why publish while ${broken} scenarios fail?`,
+                `Why publish with ${plural(broken, 'failing scenario')}?`,
               )}
             </label>
             <input
@@ -331,7 +332,7 @@ function Publishing({
           <p className="error" role="alert">
             {t(
               'Đề nghị chọn bước mới cho các nhóm có bước không còn.',
-              'Choose the new step for groups whose step is gone.',
+              'Choose a new step for each group whose step was removed.',
             )}
           </p>
         )}
@@ -346,11 +347,11 @@ function Publishing({
             {move.count === 0
               ? t(
                   'Tôi đã xem thay đổi. Hồ sơ mới chạy theo bản này; hồ sơ đang chạy giữ bản của mình.',
-                  'I have seen what changes. New cases run on this version; running cases keep theirs.',
+                  'I have reviewed the changes. New cases will use this version; running cases keep theirs.',
                 )
               : t(
                   `Tôi đã xem thay đổi. Hồ sơ mới chạy theo bản này, và ${formatNumber(move.count)} hồ sơ đang chạy chuyển sang${move.overdue === 0 ? '' : `, trong đó ${formatNumber(move.overdue)} hồ sơ thành quá hạn`}.`,
-                  `I have seen what changes. New cases run on this version, and ${formatNumber(move.count)} running cases move to it${move.overdue === 0 ? '' : `; ${formatNumber(move.overdue)} of them become overdue`}.`,
+                  `I have reviewed the changes. New cases will use this version, and ${plural(move.count, 'running case')} will move to it${move.overdue === 0 ? '' : `; ${formatNumber(move.overdue)} will become overdue`}.`,
                 )}
           </label>
         </div>
@@ -390,7 +391,7 @@ function GroupRow({
   readonly map: (to: string) => void;
 }) {
   const field = useId();
-  const name = group.step.name || t('đang chờ một ngày', 'waits for a day');
+  const name = group.step.name || t('đang chờ một ngày', 'waiting for a date');
   return (
     <tr>
       <td data-label={t('Chuyển sang bản mới', 'Move')}>
@@ -399,16 +400,21 @@ function GroupRow({
           id={field}
           checked={chosen}
           onChange={(event) => choose(event.target.checked)}
-          aria-label={t(`Chuyển ${group.count} hồ sơ ở bước ${name}`, `Move ${group.count} cases at ${name}`)}
+          aria-label={t(
+            `Chuyển ${formatNumber(group.count)} hồ sơ ở bước ${name}`,
+            `Move ${plural(group.count, 'case')} at ${name}`,
+          )}
         />
       </td>
       <td data-label={t('Bản', 'Version')}>{group.versionNumber}</td>
-      <td data-label={t('Đang ở bước', 'At step')}>
+      <td data-label={t('Đang ở bước', 'Current step')}>
         <div>
           {name}
           {group.vanished && (
             <div className="field">
-              <label htmlFor={`${field}-to`}>{t('Bước này không còn; chuyển đến', 'This step is gone; move to')}</label>
+              <label htmlFor={`${field}-to`}>
+                {t('Bước này không còn; chuyển đến', 'This step was removed; move to')}
+              </label>
               <select id={`${field}-to`} value={to} onChange={(event) => map(event.target.value)}>
                 <option value="" />
                 {steps.map((step) => (
@@ -426,12 +432,12 @@ function GroupRow({
       </td>
       <td data-label={t('Nếu chuyển', 'If moved')}>
         {group.becomeOverdue === 0 ? (
-          t('không hồ sơ nào quá hạn thêm', 'none becomes overdue')
+          t('không hồ sơ nào quá hạn thêm', 'none will become overdue')
         ) : (
           <strong className="late">
             {t(
               `${formatNumber(group.becomeOverdue)} hồ sơ thành quá hạn`,
-              `${formatNumber(group.becomeOverdue)} become overdue`,
+              `${formatNumber(group.becomeOverdue)} will become overdue`,
             )}
           </strong>
         )}
@@ -439,7 +445,7 @@ function GroupRow({
           <strong key={step} className="passed-step">
             {t(
               `${formatNumber(count)} hồ sơ đã qua chỗ của bước mới “${step}” và sẽ không làm bước này.`,
-              `${formatNumber(count)} have passed the new step “${step}”, and will skip it.`,
+              `${plural(count, 'case is', 'cases are')} already past the new step “${step}” and will skip it.`,
             )}
           </strong>
         ))}
@@ -472,7 +478,7 @@ function PublicationResult({
           ? t('Các hồ sơ đang chạy giữ bản của mình.', 'Running cases keep their version.')
           : t(
               `${formatNumber(done.moved)} hồ sơ đã chuyển sang bản mới.`,
-              `${formatNumber(done.moved)} cases have moved.`,
+              `${plural(done.moved, 'case')} moved to the new version.`,
             )}
       </p>
       {done.failed.length > 0 && (
@@ -480,7 +486,7 @@ function PublicationResult({
           <p>
             {t(
               `${done.failed.length} hồ sơ không chuyển được và giữ bản cũ:`,
-              `${done.failed.length} cases could not move and keep their version:`,
+              `${plural(done.failed.length, 'case')} could not be moved and will stay on the old version:`,
             )}
           </p>
           <ul>
@@ -496,19 +502,19 @@ function PublicationResult({
         <p>
           {t(
             'Còn thu hồi được cho tới khi có hồ sơ đầu tiên được xử lý theo bản này.',
-            'It can be undone until the first case has acted under this version.',
+            'You can undo this until a case is processed under this version.',
           )}
         </p>
       )}
       <ErrorLine text={error} />
       <p className="acts">
         <a className="button main" href={`/designer/${encodeURIComponent(id)}/versions`}>
-          {t('Xem các phiên bản', 'See the versions')}
+          {t('Xem các phiên bản', 'View versions')}
         </a>
         {done.undoUntil !== null && (
           <button type="button" className="button" disabled={busy} onClick={undo}>
             <Icon name="undo" size={16} />
-            {t('Thu hồi công bố', 'Undo the publication')}
+            {t('Thu hồi công bố', 'Undo publishing')}
           </button>
         )}
       </p>

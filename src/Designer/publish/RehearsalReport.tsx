@@ -2,6 +2,7 @@ import { ErrorLine } from '../editor/states';
 import { Icon } from '../icons/Icon';
 import type { Kinds } from '../model/kinds';
 import { portsOf } from '../model/kinds';
+import { plural } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, labelOf } from '../model/workflow';
 import { rememberScenario } from '../simulator/scenario';
@@ -125,10 +126,13 @@ function summaryOf(parts: readonly Part[], deadEnds: number): string {
   const all = parts[0]?.answer?.outcomes ?? 0;
   const reached = all - unreachedIn(parts).length;
   return [
-    t(`Đã thử ${reached}/${all} kết quả tại ${places}.`, `Tried ${reached} of ${all} outcomes in ${places}.`),
+    t(
+      `Đã thử ${reached}/${all} kết quả tại ${places}.`,
+      `Covered ${reached} of ${plural(all, 'outcome')} in ${places}.`,
+    ),
     parts.some(({ answer }) => answer?.cutShort)
-      ? t('Quá nhiều lối nên chưa thử hết.', 'There are too many paths to try all.')
+      ? t('Quá nhiều lối nên chưa thử hết.', 'There are too many paths to test them all.')
       : '',
-    findingsOf(parts).length === 0 ? t('Không thấy vướng mắc.', 'No problem found.') : '',
+    findingsOf(parts).length === 0 ? t('Không thấy vướng mắc.', 'No problems found.') : '',
   ].join(' ');
 }

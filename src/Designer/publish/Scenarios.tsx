@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { FailedScenario, ScenarioReport } from '../api/publishing';
 import { ErrorLine, errorMessageOf } from '../editor/states';
 import { Icon } from '../icons/Icon';
+import { plural } from '../model/text';
 import { t, localise } from '../words/locale';
 
 /** Shows which scenarios fail under the draft, and updates them where the change was meant. */
@@ -40,14 +41,14 @@ export function Scenarios({
           <p>
             {t(
               'Nếu đây đúng là điều đồng chí muốn đổi, đề nghị cập nhật kịch bản. Nếu không, đề nghị sửa lại bản vẽ.',
-              'If you meant this change, update the scenarios. If not, correct the drawing.',
+              'If this change is intended, update the scenarios. Otherwise, fix the workflow.',
             )}
           </p>
           <p className="acts">
             <button type="button" className="button" disabled={busy} onClick={updateAll}>
               {busy
                 ? t('Đang cập nhật…', 'Updating…')
-                : t(`Cập nhật ${updatable.length} kịch bản`, `Update ${updatable.length} scenarios`)}
+                : t(`Cập nhật ${updatable.length} kịch bản`, `Update ${plural(updatable.length, 'scenario')}`)}
             </button>
           </p>
         </>
@@ -66,7 +67,7 @@ function Failure({ scenario }: { readonly scenario: FailedScenario }) {
         {localise(scenario.explanation)}
         {scenario.failedBefore && (
           <small>
-            {t('Với bản đang dùng, kịch bản này cũng không đúng.', 'It fails under the version in use too.')}
+            {t('Với bản đang dùng, kịch bản này cũng không đúng.', 'It also fails with the current version.')}
           </small>
         )}
         {scenario.updates.map((change, index) => (
@@ -78,7 +79,7 @@ function Failure({ scenario }: { readonly scenario: FailedScenario }) {
           <small>
             {t(
               'Không tự cập nhật được. Đề nghị xem ở trang Chạy thử.',
-              'It cannot be updated by a click. See it in the simulator.',
+              'It cannot be updated automatically. Review it in the simulator.',
             )}
           </small>
         )}
@@ -89,9 +90,12 @@ function Failure({ scenario }: { readonly scenario: FailedScenario }) {
 
 function summaryOf({ count, failed }: ScenarioReport): string {
   if (failed.length === 0)
-    return t(`Cả ${count} kịch bản đều đúng với bản nháp.`, `All ${count} scenarios hold under the draft.`);
+    return t(
+      `Cả ${count} kịch bản đều đúng với bản nháp.`,
+      `${plural(count, 'scenario')} passed with the draft, and none failed.`,
+    );
   return t(
     `${failed.length} trong ${count} kịch bản không đúng với bản nháp.`,
-    `${failed.length} of ${count} scenarios fail under the draft.`,
+    `${failed.length} of ${plural(count, 'scenario')} failed with the draft.`,
   );
 }

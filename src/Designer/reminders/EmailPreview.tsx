@@ -19,8 +19,8 @@ export function EmailPreview({ deadline, row }: { readonly deadline: JsonObject;
   const email = emails.find(({ to }) => to === reader) ?? emails[0];
   return (
     <section className="reminder-email" aria-label={t('Thư sẽ gửi', 'Email preview')}>
-      <h3>{t('Thư sẽ gửi, thử với một hồ sơ mẫu', 'The email, for a sample case')}</h3>
-      {preview === undefined && <p role="status">{t('Đang soạn thư…', 'Writing the email…')}</p>}
+      <h3>{t('Thư sẽ gửi, thử với một hồ sơ mẫu', 'Email preview for a sample case')}</h3>
+      {preview === undefined && <p role="status">{t('Đang soạn thư…', 'Loading preview…')}</p>}
       {typeof preview === 'string' && <ErrorLine text={preview} />}
       {typeof preview === 'object' && preview.whyNone !== null && <p role="status">{preview.whyNone}</p>}
       {email !== undefined && (

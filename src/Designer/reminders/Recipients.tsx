@@ -58,15 +58,15 @@ export function Recipients({ chosen, edits }: { readonly chosen: readonly string
         <div className="reminder-pair">
           <AddButton onClick={() => tick('@commune', true)}>{t('Thêm chức danh', 'Add a post')}</AddButton>
           <AddButton onClick={() => setPicking(true)}>
-            {t('Thêm người trong hồ sơ', 'Add a person of the case')}
+            {t('Thêm người trong hồ sơ', 'Add a person from the case')}
           </AddButton>
         </div>
       )}
       <Problems found={inspector.problems.filter((problem) => problem.path?.startsWith(edits.path))} />
       {picking && (
         <Picker
-          title={t('Người trong hồ sơ', 'A person of the case')}
-          placeholder={t('Tên trường hoặc tên bước', 'Name of a field or step')}
+          title={t('Người trong hồ sơ', 'Person from the case')}
+          placeholder={t('Tên trường hoặc tên bước', 'Field or step name')}
           choices={pathChoices(inspector, (type) => type === 'member')}
           close={() => setPicking(false)}
           choose={(path) => {

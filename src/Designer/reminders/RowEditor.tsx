@@ -16,9 +16,9 @@ import { noteOf, offsetOf, recipientsOf, unitOf } from './schedule';
 
 /** Each id is the sign of the offset. */
 const sides = [
-  { id: '-1', label: { vi: 'Trước hạn', en: 'Before the due day' } },
-  { id: '0', label: { vi: 'Đúng ngày đến hạn', en: 'On the due day' } },
-  { id: '1', label: { vi: 'Quá hạn', en: 'After the due day' } },
+  { id: '-1', label: { vi: 'Trước hạn', en: 'Before the due date' } },
+  { id: '0', label: { vi: 'Đúng ngày đến hạn', en: 'On the due date' } },
+  { id: '1', label: { vi: 'Quá hạn', en: 'After the due date' } },
 ];
 
 /** A reminder is sent before its step is completed, so the step's own fields and its outcome are empty. */
@@ -43,7 +43,7 @@ export function RowEditor({ edits }: { readonly edits: Edits<JsonObject> }) {
       <When edits={edits} />
       <Recipients chosen={recipientsOf(row)} edits={at(edits, 'to')} />
       <TextObject
-        label={t('Lời nhắc trong thư (nếu cần)', 'Your sentence in the email (optional)')}
+        label={t('Lời nhắc trong thư (nếu cần)', 'Message in the email (optional)')}
         edits={sentence}
         control={Sentence}
       />
@@ -80,7 +80,7 @@ function When({ edits }: { readonly edits: Edits<JsonObject> }) {
       )}
       {!isDayOfMonth && sign !== 0 && (
         <LengthField
-          label={t('Bao lâu', 'By how long')}
+          label={t('Bao lâu', 'Duration')}
           edits={{ value: { amount, unit: unitOf(row) }, path: `${edits.path}.offset`, change: changeDistance }}
         />
       )}

@@ -45,7 +45,7 @@ export function Timeline({ rows, path, chosen, choose, add, remove }: TimelinePr
           );
         })}
       </ol>
-      {rows.length === 0 && <p className="hint">{t('Không ai được nhắc.', 'Nobody is reminded.')}</p>}
+      {rows.length === 0 && <p className="hint">{t('Không ai được nhắc.', 'No reminders.')}</p>}
       <Problems found={problems.filter((problem) => problem.path === path)} />
       {!locked && <AddButton onClick={add}>{t('Thêm lần nhắc', 'Add a reminder')}</AddButton>}
     </div>

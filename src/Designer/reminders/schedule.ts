@@ -51,10 +51,10 @@ export const inTimeOrder = (rows: Rows) => [...rows.entries()].sort(([, a], [, b
 
 export function describeTiming(row: JsonObject): string {
   const day = row['onDay'];
-  if (typeof day === 'number') return t(`Ngày ${day} của tháng, sau hạn`, `On day ${day} of the month, when late`);
-  if (row['offset'] === undefined) return t('Chưa nhập số ngày', 'No day yet');
+  if (typeof day === 'number') return t(`Ngày ${day} của tháng, sau hạn`, `On day ${day} of the month, when overdue`);
+  if (row['offset'] === undefined) return t('Chưa nhập số ngày', 'Timing not set');
   const offset = offsetOf(row);
-  if (offset === 0) return t('Đúng ngày đến hạn', 'On the due day');
+  if (offset === 0) return t('Đúng ngày đến hạn', 'On the due date');
   const distance = describeDuration({ amount: Math.abs(offset), unit: unitOf(row) });
   return offset < 0 ? t(`Trước hạn ${distance}`, `${distance} before`) : t(`Quá hạn ${distance}`, `${distance} after`);
 }

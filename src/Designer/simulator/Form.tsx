@@ -4,7 +4,7 @@ import { Icon } from '../icons/Icon';
 import { fieldType } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
 import { listOf, objectOf } from '../model/json';
-import { t } from '../words/locale';
+import { formatCount, t } from '../words/locale';
 import { rowsIn } from './scenario';
 
 /** A list with more rows, such as a roll, is folded. */
@@ -165,7 +165,7 @@ function Single({
     case 'points':
       return <Points value={value} change={change} common={common} />;
     case 'upload':
-      return <p className="soft">{t('Khi chạy thử không cần tệp.', 'No file is needed while trying.')}</p>;
+      return <p className="soft">{t('Khi chạy thử không cần tệp.', 'No file is needed in a simulation.')}</p>;
     default:
       return <input {...common} type="text" value={plain(value)} onChange={(event) => take(event.target.value)} />;
   }
@@ -299,7 +299,7 @@ function Group({
             <details className="more">
               <summary>
                 <Icon name="chevronRight" size={16} />
-                {t(`${all.length} dòng`, `${all.length} rows`)}
+                {formatCount(all.length, 'dòng', 'row')}
               </summary>
               {all}
             </details>

@@ -47,7 +47,7 @@ export function Interrupt({
         (real ? (
           <div className="field">
             <p>
-              {t('Chuyển đến', 'Move to')}: <strong>{unit?.name ?? t('chưa chọn', 'not chosen')}</strong>
+              {t('Chuyển đến', 'Move to')}: <strong>{unit?.name ?? t('chưa chọn', 'not selected')}</strong>
             </p>
             <UnitFinder unit={unit} shown={unit?.name ?? ''} choose={setUnit} />
           </div>

@@ -15,14 +15,14 @@ interface ResultTabsProps {
 /** Shows the results of the case so far: its path, emails, papers, deadlines and history. */
 export function ResultTabs({ simulation, diagram, tab, setTab }: ResultTabsProps) {
   const tabs: readonly (readonly [Tab, string, number | undefined])[] = [
-    ['diagram', t('Sơ đồ', 'Flowchart'), undefined],
-    ['mails', t('Thư', 'Mails'), simulation.mails.length],
+    ['diagram', t('Sơ đồ', 'Diagram'), undefined],
+    ['mails', t('Thư', 'Emails'), simulation.mails.length],
     ['papers', t('Văn bản', 'Papers'), simulation.papers.length],
     ['deadlines', t('Thời hạn', 'Deadlines'), simulation.deadlines.length],
     ['history', t('Lịch sử', 'History'), undefined],
   ];
   return (
-    <section className="happened" aria-label={t('Những gì đã xảy ra', 'What has happened')}>
+    <section className="happened" aria-label={t('Những gì đã xảy ra', 'Results')}>
       <div className="switch" role="group" aria-label={t('Xem', 'Show')}>
         {tabs.map(([id, label, count]) => (
           <button key={id} type="button" aria-pressed={tab === id} onClick={() => setTab(id)}>
@@ -34,7 +34,7 @@ export function ResultTabs({ simulation, diagram, tab, setTab }: ResultTabsProps
       {tab === 'diagram' && diagram}
       {tab === 'mails' &&
         (simulation.mails.length === 0 ? (
-          <Nothing words={t('Chưa có thư nào được gửi.', 'No mail has gone out.')} />
+          <Nothing words={t('Chưa có thư nào được gửi.', 'No emails have been sent.')} />
         ) : (
           <ul className="plain-list">
             {simulation.mails.toReversed().map((mail, index) => (
@@ -57,7 +57,7 @@ export function ResultTabs({ simulation, diagram, tab, setTab }: ResultTabsProps
         ))}
       {tab === 'papers' &&
         (simulation.papers.length === 0 ? (
-          <Nothing words={t('Chưa ban hành văn bản nào.', 'No paper has been issued.')} />
+          <Nothing words={t('Chưa ban hành văn bản nào.', 'No papers have been issued.')} />
         ) : (
           <ul className="plain-list">
             {simulation.papers.map((paper, index) => (
@@ -89,7 +89,7 @@ export function ResultTabs({ simulation, diagram, tab, setTab }: ResultTabsProps
         ))}
       {tab === 'deadlines' &&
         (simulation.deadlines.length === 0 ? (
-          <Nothing words={t('Không có thời hạn nào đang chạy.', 'No deadline is running.')} />
+          <Nothing words={t('Không có thời hạn nào đang chạy.', 'No active deadlines.')} />
         ) : (
           <ul className="plain-list">
             {simulation.deadlines.map((deadline) => (

@@ -30,7 +30,7 @@ export function RunTo({ workflow, kinds, simulation, busy, act }: RunToProps) {
   return (
     <div className="run-to">
       <label className="unseen" htmlFor={id}>
-        {t('Bước cần đến', 'Step to reach')}
+        {t('Bước cần đến', 'Target step')}
       </label>
       <select id={id} value={isChosen ? goal : ''} onChange={(event) => setGoal(event.target.value)}>
         <option value="">{t('Chọn một bước phía sau…', 'Choose a later step…')}</option>

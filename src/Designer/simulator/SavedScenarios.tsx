@@ -12,7 +12,8 @@ import { compareVersions, deleteScenario, runScenarios, saveScenario, scenarios 
 import { errorMessageOf } from '../editor/states';
 import { Icon } from '../icons/Icon';
 import { objectsOf, stringOf } from '../model/json';
-import { formatDateTime, t } from '../words/locale';
+import { plural } from '../model/text';
+import { formatCount, formatDateTime, t } from '../words/locale';
 import { withExpectation, variantOf } from './scenario';
 
 /** Opens saved scenarios, runs them all to show their coverage, and compares one scenario under two versions. */
@@ -67,7 +68,7 @@ export function SavedScenarios({
     runAction(async () => {
       await saveScenario(id, name.trim(), withExpectation(scenario, simulation));
       setName('');
-      setNotice({ words: t('Đã lưu kịch bản.', 'The story is saved.'), isError: false });
+      setNotice({ words: t('Đã lưu kịch bản.', 'Scenario saved.'), isError: false });
       await load();
     });
   const runAll = () =>
@@ -93,7 +94,7 @@ export function SavedScenarios({
   const failed = results?.items.filter((item) => !item.passed) ?? [];
   return (
     <section className="sheet stories" aria-labelledby={`${field}-h`}>
-      <h2 id={`${field}-h`}>{t('Kịch bản', 'Stories')}</h2>
+      <h2 id={`${field}-h`}>{t('Kịch bản', 'Scenarios')}</h2>
       {notice !== undefined && (
         <p className={notice.isError ? 'error' : 'said'} role="status">
           {notice.words}
@@ -112,13 +113,13 @@ export function SavedScenarios({
         </div>
         <button type="submit" className="button" disabled={busy || name.trim() === ''}>
           <Icon name="check" size={16} />
-          {t('Lưu kịch bản', 'Save the story')}
+          {t('Lưu kịch bản', 'Save scenario')}
         </button>
       </form>
       <p className="acts">
         <button type="button" className="button" disabled={busy} onClick={() => void runAll()}>
           <Icon name="play" size={16} />
-          {t('Chạy mọi kịch bản', 'Run all stories')}
+          {t('Chạy mọi kịch bản', 'Run all scenarios')}
         </button>
       </p>
       {results !== undefined && (
@@ -126,10 +127,13 @@ export function SavedScenarios({
           <p>
             <strong>
               {failed.length === 0
-                ? t(`Cả ${results.items.length} kịch bản đều đúng.`, `All ${results.items.length} stories hold.`)
+                ? t(
+                    `Cả ${results.items.length} kịch bản đều đúng.`,
+                    `${plural(results.items.length, 'scenario')} passed, and none failed.`,
+                  )
                 : t(
                     `${failed.length} trong ${results.items.length} kịch bản không đúng.`,
-                    `${failed.length} of ${results.items.length} stories do not hold.`,
+                    `${failed.length} of ${plural(results.items.length, 'scenario')} failed.`,
                   )}
             </strong>
           </p>
@@ -163,7 +167,7 @@ export function SavedScenarios({
                   <strong>{entry.title + entry.variant}</strong>
                   <small>
                     {entry.shipped
-                      ? t('đi kèm hệ thống', 'comes with the system')
+                      ? t('đi kèm hệ thống', 'built-in')
                       : `${entry.author ?? ''} · ${entry.at === null ? '' : formatDateTime(entry.at)}`}
                   </small>
                 </span>
@@ -184,7 +188,7 @@ export function SavedScenarios({
                       className="button small"
                       disabled={busy}
                       onClick={() => void remove(entry.name)}
-                      aria-label={t(`Xóa kịch bản ${entry.title}`, `Delete the story ${entry.title}`)}
+                      aria-label={t(`Xóa kịch bản ${entry.title}`, `Delete scenario ${entry.title}`)}
                     >
                       <Icon name="trash" size={16} />
                     </button>
@@ -232,38 +236,38 @@ function VersionDifferences({
   if (compared.parts.length === 0)
     return (
       <p role="status">
-        {t('Hai phiên bản cho cùng một kết quả ở mọi bước.', 'Both versions come to the same at every step.')}
+        {t('Hai phiên bản cho cùng một kết quả ở mọi bước.', 'Both versions give the same result at every step.')}
       </p>
     );
   const describeAspect = (aspect: string): string => {
     if (aspect.startsWith('deadline '))
-      return t(`thời hạn ${nameOf(aspect.slice(9))}`, `the deadline of ${nameOf(aspect.slice(9))}`);
+      return t(`thời hạn ${nameOf(aspect.slice(9))}`, `deadline for ${nameOf(aspect.slice(9))}`);
     return (
       (
         {
-          day: t('ngày', 'the day'),
-          waiting: t('bước đang chờ', 'where it waits'),
-          state: t('trạng thái', 'the state'),
-          mails: t('số thư', 'the mails'),
-          papers: t('văn bản', 'the papers'),
-          refused: t('bị từ chối', 'what is refused'),
-          stopped: t('dừng lại', 'where it stops'),
+          day: t('ngày', 'date'),
+          waiting: t('bước đang chờ', 'current step'),
+          state: t('trạng thái', 'status'),
+          mails: t('số thư', 'emails'),
+          papers: t('văn bản', 'papers'),
+          refused: t('bị từ chối', 'refusal'),
+          stopped: t('dừng lại', 'stopping point'),
         } as Readonly<Record<string, string>>
       )[aspect] ?? aspect
     );
   };
   const side = (moment: VersionComparison['parts'][number]['left'], aspects: readonly string[]): string =>
     moment === null
-      ? t('không đi tới đây', 'does not come here')
+      ? t('không đi tới đây', 'not reached')
       : aspects
           .map((aspect) => {
             if (aspect.startsWith('deadline '))
               return moment.deadlines[aspect.slice(9)]?.split('-').reverse().join('/') ?? t('không có', 'none');
             switch (aspect) {
               case 'waiting':
-                return moment.waiting.map(nameOf).join(', ') || t('không chờ ở đâu', 'waits nowhere');
+                return moment.waiting.map(nameOf).join(', ') || t('không chờ ở đâu', 'no current step');
               case 'mails':
-                return t(`${moment.mails} thư`, `${moment.mails} mails`);
+                return formatCount(moment.mails, 'thư', 'email');
               case 'papers':
                 return moment.papers.join(', ') || t('chưa có', 'none');
               case 'day':
@@ -275,13 +279,13 @@ function VersionDifferences({
           .join('; ');
   return (
     <table className="wide-table" role="status">
-      <caption>{t('Hai phiên bản khác nhau từ đây', 'Where the two versions part')}</caption>
+      <caption>{t('Hai phiên bản khác nhau từ đây', 'Differences between the versions')}</caption>
       <thead>
         <tr>
           <th>{t('Sau bước', 'After step')}</th>
-          <th>{t('Khác về', 'What')}</th>
-          <th>{t('Bản kia', 'The other')}</th>
-          <th>{t('Bản này', 'This one')}</th>
+          <th>{t('Khác về', 'Difference')}</th>
+          <th>{t('Bản kia', 'Other version')}</th>
+          <th>{t('Bản này', 'This version')}</th>
         </tr>
       </thead>
       <tbody>

@@ -13,6 +13,7 @@ import { Icon } from '../icons/Icon';
 import { UnitFinder } from '../inspector/AssigneeEditor';
 import { stringOf } from '../model/json';
 import { portsOf } from '../model/kinds';
+import { plural } from '../model/text';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, labelOf, procedureOf } from '../model/workflow';
 import { DiagramView } from '../picture/DiagramView';
@@ -153,12 +154,12 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
       found.set(node, { tone: 'passed', ...(times > 1 ? { note: `${times}×` } : {}) });
     if (covered !== undefined)
       for (const activity of activitiesOf(workflow))
-        if (!found.has(activity.id)) found.set(activity.id, { tone: 'missed', note: t('chưa đi', 'not gone') });
+        if (!found.has(activity.id)) found.set(activity.id, { tone: 'missed', note: t('chưa đi', 'not covered') });
     if (covered === undefined)
       for (const token of simulation?.tokens ?? [])
         found.set(token.node, {
           tone: 'now',
-          note: token.fault === null ? t('đang chờ', 'waits') : t('trục trặc', 'in trouble'),
+          note: token.fault === null ? t('đang chờ', 'current') : t('trục trặc', 'error'),
         });
     return found;
   }, [coverage, covered, simulation, workflow]);
@@ -176,9 +177,9 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
   const now = simulation === undefined ? scenario.given.clock : simulation.now.slice(0, 10);
   return (
     <>
-      <section className="sheet given" aria-label={t('Bắt đầu từ đâu', 'Where it begins')}>
+      <section className="sheet given" aria-label={t('Bắt đầu từ đâu', 'Simulation settings')}>
         <div className="field">
-          <label htmlFor={`${field}-clock`}>{t('Ngày bắt đầu', 'First day')}</label>
+          <label htmlFor={`${field}-clock`}>{t('Ngày bắt đầu', 'Start date')}</label>
           <input
             id={`${field}-clock`}
             type="date"
@@ -189,11 +190,11 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
           />
         </div>
         <div className="field">
-          <span className="label">{t('Ở đâu', 'Where')}</span>
+          <span className="label">{t('Ở đâu', 'Organisation')}</span>
           <p>
             {real
               ? (unit?.name ?? simulation?.case?.organisation.name ?? t('đơn vị thật', 'a real unit'))
-              : t('Tổ chức mẫu có sẵn', 'The built-in sample')}{' '}
+              : t('Tổ chức mẫu có sẵn', 'Sample organisation')}{' '}
             {real && (
               <button type="button" className="quiet" onClick={() => place(undefined)}>
                 {t('Dùng tổ chức mẫu', 'Use the sample')}
@@ -207,7 +208,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
         ) : (
           subjectKind === 'applicant' && (
             <div className="field">
-              <label htmlFor={`${field}-name`}>{t('Người được xét', 'The person concerned')}</label>
+              <label htmlFor={`${field}-name`}>{t('Người được xét', 'Applicant')}</label>
               <input
                 id={`${field}-name`}
                 defaultValue={stringOf(scenario.given.subject?.['name'])}
@@ -228,11 +229,11 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
         </div>
       )}
       {simulation === undefined ? (
-        error === undefined && <Loading what={t('Đang chạy thử…', 'Trying it…')} />
+        error === undefined && <Loading what={t('Đang chạy thử…', 'Simulating…')} />
       ) : (
         <div className="trial">
           <section className="sheet told" aria-labelledby={`${field}-told`}>
-            <h2 id={`${field}-told`}>{t('Diễn biến', 'The story')}</h2>
+            <h2 id={`${field}-told`}>{t('Diễn biến', 'Scenario')}</h2>
             <ol>
               {scenario.steps.map((step, index) => (
                 <li key={index} className={simulation.refused?.step === index ? 'wrong' : ''}>
@@ -243,8 +244,8 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
                       className="quiet"
                       disabled={busy}
                       onClick={() => back(index + 1)}
-                      aria-label={t(`Quay lại sau bước ${index + 1}`, `Back to after step ${index + 1}`)}
-                      title={t('Quay lại đây', 'Back to here')}
+                      aria-label={t(`Quay lại sau bước ${index + 1}`, `Rewind to step ${index + 1}`)}
+                      title={t('Quay lại đây', 'Rewind to here')}
                     >
                       <Icon name="undo" size={15} />
                     </button>
@@ -258,7 +259,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
               disabled={busy || scenario.steps.length < 2}
               onClick={() => back(1)}
             >
-              {t('Làm lại từ đầu', 'From the beginning')}
+              {t('Làm lại từ đầu', 'Restart')}
             </button>
           </section>
           <div className="stage-now">
@@ -279,7 +280,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
                   disabled={busy}
                   onClick={() => act({ do: 'wait', until: 'task' })}
                 >
-                  {t('Đến việc tiếp theo', 'To the next task')}
+                  {t('Đến việc tiếp theo', 'Skip to next task')}
                 </button>
                 <button type="button" className="button small" disabled={busy} onClick={() => act({ do: 'wait' })}>
                   {t('+1 ngày làm việc', '+1 working day')}
@@ -290,7 +291,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
                   disabled={busy}
                   onClick={() => act({ do: 'wait', until: 'deadline' })}
                 >
-                  {t('Đến hạn', 'To the deadline')}
+                  {t('Đến hạn', 'Skip to deadline')}
                 </button>
                 <button
                   type="button"
@@ -301,7 +302,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
                     setTab('mails');
                   }}
                 >
-                  {t('Đến thư tiếp theo', 'To the next mail')}
+                  {t('Đến thư tiếp theo', 'Skip to next email')}
                 </button>
                 <form
                   className="to-day"
@@ -311,7 +312,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
                   }}
                 >
                   <label className="unseen" htmlFor={`${field}-day`}>
-                    {t('Đến ngày', 'To the day')}
+                    {t('Đến ngày', 'Target date')}
                   </label>
                   <input
                     id={`${field}-day`}
@@ -321,7 +322,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
                     onChange={(event) => setUntil(event.target.value)}
                   />
                   <button type="submit" className="button small" disabled={busy || until === ''}>
-                    {t('Đến ngày này', 'To this day')}
+                    {t('Đến ngày này', 'Skip to date')}
                   </button>
                 </form>
               </div>
@@ -365,7 +366,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
                 <p className="sheet">
                   {t(
                     'Không ai phải làm gì lúc này. Cho đồng hồ chạy tiếp.',
-                    'Nobody has anything to do now. Let the clock go on.',
+                    'There are no open tasks. Move the clock forward.',
                   )}{' '}
                   {simulation.case.waiting.map((step) => step.name).join(', ')}
                 </p>
@@ -374,7 +375,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
               <details className="more">
                 <summary>
                   <Icon name="chevronRight" size={16} />
-                  {t('Sự việc giữa chừng', 'What may come in between')}
+                  {t('Sự việc giữa chừng', 'Interrupts')}
                 </summary>
                 <p className="acts">
                   {simulation.interrupts.map((offered) => (
@@ -401,7 +402,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
                 <p className="soft">
                   {t(
                     `Đã đi ${branches.covered}/${branches.all} nhánh.`,
-                    `${branches.covered} of ${branches.all} branches gone.`,
+                    `${branches.covered} of ${plural(branches.all, 'branch', 'branches')} covered.`,
                   )}{' '}
                   {covered !== undefined && (
                     <button type="button" className="quiet" onClick={() => setCovered(undefined)}>
@@ -415,7 +416,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
                       <Icon name="chevronRight" size={16} />
                       {t(
                         `${branches.missing.length} nhánh chưa kịch bản nào đi`,
-                        `${branches.missing.length} branches that no story goes`,
+                        `${plural(branches.missing.length, 'branch', 'branches')} not covered by any scenario`,
                       )}
                     </summary>
                     <ul>
@@ -434,7 +435,7 @@ function Simulator({ id, workflow, catalogue, versions }: Opened & { readonly id
                   workflow={workflow}
                   catalogue={catalogue}
                   marks={marks}
-                  label={t('Sơ đồ với đường đã đi', 'Flowchart with the way taken')}
+                  label={t('Sơ đồ với đường đã đi', 'Diagram with the path taken')}
                   show={covered === undefined ? waiting : undefined}
                 />
               </>
@@ -479,7 +480,7 @@ function SubjectMember({
   const joined = stringOf(scenario.given.subject?.['joinDate']);
   return real ? (
     <div className="field">
-      <label htmlFor={field}>{t('Số của đảng viên trong danh sách', "The member's number in the register")}</label>
+      <label htmlFor={field}>{t('Số của đảng viên trong danh sách', 'Member’s register number')}</label>
       <input
         id={field}
         type="number"

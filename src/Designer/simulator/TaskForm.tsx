@@ -70,7 +70,7 @@ export function TaskForm({
           <p>
             {t(
               `Trở lại từ “${item.returned.from}”: ${item.returned.reason}`,
-              `Came back from “${item.returned.from}”: ${item.returned.reason}`,
+              `Returned from “${item.returned.from}”: ${item.returned.reason}`,
             )}
           </p>
         </div>
@@ -102,7 +102,7 @@ export function TaskForm({
       {item.instructions !== null && <p className="instructions">{item.instructions}</p>}
       {item.basis !== null && (
         <p className="soft">
-          {t('Căn cứ', 'Basis')}: {item.basis}
+          {t('Căn cứ', 'Legal basis')}: {item.basis}
         </p>
       )}
       {item.vote !== null && (
@@ -136,7 +136,7 @@ export function TaskForm({
         <p className="soft">
           {t(
             'Bước này tự kết thúc khi các hồ sơ con đã xong. Khi chạy thử không có hồ sơ con nào được mở.',
-            'This step ends by itself when its sub-cases are done. None are opened while trying.',
+            'This step ends automatically when its sub-cases are done. A simulation opens no sub-cases.',
           )}
         </p>
       )}
@@ -150,7 +150,7 @@ export function TaskForm({
         <details className="more">
           <summary>
             <Icon name="chevronRight" size={16} />
-            {t(`Giấy tờ của bước (${item.dossier.length})`, `Papers of this step (${item.dossier.length})`)}
+            {t(`Giấy tờ của bước (${item.dossier.length})`, `Papers for this step (${item.dossier.length})`)}
           </summary>
           <ul>
             {item.dossier.map((line) => (
@@ -163,7 +163,7 @@ export function TaskForm({
       )}
       {item.findsOutcome === true && item.outcomes.length === 0 && (
         <p className="soft">
-          {t('Kết quả được tính từ nội dung đã nhập.', 'The result is computed from what is entered.')}
+          {t('Kết quả được tính từ nội dung đã nhập.', 'The result is calculated from your entries.')}
         </p>
       )}
       {item.outcomes.length > 0 && (
@@ -190,7 +190,7 @@ export function TaskForm({
       )}
       {chosen !== undefined && chosen.returnsTo.length > 1 && (
         <div className="field">
-          <label htmlFor={`${id}-to`}>{t('Trở lại bước', 'Back to')}</label>
+          <label htmlFor={`${id}-to`}>{t('Trở lại bước', 'Return to step')}</label>
           <select id={`${id}-to`} value={returnTo} onChange={(event) => setReturnTo(event.target.value)}>
             <option value="" />
             {chosen.returnsTo.map((target) => (
@@ -215,14 +215,14 @@ export function TaskForm({
           onChange={(event) => setUsesExamples(event.target.checked)}
         />
         <label htmlFor={`${id}-help`}>
-          {t('Điền giúp các ô còn trống theo ví dụ', 'Fill in what is left empty from the examples')}
+          {t('Điền giúp các ô còn trống theo ví dụ', 'Fill empty fields with example values')}
         </label>
       </div>
       <p className="acts">
         <button type="button" className="button main" disabled={busy} onClick={send}>
           <Icon name="check" size={16} />
           {(outcome === '' ? undefined : chosen?.label) ??
-            (ends ? t('Coi như đã xong cả', 'Take them all as done') : undefined) ??
+            (ends ? t('Coi như đã xong cả', 'Mark all as done') : undefined) ??
             item.act ??
             (item.findsOutcome === true ? t('Ghi kết quả', 'Record the result') : t('Hoàn thành', 'Done'))}
         </button>

@@ -2,7 +2,7 @@ import type { FormField, Scenario, ScenarioStep, Simulation } from '../api/simul
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, objectOf, objectsOf, stringOf } from '../model/json';
 import type { Text } from '../model/text';
-import { text } from '../model/text';
+import { plural, text } from '../model/text';
 
 /** A scenario that begins on a day in the built-in scene; its first step opens the case. */
 export const newScenario = (clock: string): Scenario => ({ given: { clock }, steps: [{ do: 'open' }] });
@@ -90,8 +90,8 @@ export function describeScenarioStep(
     switch (step.do) {
       case undefined:
         return step['expect'] === undefined
-          ? text('chuyển đồng hồ', 'the clock moves')
-          : text('kiểm tra kết quả', 'check what is so');
+          ? text('chuyển đồng hồ', 'Move the clock')
+          : text('kiểm tra kết quả', 'Check the result');
       case 'open':
         return text('Mở hồ sơ', 'Open the case');
       case 'complete':
@@ -99,21 +99,21 @@ export function describeScenarioStep(
           ? text(`${name}: hoàn thành`, `${name}: done`)
           : text(`${name}: ${outcomeOf(stringOf(step.step), step.outcome)}`);
       case 'go':
-        return text(`Đi thẳng tới “${name}”`, `Straight on to “${name}”`);
+        return text(`Đi thẳng tới “${name}”`, `Run to “${name}”`);
       case 'wait':
         return step.until === 'task'
           ? text('Chờ tới việc tiếp theo', 'Wait for the next task')
           : step.until === 'mail'
-            ? text('Chờ tới thư tiếp theo', 'Wait for the next mail')
+            ? text('Chờ tới thư tiếp theo', 'Wait for the next email')
             : step.until === 'deadline'
-              ? text('Chờ tới hạn gần nhất', 'Wait for the next due day')
-              : text(`Thêm ${waited(step)} ngày làm việc`, `${waited(step)} working days on`);
+              ? text('Chờ tới hạn gần nhất', 'Wait for the next due date')
+              : text(`Thêm ${waited(step)} ngày làm việc`, `Wait ${plural(waited(step), 'working day')}`);
       case 'withdraw':
         return text('Rút hồ sơ', 'Withdraw the case');
       case 'move':
         return text('Chuyển hồ sơ đến đơn vị khác', 'Move the case to another organisation');
       case 'event':
-        return text('Ghi nhận sự việc giữa chừng', 'An event comes in between');
+        return text('Ghi nhận sự việc giữa chừng', 'Record an interrupt');
       case 'suspend':
         return text('Tạm dừng hồ sơ', 'Suspend the case');
       case 'resume':
@@ -123,13 +123,13 @@ export function describeScenarioStep(
       case 'extend':
         return text('Gia hạn', 'Extend a deadline');
       case 'take-back':
-        return text('Lấy lại việc vừa làm', 'Take back the last act');
+        return text('Lấy lại việc vừa làm', 'Undo the last action');
       case 'calendar':
         return text('Đổi lịch làm việc', 'Change the calendar');
       case 'migrate':
         return text('Chuyển hồ sơ sang bản mới', 'Move the case to the new version');
       case 'receive':
-        return text('Chi bộ có thêm một đảng viên', 'The cell has one more member');
+        return text('Chi bộ có thêm một đảng viên', 'Add a member to the cell');
       default:
         return text(step.do);
     }

@@ -74,7 +74,7 @@ export function Comparison({ id, versions }: { readonly id: string; readonly ver
             {compared.changes.map((change, index) => (
               <li key={index}>{localise(change.text)}</li>
             ))}
-            {compared.changes.length === 0 && <li>{t('Hai bản không khác nhau.', 'The two are the same.')}</li>}
+            {compared.changes.length === 0 && <li>{t('Hai bản không khác nhau.', 'The versions are identical.')}</li>}
           </ul>
           <DiagramComparison
             before={{ title: titleOf(compared.before), workflow: compared.before }}

@@ -57,7 +57,7 @@ function List({
       setNotice({
         words: t(
           `Phiên bản ${version.version} nay là bản nháp. Công bố khi đã sẵn sàng.`,
-          `Version ${version.version} is the draft now. Publish it when it is ready.`,
+          `Version ${version.version} is now the draft. Publish it when it is ready.`,
         ),
         isError: false,
       });
@@ -78,19 +78,19 @@ function List({
         </p>
       )}
       {versions.length === 0 ? (
-        <p>{t('Chưa có phiên bản nào.', 'There is no version yet.')}</p>
+        <p>{t('Chưa có phiên bản nào.', 'No versions yet.')}</p>
       ) : (
         <table className="cards">
           <thead>
             <tr>
               <th>{t('Bản', 'Version')}</th>
-              <th>{t('Trạng thái', 'State')}</th>
+              <th>{t('Trạng thái', 'Status')}</th>
               <th>{t('Người làm', 'Author')}</th>
-              <th>{t('Khi nào', 'When')}</th>
+              <th>{t('Khi nào', 'Date')}</th>
               <th>{t('Lý do', 'Reason')}</th>
               <th className="number">{t('Hồ sơ đang chạy', 'Running cases')}</th>
               <th>
-                <span className="unseen">{t('Việc', 'Acts')}</span>
+                <span className="unseen">{t('Việc', 'Actions')}</span>
               </th>
             </tr>
           </thead>
@@ -98,22 +98,20 @@ function List({
             {versions.map((version) => (
               <tr key={version.id}>
                 <td data-label={t('Bản', 'Version')}>{version.version}</td>
-                <td data-label={t('Trạng thái', 'State')}>
+                <td data-label={t('Trạng thái', 'Status')}>
                   <span
                     className={`tag ${version.state === 'published' ? 'done' : version.state === 'draft' ? 'soon' : ''}`}
                   >
                     {states[version.state]}
                   </span>
                 </td>
-                <td data-label={t('Người làm', 'Author')}>
-                  {version.author || t('đi kèm hệ thống', 'comes with the system')}
-                </td>
-                <td data-label={t('Khi nào', 'When')}>{formatDateTime(version.at)}</td>
+                <td data-label={t('Người làm', 'Author')}>{version.author || t('đi kèm hệ thống', 'built-in')}</td>
+                <td data-label={t('Khi nào', 'Date')}>{formatDateTime(version.at)}</td>
                 <td data-label={t('Lý do', 'Reason')}>{version.reason ?? ''}</td>
                 <td data-label={t('Hồ sơ đang chạy', 'Running cases')} className="number">
                   {formatNumber(version.open)}
                 </td>
-                <td data-label={t('Việc', 'Acts')}>
+                <td data-label={t('Việc', 'Actions')}>
                   <span className="acts-right">
                     {version.state !== 'draft' && (
                       <a
@@ -121,11 +119,11 @@ function List({
                         href={`/statistics?${new URLSearchParams({ procedure: id, version: version.id })}`}
                         aria-label={t(
                           `Thời gian xử lý theo phiên bản ${version.version}`,
-                          `How long steps take in version ${version.version}`,
+                          `Step times for version ${version.version}`,
                         )}
                       >
                         <Icon name="clock" size={16} />
-                        {t('Thời gian', 'Times')}
+                        {t('Thời gian', 'Step times')}
                       </a>
                     )}
                     {version.state !== 'draft' && (
@@ -166,15 +164,15 @@ function List({
                 )
               : t(
                   `Phiên bản này thay nội dung bản nháp ${draft.version} hiện có. Bản đang dùng không đổi cho tới khi đồng chí công bố.`,
-                  `This version replaces what stands in draft ${draft.version}. The version in use stays until you publish.`,
+                  `This version replaces the contents of draft ${draft.version}. The version in use stays until you publish.`,
                 )}
           </p>
           <p className="acts">
             <button type="button" className="button main" disabled={busy} onClick={() => void restore(restoring)}>
-              {t('Lấy lại làm bản nháp', 'Make it the draft')}
+              {t('Lấy lại làm bản nháp', 'Restore as draft')}
             </button>
             <button type="button" className="button" onClick={() => setRestoring(undefined)}>
-              {t('Thôi', 'Not now')}
+              {t('Thôi', 'Cancel')}
             </button>
           </p>
         </Dialog>

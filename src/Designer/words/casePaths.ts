@@ -32,11 +32,11 @@ export const dossierPaths = (workflow: Workflow): readonly KnownPath[] => {
   return objectsOf(procedureOf(workflow)['dossier']).flatMap((line) => {
     const at = `dossier.${stringOf(line['code'])}`;
     return [
-      knownPath(`${at}.state`, t(`Tình trạng ${nameOf(line)}`, `State of ${nameOf(line)}`), group, 'text'),
+      knownPath(`${at}.state`, t(`Tình trạng ${nameOf(line)}`, `Status of ${nameOf(line)}`), group, 'text'),
       knownPath(`${at}.paperDate`, t(`Ngày ghi trên ${nameOf(line)}`, `Date on ${nameOf(line)}`), group, 'date'),
       knownPath(
         `${at}.validUntil`,
-        t(`Ngày hết giá trị của ${nameOf(line)}`, `Last day of ${nameOf(line)}`),
+        t(`Ngày hết giá trị của ${nameOf(line)}`, `Expiry date of ${nameOf(line)}`),
         group,
         'date',
       ),
@@ -46,18 +46,23 @@ export const dossierPaths = (workflow: Workflow): readonly KnownPath[] => {
 
 /** Other cases that the procedure asks about, and the campaign that opened this one. */
 export const relatedCasePaths = (workflow: Workflow, vocabulary: Vocabulary): readonly KnownPath[] => {
-  const group = t('Hồ sơ liên quan', 'Other cases');
+  const group = t('Hồ sơ liên quan', 'Related cases');
   return [
-    knownPath('campaign.name', t('Tên đợt công tác', 'Name of the campaign'), group, 'text'),
+    knownPath('campaign.name', t('Tên đợt công tác', 'Campaign name'), group, 'text'),
     ...objectsOf(procedureOf(workflow)['related']).flatMap((related, _, all) => {
       const id = stringOf(related['id']);
       // several questions about one procedure are told apart by a number
       const alike = all.filter((other) => other['procedure'] === related['procedure']);
       const name = relatedName(related, vocabulary) + (alike.length > 1 ? ` (${alike.indexOf(related) + 1})` : '');
       return [
-        knownPath(`related.${id}.count`, t(`Số hồ sơ “${name}”`, `Cases “${name}”`), group, 'number'),
-        knownPath(`related.${id}.open`, t(`Số hồ sơ “${name}” chưa xong`, `Open cases “${name}”`), group, 'number'),
-        knownPath(`related.${id}.names`, t(`Tên các hồ sơ “${name}”`, `Names of the cases “${name}”`), group, 'text'),
+        knownPath(`related.${id}.count`, t(`Số hồ sơ “${name}”`, `Number of “${name}” cases`), group, 'number'),
+        knownPath(
+          `related.${id}.open`,
+          t(`Số hồ sơ “${name}” chưa xong`, `Number of open “${name}” cases`),
+          group,
+          'number',
+        ),
+        knownPath(`related.${id}.names`, t(`Tên các hồ sơ “${name}”`, `Titles of “${name}” cases`), group, 'text'),
       ];
     }),
   ];
@@ -70,16 +75,11 @@ export const interruptPaths = (interrupt: JsonObject): readonly KnownPath[] => {
     knownPath(`${id}.reason`, t('Lý do', 'Reason'), group, 'longText'),
     knownPath(`${id}.on`, t('Ngày', 'Date'), group, 'date'),
     ...(interrupt['command'] === 'move'
-      ? [knownPath(`${id}.organisation`, t('Nơi đến', 'To'), group, 'organisation')]
+      ? [knownPath(`${id}.organisation`, t('Nơi đến', 'Destination'), group, 'organisation')]
       : []),
   ];
 };
 
 /** The organisation that handled a step. */
 export const handlerPath = (step: Activity): KnownPath =>
-  knownPath(
-    `${step.id}.handler`,
-    t('Tổ chức xử lý', 'Organisation that handled it'),
-    localise(labelOf(step)),
-    'organisation',
-  );
+  knownPath(`${step.id}.handler`, t('Tổ chức xử lý', 'Handling organisation'), localise(labelOf(step)), 'organisation');

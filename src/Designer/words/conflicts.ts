@@ -44,14 +44,14 @@ export function describeConflict(conflict: Conflict, context: ConflictContext): 
   });
   switch (where) {
     case 'name':
-      return put(t('Đổi tên của quy trình', 'The name of the procedure'), describePlainValue);
+      return put(t('Đổi tên của quy trình', 'Procedure name'), describePlainValue);
     case 'description':
-      return put(t('Đổi mô tả của quy trình', 'The description of the procedure'), describePlainValue);
+      return put(t('Đổi mô tả của quy trình', 'Procedure description'), describePlainValue);
     case 'connections':
       return put(
         t(
           `Bước “${name}”: lối “${portName(id, property, context)}” dẫn đến`,
-          `Step “${name}”: the way “${portName(id, property, context)}” leads to`,
+          `Step “${name}”: the outcome “${portName(id, property, context)}” leads to`,
         ),
         (value, workflow) => stepNamesOf(workflow, value),
       );
@@ -60,10 +60,10 @@ export function describeConflict(conflict: Conflict, context: ConflictContext): 
         return put(
           t(
             `Bước “${name}”: một người xóa, người kia vừa sửa`,
-            `Step “${name}”: one removed it, the other has just worked on it`,
+            `Step “${name}”: deleted by one person and edited by the other`,
           ),
           (value) =>
-            value === undefined ? t('Đã xóa bước này', 'The step is removed') : t('Giữ lại bước này', 'The step stays'),
+            value === undefined ? t('Đã xóa bước này', 'Delete the step') : t('Giữ lại bước này', 'Keep the step'),
         );
       const [label, editor] = labelled(id, property, rest, context);
       const item =
@@ -80,7 +80,7 @@ export function describeConflict(conflict: Conflict, context: ConflictContext): 
       // customProperties / procedure / <property> / …
       const label =
         procedurePartLabels[property] === undefined
-          ? t('phần chung của quy trình', 'the procedure itself')
+          ? t('phần chung của quy trình', 'procedure properties')
           : localise(procedurePartLabels[property]);
       const item = procedureOf(context.mine)[property] ?? procedureOf(context.theirs)[property];
       return put(
@@ -111,9 +111,9 @@ function labelled(
   { mine, theirs, kinds }: ConflictContext,
 ): readonly [string, Editor | undefined] {
   if (property === 'metadata')
-    return [inner === 'displayText' ? t('tên', 'its name') : t('chữ trên các lối đi', 'words of its ways'), undefined];
-  if (property === 'en') return [t('chữ tiếng Anh', 'its English words'), undefined];
-  if (property === 'type') return [t('loại bước', 'its kind'), undefined];
+    return [inner === 'displayText' ? t('tên', 'name') : t('chữ trên các lối đi', 'path labels'), undefined];
+  if (property === 'en') return [t('chữ tiếng Anh', 'English text'), undefined];
+  if (property === 'type') return [t('loại bước', 'step type'), undefined];
   const input = kinds
     .get((activityOf(mine, id) ?? activityOf(theirs, id))?.type ?? '')
     ?.inputs.find((candidate) => candidate.property === property);
@@ -131,7 +131,7 @@ const parts: Readonly<Record<string, readonly [string, string]>> = {
   requiredWhen: ['bắt buộc khi', 'required when'],
   when: ['chỉ khi', 'only when'],
   options: ['các lựa chọn', 'options'],
-  returnsTo: ['trả về bước', 'goes back to'],
+  returnsTo: ['trả về bước', 'return to step'],
   consequence: ['hệ quả', 'consequence'],
   template: ['mẫu văn bản', 'template'],
   who: ['ai', 'who'],

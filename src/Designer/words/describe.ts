@@ -79,7 +79,7 @@ export function describeDuration(value: Json | undefined): string {
 export function describeDeadline(value: Json | undefined, vocabulary: Vocabulary): string {
   if (!isObject(value)) return '';
   if (value['lasts'] !== undefined) return describeDuration(value['lasts']);
-  if (value['due'] !== undefined && value['rule'] === undefined) return t('đến ngày đã định', 'to a fixed day');
+  if (value['due'] !== undefined && value['rule'] === undefined) return t('đến ngày đã định', 'until a fixed date');
   return describeRule(vocabulary, stringOf(value['rule']));
 }
 

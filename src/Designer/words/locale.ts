@@ -1,5 +1,5 @@
 import type { Language, Text } from '../model/text';
-import { inLanguage } from '../model/text';
+import { inLanguage, plural } from '../model/text';
 
 /** The portal sets the language of the page. Vietnamese is the default. */
 export const language: Language = document.documentElement.lang === 'en' ? 'en' : 'vi';
@@ -23,3 +23,7 @@ export const formatDateTime = (iso: string): string => {
   return Number.isNaN(at.getTime()) ? iso : `${formatDate(inOffice(at))} ${formatTime(at)}`;
 };
 export const formatNumber = (value: number): string => value.toLocaleString(language === 'en' ? 'en-GB' : 'vi-VN');
+
+/** A count with its noun, in the language of the page. */
+export const formatCount = (count: number, vi: string, singular: string, several?: string): string =>
+  t(`${formatNumber(count)} ${vi}`, plural(count, singular, several));

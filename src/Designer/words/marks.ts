@@ -52,7 +52,7 @@ function marksOfPaths(known: readonly string[], { paths, vocabulary }: Names): M
       return { path, label, group: describePath(path, paths) === label ? '' : group };
     }),
     ...vocabulary.rules.map((rule) => ({ path: `rule.${rule.id}`, label: localise(rule.label), group: rules })),
-    { path: 'name', label: t('Tên đối tượng', 'Name of the subject'), group: '' },
+    { path: 'name', label: t('Tên đối tượng', 'Subject name'), group: '' },
   ]);
 }
 

@@ -43,7 +43,7 @@ export const unlisted = (path: string, label: string, group = '', options: reado
 });
 
 /** The group of the paths that every case has. */
-export const caseGroup = t('Hồ sơ', 'The case');
+export const caseGroup = t('Hồ sơ', 'Case');
 export const stepGroup = t('Bước này', 'This step');
 
 /** The columns of a list, in the shape of form fields. */
@@ -64,7 +64,7 @@ export const isRows = (type: string): boolean => type === 'repeat' || type === '
 export function knownAt(path: string, paths: Paths): KnownPath | undefined {
   if (!path.startsWith('previous.')) return paths.get(path);
   const known = paths.get(path.slice('previous.'.length));
-  return known && { ...known, group: t(`${known.group}, hồ sơ lần trước`, `${known.group}, last case`) };
+  return known && { ...known, group: t(`${known.group}, hồ sơ lần trước`, `${known.group}, previous case`) };
 }
 
 const asColumn = (known: KnownPath, id: string): KnownPath => ({
@@ -88,7 +88,7 @@ export const formColumns = (paths: Paths): readonly KnownPath[] => [
 export function columnsOf(paths: Paths, list: string): readonly KnownPath[] {
   const known = paths.get(list);
   if (known !== undefined && isMultipleChoice(known.type))
-    return [unlisted('row', t('Mục được chọn', 'The chosen item'), '', known.options)];
+    return [unlisted('row', t('Mục được chọn', 'Selected item'), '', known.options)];
   const prefix = `${list.replace(/^previous\./, '')}.`;
   const columns = [...paths.values()]
     .filter((entry) => entry.path.startsWith(prefix))

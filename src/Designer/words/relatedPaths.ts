@@ -24,7 +24,7 @@ export function relatedPaths(
     const name = localise(labelOf(step));
     return unlisted(
       `${prefix}.on.${step.id}`,
-      t(`Ngày xong “${name}” ở hồ sơ “${cases}”`, `Day “${name}” was done in “${cases}”`),
+      t(`Ngày xong “${name}” ở hồ sơ “${cases}”`, `Completion date of “${name}” in “${cases}”`),
     );
   });
   const values = [...theirs.values()].map(({ path, options }) => {

@@ -32,11 +32,11 @@ export function stepSummary(activity: Activity, vocabulary: Vocabulary, workflow
       return describeJoin(stringOf(unwrapped(activity['mode'])));
     case 'Elsa.FlowSwitch':
       return unwrapped(activity['mode']) === 'MatchAny'
-        ? t('mọi trường hợp đúng', 'every case that holds')
-        : t('trường hợp đúng đầu tiên', 'the first case that holds');
+        ? t('mọi trường hợp đúng', 'all matching conditions')
+        : t('trường hợp đúng đầu tiên', 'first matching condition');
     default:
       return activity['who'] === undefined && kinds.get(activity.type)?.unattended !== undefined
-        ? t('hệ thống tự làm', 'by itself')
+        ? t('hệ thống tự làm', 'automatic')
         : describeAssignees(activity['who'], vocabulary);
   }
 }
@@ -60,7 +60,7 @@ export function describeTerm(term: Json | undefined, names: Names): string {
       .join('; ');
   if ('cases' in term) {
     const procedure = labelFor(names.vocabulary.published ?? [], stringOf(term['cases']));
-    return t(`số liệu các hồ sơ “${procedure}”`, `figures of the cases “${procedure}”`);
+    return t(`số liệu các hồ sơ “${procedure}”`, `statistics of “${procedure}” cases`);
   }
   return describeRuleTerm(term, names) ?? describeRows(term, names) ?? describeComputation(term, names) ?? '…';
 }
@@ -105,10 +105,10 @@ function describeRuleTerm(term: JsonObject, names: Names): string | undefined {
   const rule = `“${labelFor(names.vocabulary.rules, id)}”`;
   const of = describeTerm(term['of'], names);
   if ('rule' in term) return t(`mức quy định ${rule}`, `the rule ${rule}`);
-  if ('cap' in term) return t(`nhiều nhất theo ${rule} của ${of}`, `the most that ${rule} allows of ${of}`);
-  if ('needed' in term) return t(`số phiếu cần theo ${rule} của ${of}`, `votes that ${rule} needs of ${of}`);
+  if ('cap' in term) return t(`nhiều nhất theo ${rule} của ${of}`, `the maximum of ${of} allowed by ${rule}`);
+  if ('needed' in term) return t(`số phiếu cần theo ${rule} của ${of}`, `votes required by ${rule} out of ${of}`);
   if ('rank' in term) return t(`thứ bậc của ${of} trong ${rule}`, `the position of ${of} in ${rule}`);
-  if ('reached' in term) return t(`mốc của ${rule} mà ${of} đã đạt`, `the mark of ${rule} that ${of} has reached`);
+  if ('reached' in term) return t(`mốc của ${rule} mà ${of} đã đạt`, `the threshold of ${rule} reached by ${of}`);
   return undefined;
 }
 
@@ -123,8 +123,8 @@ function describeRows(term: JsonObject, names: Names): string | undefined {
       ...conditions,
       ...describeEqualities(objectOf(term['where']), columnsOf(names.paths, inRow.rows), names),
     ]);
-  if ('count' in term) return t(`số dòng ${rows}`, `rows of ${rows}`);
-  if ('run' in term) return t(`số năm liền trong ${rows}`, `years in a row of ${rows}`);
+  if ('count' in term) return t(`số dòng ${rows}`, `number of rows in ${rows}`);
+  if ('run' in term) return t(`số năm liền trong ${rows}`, `consecutive years in ${rows}`);
   return term['of'] === undefined ? rows : describeTerm(term['of'], inRow) + t(' của ', ' of ') + rows;
 }
 
@@ -135,16 +135,17 @@ const computations: Readonly<Record<string, (...parts: string[]) => string>> = {
   minus: (number) => `−${number}`,
   sum: (...parts) => parts.join(' + '),
   share: (part, whole) => `${part} / ${whole}`,
-  min: (...parts) => t('nhỏ nhất của ', 'least of ') + parts.join(', '),
-  max: (...parts) => t('lớn nhất của ', 'greatest of ') + parts.join(', '),
-  distinct: (...parts) => t('các giá trị khác nhau của ', 'the different values of ') + parts.join(', '),
-  mean: (...parts) => t('bình quân của ', 'mean of ') + parts.join(', '),
+  min: (...parts) => t('nhỏ nhất của ', 'minimum of ') + parts.join(', '),
+  max: (...parts) => t('lớn nhất của ', 'maximum of ') + parts.join(', '),
+  distinct: (...parts) => t('các giá trị khác nhau của ', 'distinct values of ') + parts.join(', '),
+  mean: (...parts) => t('bình quân của ', 'average of ') + parts.join(', '),
   latest: (...parts) => t('giá trị mới nhất của ', 'latest of ') + parts.join(', '),
-  figures: (path) => t('số chữ số của ', 'figures of ') + path,
+  figures: (path) => t('số chữ số của ', 'number of digits in ') + path,
   within: (inner, outer) => t(`${inner} thuộc ${outer}`, `${inner} is within ${outer}`),
-  addDays: (from, days) => `${from} + ${days} ${t('ngày', 'days')}`,
-  addWorkingDays: (from, days) => `${from} + ${days} ${t('ngày làm việc', 'working days')}`,
-  addMonths: (from, months) => `${from} + ${months} ${t('tháng', 'months')}`,
+  addDays: (from, days) => `${from} + ${days} ${t('ngày', days === '1' ? 'day' : 'days')}`,
+  addWorkingDays: (from, days) =>
+    `${from} + ${days} ${t('ngày làm việc', days === '1' ? 'working day' : 'working days')}`,
+  addMonths: (from, months) => `${from} + ${months} ${t('tháng', months === '1' ? 'month' : 'months')}`,
   daysBetween: (from, to) => t(`số ngày từ ${from} đến ${to}`, `days from ${from} to ${to}`),
   monthsBetween: (from, to) => t(`số tháng từ ${from} đến ${to}`, `months from ${from} to ${to}`),
   yearsBetween: (from, to) => t(`số năm từ ${from} đến ${to}`, `years from ${from} to ${to}`),
@@ -154,8 +155,8 @@ const computations: Readonly<Record<string, (...parts: string[]) => string>> = {
   years: (...parts) => t('các năm của ', 'years of ') + parts.join(', '),
   nextDay: (number) => t(`ngày ${number} sắp tới`, `the next day ${number}`),
   dayOfPeriod: (number) => t(`ngày ${number} của kỳ`, `day ${number} of the period`),
-  firstWorkingDayOnOrAfter: (date) => t('ngày làm việc đầu tiên từ ', 'first working day from ') + date,
-  lastWorkingDayOnOrBefore: (date) => t('ngày làm việc cuối cùng đến ', 'last working day to ') + date,
+  firstWorkingDayOnOrAfter: (date) => t('ngày làm việc đầu tiên từ ', 'first working day on or after ') + date,
+  lastWorkingDayOnOrBefore: (date) => t('ngày làm việc cuối cùng đến ', 'last working day on or before ') + date,
 };
 
 function describeComputation(term: JsonObject, names: Names): string | undefined {
@@ -177,14 +178,14 @@ export function describeLiteral(value: Json | undefined, options: readonly Optio
 export const operatorLabels: Readonly<Record<string, readonly [string, string]>> = {
   is: ['là', 'is'],
   'is-not': ['không phải là', 'is not'],
-  'at-least': ['từ … trở lên', 'at least'],
-  'at-most': ['không quá', 'at most'],
-  'more-than': ['hơn', 'more than'],
-  'less-than': ['dưới', 'less than'],
+  'at-least': ['từ … trở lên', 'is at least'],
+  'at-most': ['không quá', 'is at most'],
+  'more-than': ['hơn', 'is more than'],
+  'less-than': ['dưới', 'is less than'],
   in: ['là một trong', 'is one of'],
   'not-in': ['không thuộc', 'is none of'],
   'is-empty': ['chưa có', 'is empty'],
-  'is-not-empty': ['đã có', 'is given'],
+  'is-not-empty': ['đã có', 'is not empty'],
 };
 
 export function describeCondition(condition: Json | undefined, names: Names): string {
@@ -203,7 +204,7 @@ export function describeCondition(condition: Json | undefined, names: Names): st
   if ('any' in condition) return group('any', t(' hoặc ', ' or '));
   if ('not' in condition) return t('không phải: ', 'not: ') + describeCondition(condition['not'], names);
   if ('each' in condition) return t('mọi dòng ', 'every row of ') + ofRows('each');
-  if ('some' in condition) return t('có dòng ', 'some row of ') + ofRows('some');
+  if ('some' in condition) return t('có dòng ', 'any row of ') + ofRows('some');
   return describeComparison(condition, names);
 }
 
@@ -223,6 +224,6 @@ function describeComparison({ field, op, value }: JsonObject, names: Names): str
   };
   const right = isList(value) ? value.map(describeValue).join(', ') : describeValue(value);
   return op === 'at-least'
-    ? t(`${left} từ ${right} trở lên`, `${left} at least ${right}`)
+    ? t(`${left} từ ${right} trở lên`, `${left} is at least ${right}`)
     : `${left} ${operator} ${right}`;
 }

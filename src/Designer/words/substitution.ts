@@ -4,11 +4,11 @@ import { t } from './locale';
 export function substitutionNote(how: string): string | undefined {
   switch (how) {
     case 'substitute':
-      return t('làm thay người đang vắng', 'for somebody who is away');
+      return t('làm thay người đang vắng', 'covering an absence');
     case 'deputy':
-      return t('cấp phó làm thay', 'the deputy');
+      return t('cấp phó làm thay', 'acting as deputy');
     case 'on-behalf':
-      return t('nhập thay, vì chưa có ai giữ chức danh', 'on behalf, because nobody holds the post');
+      return t('nhập thay, vì chưa có ai giữ chức danh', 'acting for a vacant post');
     default:
       return undefined;
   }

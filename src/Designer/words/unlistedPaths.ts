@@ -32,7 +32,7 @@ const ofEveryRecord = {
   id: t('Dòng ghi nhận', 'Record'),
   from: t('Từ ngày', 'From'),
   to: t('Đến ngày', 'To'),
-  state: t('Tình trạng', 'State'),
+  state: t('Tình trạng', 'Status'),
 };
 
 const recordPaths = (vocabulary: Vocabulary): readonly KnownPath[] =>
@@ -54,11 +54,14 @@ function relatedMilestones(related: JsonObject, vocabulary: Vocabulary): readonl
   return milestonesOf(stringOf(related['procedure']), vocabulary).flatMap(({ id, label }) => [
     unlisted(
       `${prefix}.due.${id}`,
-      t(`Hạn “${localise(label)}” của các hồ sơ “${cases}”`, `Due day of “${localise(label)}” in the cases “${cases}”`),
+      t(`Hạn “${localise(label)}” của các hồ sơ “${cases}”`, `Due date of “${localise(label)}” in “${cases}” cases`),
     ),
     unlisted(
       `${prefix}.without.${id}`,
-      t(`Số hồ sơ “${cases}” chưa đạt “${localise(label)}”`, `Cases “${cases}” short of “${localise(label)}”`),
+      t(
+        `Số hồ sơ “${cases}” chưa đạt “${localise(label)}”`,
+        `“${cases}” cases that have not reached “${localise(label)}”`,
+      ),
     ),
   ]);
 }
@@ -68,8 +71,8 @@ export function unlistedPaths(workflow: Workflow, vocabulary: Vocabulary): reado
   const stepNames = steps.map((step): Option => ({ id: step.id, label: labelOf(step) }));
   return [
     unlisted('case.today', t('Hôm nay', 'Today')),
-    unlisted('period.id', t('Kỳ', 'The period')),
-    unlisted('organisation.id', t('Tổ chức', 'The organisation')),
+    unlisted('period.id', t('Kỳ', 'Period')),
+    unlisted('organisation.id', t('Tổ chức', 'Organisation')),
     ...steps.flatMap((step) => builtInPaths(`${step.id}.`, step, localise(labelOf(step)), vocabulary)),
     ...stepNames.map(({ id, label }) =>
       unlisted(
@@ -79,14 +82,11 @@ export function unlistedPaths(workflow: Workflow, vocabulary: Vocabulary): reado
         stepNames,
       ),
     ),
-    unlisted('row', t('Mục đang xét', 'The item in hand')),
+    unlisted('row', t('Mục đang xét', 'Current item')),
     ...(vocabulary.records ?? []).map(({ id, label }) => unlisted(`records.${id}`, localise(label))),
     ...recordPaths(vocabulary),
     ...milestonesOf(workflow.definitionId, vocabulary).map(({ id, label }) =>
-      unlisted(
-        `campaign.${id}`,
-        t(`Hạn “${localise(label)}” của đợt`, `The campaign’s due day of “${localise(label)}”`),
-      ),
+      unlisted(`campaign.${id}`, t(`Hạn “${localise(label)}” của đợt`, `Campaign due date for “${localise(label)}”`)),
     ),
     ...objectsOf(procedureOf(workflow)['related']).flatMap((related) => relatedMilestones(related, vocabulary)),
   ];

@@ -12,7 +12,7 @@ import { columnAt, knownAt } from './paths';
 /** Shorter than the register's names, because they appear on cards. */
 const memberStates: readonly Option[] = [
   { id: 'probationary', label: text('Dự bị', 'Probationary') },
-  { id: 'official', label: text('Chính thức', 'Official') },
+  { id: 'official', label: text('Chính thức', 'Full member') },
 ];
 
 /** A rule that lists words has no names for them. */
@@ -62,11 +62,11 @@ export function optionsAt(field: Json | undefined, { paths, vocabulary, rows }: 
 
 /** Words of the competence table and of rules that have no name there. */
 const unnamedValues: readonly Option[] = [
-  { id: 'above', label: text('Cấp trên', 'Above') },
+  { id: 'above', label: text('Cấp trên', 'Higher level') },
   { id: 'own', label: text('Thuộc cấp mình', 'At its own level') },
   { id: 'inside', label: text('Trong đảng bộ', 'Inside the committee') },
   { id: 'outside', label: text('Ngoài tỉnh', 'Outside the province') },
-  { id: 'signedOn', label: text('Ngày ký', 'The day of signing') },
+  { id: 'signedOn', label: text('Ngày ký', 'Date signed') },
 ];
 
 /** The options, with a name for each fixed value that they lack: that of another option with the same id. */

@@ -52,10 +52,10 @@ export function pathsFor(workflow: Workflow, vocabulary: Vocabulary, kinds: Kind
 
 /** The values that are computed from a field of scores. */
 const scored = [
-  { id: 'sum', type: 'number', label: { vi: 'tổng điểm', en: 'sum' } },
-  { id: 'band', type: 'text', label: { vi: 'mức theo điểm', en: 'grade by points' } },
-  { id: 'ceiling', type: 'text', label: { vi: 'mức cao nhất được xếp', en: 'best grade open' } },
-  { id: 'differs', type: 'yesNo', label: { vi: 'khác cột trước', en: 'differs from the column before' } },
+  { id: 'sum', type: 'number', label: { vi: 'tổng điểm', en: 'total score' } },
+  { id: 'band', type: 'text', label: { vi: 'mức theo điểm', en: 'grade by score' } },
+  { id: 'ceiling', type: 'text', label: { vi: 'mức cao nhất được xếp', en: 'highest eligible grade' } },
+  { id: 'differs', type: 'yesNo', label: { vi: 'khác cột trước', en: 'differs from the previous column' } },
 ] as const;
 
 /** The paths of a form's fields and of the columns of its groups. Each begins with `prefix`. */
@@ -91,7 +91,7 @@ function pendingRowPaths(step: Activity, paths: Paths): readonly KnownPath[] {
     .map((column) =>
       unlisted(
         `${step.id}.left.${column.path}`,
-        `${t('Dòng chưa xong', 'Rows not done')} › ${column.label}`,
+        `${t('Dòng chưa xong', 'Unfinished rows')} › ${column.label}`,
         localise(labelOf(step)),
       ),
     );
@@ -153,7 +153,7 @@ function gather(
       ? []
       : [
           ...formPaths('', namedFields(own, kinds), stepGroup),
-          knownPath('outcome', t('Kết quả được chọn', 'The outcome chosen'), stepGroup, 'choice', outcomes(own)),
+          knownPath('outcome', t('Kết quả được chọn', 'Selected outcome'), stepGroup, 'choice', outcomes(own)),
         ]),
     ...steps.flatMap((activity) => {
       const name = localise(labelOf(activity));
@@ -194,9 +194,9 @@ function gather(
       ...steps.map((activity) => [activity.id, localise(labelOf(activity))] as const),
       ...interrupts.map((interrupt) => [stringOf(interrupt['id']), localise(textOf(interrupt))] as const),
     ].flatMap(([id, name]) => [
-      knownPath(`visits.${id}`, t(`Số lần qua “${name}”`, `Times through “${name}”`), counts, 'number'),
-      knownPath(`opened.${id}`, t(`Ngày mở “${name}”`, `Day “${name}” opened`), counts, 'date'),
-      knownPath(`deadline.${id}.due`, t(`Hạn của “${name}”`, `Due day of “${name}”`), counts, 'date'),
+      knownPath(`visits.${id}`, t(`Số lần qua “${name}”`, `Number of visits to “${name}”`), counts, 'number'),
+      knownPath(`opened.${id}`, t(`Ngày mở “${name}”`, `Start date of “${name}”`), counts, 'date'),
+      knownPath(`deadline.${id}.due`, t(`Hạn của “${name}”`, `Due date of “${name}”`), counts, 'date'),
     ]),
     ...steps.flatMap((activity) =>
       outcomes(activity)
@@ -228,16 +228,16 @@ function gather(
     ...objectsOf(procedureOf(workflow)['spans']).map((span) =>
       knownPath(
         `deadline.${stringOf(span['id'])}.due`,
-        t(`Hạn của “${localise(textOf(span))}”`, `Due day of “${localise(textOf(span))}”`),
+        t(`Hạn của “${localise(textOf(span))}”`, `Due date of “${localise(textOf(span))}”`),
         counts,
         'date',
       ),
     ),
-    knownPath('place.proposer', t('Tổ chức đề nghị', 'The organisation that proposes'), caseGroup, 'organisation'),
-    knownPath('place.decider', t('Tổ chức quyết định', 'The organisation that decides'), caseGroup, 'organisation'),
+    knownPath('place.proposer', t('Tổ chức đề nghị', 'Proposing organisation'), caseGroup, 'organisation'),
+    knownPath('place.decider', t('Tổ chức quyết định', 'Deciding organisation'), caseGroup, 'organisation'),
     ...(own?.['group'] === undefined
       ? []
-      : [knownPath('group', t('Nhóm đang xét', 'The group in hand'), stepGroup, 'text')]),
+      : [knownPath('group', t('Nhóm đang xét', 'Current group'), stepGroup, 'text')]),
     ...dossierPaths(workflow),
     ...relatedCasePaths(workflow, vocabulary),
   ];

@@ -18,7 +18,7 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
         var hand = new Newcomer(page, new Effort());
         await page.GotoAsync("/");
         await hand.PressAsync(tutorial["Open the designer"]);
-        await hand.PressAsync("To the list of procedures");
+        await hand.PressAsync("Back to procedures");
         await Assertions.Expect(page.Locator(".procedure-name").First).ToBeVisibleAsync();
         var listed = await page.Locator(".procedure-name").AllInnerTextsAsync();
         listed.ShouldContain("Admission of a member");
@@ -28,7 +28,7 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
 
         await hand.PressAsync(tutorial["Publish"], page.Locator(".ways-on"));
         await hand.FillAsync(tutorial["Reason"], "Cells ask for the hall.");
-        await hand.TickAsync(tutorial["I have seen what changes"]);
+        await hand.TickAsync(tutorial["I have reviewed the changes"]);
         await hand.PressAsync(page.GetByRole(AriaRole.Button, new() { Name = "Publish", Exact = true }));
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Version 1 is published");
 
@@ -48,9 +48,9 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
         var palette = page.Locator(".palette");
         var inspector = page.Locator(".inspector");
         await hand.PressAsync(tutorial["New procedure"]);
-        await hand.FillAsync(tutorial["Name of the procedure"], Name, dialog);
-        await hand.ChooseAsync(tutorial["A case is about"], "An organisation (requests, reports, opinions …)", dialog);
-        await hand.PressAsync(tutorial["Make and open"], dialog);
+        await hand.FillAsync(tutorial["Procedure name"], Name, dialog);
+        await hand.ChooseAsync(tutorial["Case subject"], "An organisation (requests, reports, opinions …)", dialog);
+        await hand.PressAsync(tutorial["Create"], dialog);
         await page.Locator(".designer").WaitForAsync();
 
         await AddAsync("Intake", "Ask for the hall");
@@ -59,16 +59,20 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
 
         await AddAsync("Approval", "Answer the request");
         await GiveToAsync("Organisation officer");
-        await hand.ChooseAsync(tutorial["At"], "The next committee above", inspector.Locator("li[data-path='who[0]']"));
-        await hand.FillAsync(tutorial["Has to be done within"], "5", inspector);
+        await hand.ChooseAsync(
+            tutorial["Level"],
+            "The next committee above",
+            inspector.Locator("li[data-path='who[0]']")
+        );
+        await hand.FillAsync(tutorial["Complete within"], "5", inspector);
 
         await AddAsync("Finish", "Answered");
-        await hand.PressAsync(tutorial["Lead all 2 here"], inspector);
+        await hand.PressAsync(tutorial["Connect all 2 here"], inspector);
 
         async Task AddAsync(string kind, string name)
         {
             await hand.PressAsync(tutorial[kind], palette);
-            await hand.FillAsync(tutorial["Name of the step"], name, inspector);
+            await hand.FillAsync(tutorial["Step name"], name, inspector);
         }
 
         async Task GiveToAsync(string post)
