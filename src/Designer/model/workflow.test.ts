@@ -227,7 +227,7 @@ describe('words and paths', () => {
     const vote = step(admission, 'cell-vote');
     expect(labelOf(vote)).toEqual({
       vi: 'Chi bộ xét, biểu quyết từng người một',
-      en: 'The cell considers and votes, one person at a time',
+      en: "Hold the cell's vote on the applicant",
     });
     expect(textIn(withTextIn(vote, 'displayText', 'en', ''), 'displayText').en).toBeUndefined();
     expect(textIn(withTextIn(vote, 'instructions', 'vi', 'Đọc kỹ'), 'instructions').vi).toBe('Đọc kỹ');

@@ -21,7 +21,7 @@ public sealed class DrawingTutorialJourney(Browser browser, DemoApp app) : IClas
         await hand.PressAsync("Back to procedures");
         await Assertions.Expect(page.Locator(".procedure-name").First).ToBeVisibleAsync();
         var listed = await page.Locator(".procedure-name").AllInnerTextsAsync();
-        listed.ShouldContain("Admission of a member");
+        listed.ShouldContain("Member admission");
         listed.ShouldAllBe(name => !name.Any(letter => char.IsLetter(letter) && !char.IsAscii(letter)));
 
         await DrawAsync(hand);
