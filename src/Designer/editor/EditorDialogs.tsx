@@ -1,25 +1,25 @@
 import { flushSync } from 'react-dom';
 import { isEnd } from '../icons/kinds';
-import { stepChoices } from '../inspector/pickers';
 import { revealAndFocus } from '../inspector/keyboard';
+import { stepChoices } from '../inspector/pickers';
 import type { Outlet } from '../model/rewiring';
 import { targetOf } from '../model/rewiring';
 import { activitiesOf, activityOf } from '../model/workflow';
 import { keywordsOf } from '../words/keywords';
-import { t, localise } from '../words/locale';
-import type { EditActions } from './editActions';
-import { stepName } from './editActions';
+import { localise, t } from '../words/locale';
 import { announcementOf } from './announcement';
 import type { Command } from './commands';
 import { ConfirmRemoval } from './ConfirmRemoval';
-import { useSession, useCatalogue, useWorkflow } from './context';
+import { useCatalogue, useSession, useWorkflow } from './context';
 import { ContextMenu } from './ContextMenu';
-import type { OpenDialog } from './editorCommands';
+import type { EditActions } from './editActions';
+import { stepName } from './editActions';
 import { Help } from './Help';
 import { kindChoices } from './Palette';
 import { focusStep } from './panes';
 import type { Choice } from './Picker';
 import { Picker } from './Picker';
+import type { OpenDialog } from './usePanes';
 
 interface EditorDialogsProps {
   readonly dialog: OpenDialog;

@@ -26,12 +26,13 @@ interface LocalDraftStore {
   readonly read: () => LocalDraft | undefined;
   readonly write: (localDraft: LocalDraft) => void;
   /** Stores the draft on which the next edits are based. It is as large as the workflow, so it is stored only once for each save. */
-  readonly begin: (seen: MergeBase, revision: string | undefined) => void;
+  readonly writeBase: (seen: MergeBase, revision: string | undefined) => void;
   readonly drop: () => void;
 }
 
 export const localDraftStoreOf = (definitionId: string, storage: Storage = localStorage): LocalDraftStore => {
-  const [key, begun] = [`draft:${definitionId}`, `draft:${definitionId}:begun`];
+  const key = `draft:${definitionId}`;
+  const baseKey = `${key}:begun`;
   const parsed = <T>(name: string): T | undefined => {
     try {
       return (JSON.parse(storage.getItem(name) ?? 'null') as T | null) ?? undefined;
@@ -51,17 +52,17 @@ export const localDraftStoreOf = (definitionId: string, storage: Storage = local
     read: () => {
       const [localDraft, from] = [
         parsed<LocalDraft>(key),
-        parsed<{ readonly seen: MergeBase; readonly revision?: string }>(begun),
+        parsed<{ readonly seen: MergeBase; readonly revision?: string }>(baseKey),
       ];
       return localDraft === undefined || from === undefined || from.revision !== localDraft.revision
         ? localDraft
         : { ...localDraft, seen: from.seen };
     },
     write: (localDraft) => put(key, localDraft),
-    begin: (seen, revision) => put(begun, { seen, revision }),
+    writeBase: (seen, revision) => put(baseKey, { seen, revision }),
     drop: () => {
       storage.removeItem(key);
-      storage.removeItem(begun);
+      storage.removeItem(baseKey);
     },
   };
 };
@@ -104,7 +105,7 @@ export function autosave({
 }: AutosaveOptions): Autosave {
   let revision = first;
   let seen: MergeBase | undefined = opened === undefined ? undefined : { sent: opened, stored: opened };
-  let begun = false;
+  let isBaseStored = false;
   let pending: Workflow | undefined;
   /** This draft was sent without an answer, so it may be saved. It is sent again before newer edits, and the host recognises it. */
   let unanswered: Workflow | undefined;
@@ -114,8 +115,8 @@ export function autosave({
   let isBlocked = false;
 
   const storeLocally = (workflow: Workflow): void => {
-    if (!begun && seen !== undefined) localStore.begin(seen, revision);
-    begun = true;
+    if (!isBaseStored && seen !== undefined) localStore.writeBase(seen, revision);
+    isBaseStored = true;
     localStore.write({ workflow, revision, at: now().toISOString() });
   };
 
@@ -137,7 +138,7 @@ export function autosave({
       if (pending === workflow) pending = undefined;
       revision = draft.revision;
       seen = { sent: workflow, stored: draft.workflow };
-      begun = false;
+      isBaseStored = false;
       saved(draft);
       if (pending === undefined) {
         localStore.drop();
@@ -207,7 +208,7 @@ export function autosave({
     rebase: (next, serverDraft) => {
       revision = next;
       if (serverDraft !== undefined) seen = { sent: serverDraft, stored: serverDraft };
-      begun = isBlocked = false;
+      isBaseStored = isBlocked = false;
       failures = 0;
     },
     seen: () => seen,

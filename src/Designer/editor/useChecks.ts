@@ -9,7 +9,7 @@ import { indexProblems } from './problems';
 import { whenPointerUp } from './whenPointerUp';
 
 /** Runs the local checks when typing or dragging pauses, and asks the host for the rest. The host's problems stay until its next answer. */
-export function useChecks(): { readonly problemIndex: ProblemIndex; readonly known: boolean } {
+export function useChecks(): { readonly problemIndex: ProblemIndex; readonly isChecked: boolean } {
   const workflow = useWorkflow();
   const { kinds } = useCatalogue();
   const [answer, setAnswer] = useState<{ readonly of: unknown; readonly problems: readonly Problem[] }>({
@@ -53,5 +53,5 @@ export function useChecks(): { readonly problemIndex: ProblemIndex; readonly kno
     const fromHost = answer.problems.filter((problem) => !isLocal(problem.check));
     return indexProblems([...local, ...fromHost], english);
   }, [local, answer.problems, english]);
-  return { problemIndex, known: answer.of !== undefined };
+  return { problemIndex, isChecked: answer.of !== undefined };
 }

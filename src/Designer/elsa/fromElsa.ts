@@ -330,4 +330,4 @@ class FlowchartBuilder {
 export const withoutIdle = (workflow: Workflow, convertedSteps: readonly ConvertedStep[]): Workflow =>
   convertedSteps
     .filter((converted) => converted.how === 'idle')
-    .reduce((drawing, { step }) => remove(new Set([step]))(drawing), workflow);
+    .reduce((result, { step }) => remove(new Set([step]))(result), workflow);

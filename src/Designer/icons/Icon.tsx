@@ -58,7 +58,7 @@ import vote from 'lucide-static/icons/vote.svg?raw';
 import workflow from 'lucide-static/icons/workflow.svg?raw';
 import x from 'lucide-static/icons/x.svg?raw';
 
-const drawings = {
+const svgFiles = {
   arrowLeft,
   bookOpen,
   check,
@@ -119,17 +119,17 @@ const drawings = {
   workflow,
   x,
 } as const;
-export type IconName = keyof typeof drawings;
+export type IconName = keyof typeof svgFiles;
 
 /** An icon by the name that Lucide gives it: "clipboard-pen". */
 export const iconNamed = (name: string): IconName => {
   const own = name.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
-  return own in drawings ? (own as IconName) : 'circleHelp';
+  return own in svgFiles ? (own as IconName) : 'circleHelp';
 };
 
 /** The content of each SVG file. React parses it again whenever it gets a new object, so each is made once. */
 const inner = Object.fromEntries(
-  Object.entries(drawings).map(([name, svg]) => [
+  Object.entries(svgFiles).map(([name, svg]) => [
     name,
     { __html: svg.slice(svg.indexOf('>', svg.indexOf('<svg')) + 1, svg.lastIndexOf('</svg>')) },
   ]),

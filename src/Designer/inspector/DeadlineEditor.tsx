@@ -5,16 +5,16 @@ import { isLongText, isShortText } from '../model/fieldTypes';
 import type { Json, JsonObject } from '../model/json';
 import { isList, isObject, objectsOf } from '../model/json';
 import { ScheduleEditor } from '../reminders/ScheduleEditor';
-import { describeCondition } from '../words/sentences';
 import { t } from '../words/locale';
+import { describeCondition } from '../words/sentences';
 import { ConditionField } from './ConditionEditor';
-import { CheckField, SelectField } from './fields';
 import type { Edits } from './context';
 import { at, useInspector } from './context';
+import { ExampleDates } from './ExampleDates';
+import { CheckField, SelectField } from './fields';
 import { LengthField, OtherLengths, usualOf, withUsual } from './LengthEditor';
 import { ListEditor } from './ListEditor';
 import { RuleField } from './pickers';
-import { ExampleDates } from './ExampleDates';
 import { More } from './Section';
 import { fieldsOfType } from './suggestions';
 import { TermField } from './TermEditor';
@@ -105,8 +105,6 @@ function DeadlineSettings({ edits, value }: { readonly edits: Edits; readonly va
             onChange={(event) => {
               const next = (Object.keys(modes) as Mode[]).find((candidate) => candidate === event.target.value);
               const { rule, from, due, lasts, ...others } = value;
-              void due;
-              void lasts;
               if (next !== undefined)
                 edits.change({
                   ...initialDeadline(next, lengthOf(rule, vocabulary)),

@@ -4,21 +4,21 @@ import { fieldType, isDate, isNumber, isShortText } from '../model/fieldTypes';
 import { canBeCaseTitle } from '../model/follow';
 import type { Json, JsonObject } from '../model/json';
 import { listOf, objectOf, objectsOf, stringOf } from '../model/json';
-import { isReferenced } from '../model/references';
-import { camel, uniqueId, kebab, text, textOf } from '../model/text';
+import { camel, kebab, text, textOf, uniqueId } from '../model/text';
 import { procedureOf, withProcedure } from '../model/workflow';
 import { labelFor } from '../words/describe';
+import { localise, t } from '../words/locale';
 import { describePath, stepGroup } from '../words/paths';
-import { t, localise } from '../words/locale';
 import { isFixedRows } from '../words/sentences';
 import { ConditionField } from './ConditionEditor';
-import { AreaField, CheckField, NumberField, SelectField, TextField, TextObject, TextPair } from './fields';
 import type { Edits } from './context';
 import { at, useInspector, withProperty } from './context';
-import { ListEditor } from './ListEditor';
-import { PartField } from './PartField';
-import { OfferedKinds } from './OfferedKinds';
+import { withDerivedId } from './derivedId';
+import { AreaField, CheckField, NumberField, SelectField, TextField, TextObject, TextPair } from './fields';
 import { addAbove } from './keyboard';
+import { ListEditor } from './ListEditor';
+import { OfferedKinds } from './OfferedKinds';
+import { PartField } from './PartField';
 import { ScoresEditor } from './ScoresEditor';
 import { More } from './Section';
 import { fieldOptions } from './suggestions';
@@ -176,19 +176,7 @@ function FieldSettings({
     change: (count, undoGroup) =>
       at(edits, 'example').change(count === undefined ? undefined : { rows: count }, undoGroup),
   };
-  // the id follows the typed name until something refers to the field
-  const follows =
-    (/^truong(-\d+)?$/.test(id) || id === uniqueId(camel(stringOf(field['vi'])), taken)) && !isReferenced(workflow, id);
-  const named: Edits<JsonObject> = {
-    ...edits,
-    change: (next, undoGroup) =>
-      edits.change(
-        follows && next !== undefined && next['vi'] !== field['vi'] && camel(stringOf(next['vi'])) !== ''
-          ? { ...next, id: uniqueId(camel(stringOf(next['vi'])), taken) }
-          : next,
-        undoGroup,
-      ),
-  };
+  const named = withDerivedId(edits, { workflow, placeholder: 'truong', taken, toId: camel });
   const choice = traits.options === 'drawn';
   const [lower, upper] = isNumber(type)
     ? [t('Không nhỏ hơn', 'Not less than'), t('Không lớn hơn', 'Not more than')]
@@ -367,22 +355,8 @@ function Options({ edits }: { readonly edits: Edits }) {
   const { workflow } = useInspector();
   const taken = (option: JsonObject) =>
     new Set(value.filter((sibling) => sibling !== option).map((sibling) => stringOf(sibling['id'])));
-  const named = (item: Edits<JsonObject>, option: JsonObject): Edits<JsonObject> => {
-    const id = stringOf(option['id']);
-    const follows =
-      (/^lua-chon(-\d+)?$/.test(id) || id === uniqueId(kebab(stringOf(option['vi'])), taken(option))) &&
-      !isReferenced(workflow, id);
-    return {
-      ...item,
-      change: (next, undoGroup) =>
-        item.change(
-          follows && next !== undefined && kebab(stringOf(next['vi'])) !== '' && next['vi'] !== option['vi']
-            ? { ...next, id: uniqueId(kebab(stringOf(next['vi'])), taken(option)) }
-            : next,
-          undoGroup,
-        ),
-    };
-  };
+  const named = (item: Edits<JsonObject>, option: JsonObject): Edits<JsonObject> =>
+    withDerivedId(item, { workflow, placeholder: 'lua-chon', taken: taken(option) });
   return (
     <div className="f">
       <span className="label">{t('Các lựa chọn', 'Choices')}</span>

@@ -4,40 +4,34 @@ import { isList, stringOf } from '../model/json';
 import type { Input, Option, StepKind } from '../model/kinds';
 import { textIn, textOf, withBothIn } from '../model/text';
 import { activityOf } from '../model/workflow';
-import { helpOf, describeJoin } from '../words/describe';
+import { describeJoin, helpOf } from '../words/describe';
+import { localise, t } from '../words/locale';
 import { describePath } from '../words/paths';
-import { t, localise } from '../words/locale';
-import { SubjectScope } from './SubjectScope';
+import { AssigneeEditor, OptionalAssigneeEditor } from './AssigneeEditor';
+import { BasisField } from './BasisField';
+import { BodyEditor } from './BodyEditor';
 import { BranchesEditor, CasesEditor } from './branches';
 import { ClassField } from './ClassField';
 import { ConditionField } from './ConditionEditor';
+import type { Edits } from './context';
+import { useInspector } from './context';
 import { DeadlineEditor } from './DeadlineEditor';
+import { DocumentEditor } from './DocumentEditor';
+import { ExampleDates } from './ExampleDates';
 import type { Control } from './fields';
 import { AreaField, CheckField, ManyField, NumberField, SelectField, SplitText, TextField, TextObject } from './fields';
 import { FormEditor } from './FormEditor';
-import type { Edits } from './context';
-import { useInspector } from './context';
-import { PrefillEditor } from './PrefillEditor';
+import { JsonEditor } from './JsonEditor';
 import { MailEditor } from './MergeText';
 import { NamedField } from './NamedField';
 import { ObjectEditor, ObjectsEditor } from './ObjectEditor';
-import {
-  BasisField,
-  BodyEditor,
-  ChecksEditor,
-  DocumentEditor,
-  EffectsEditor,
-  JsonEditor,
-  RecordValues,
-  RemindersEditor,
-  StepDossierEditor,
-} from './others';
 import { OutcomesEditor } from './OutcomesEditor';
 import { PathField, RuleField, StepField } from './pickers';
-import { ExampleDates } from './ExampleDates';
+import { PrefillEditor } from './PrefillEditor';
+import { ChecksEditor, EffectsEditor, RecordValues, RemindersEditor, StepDossierEditor } from './stepLists';
+import { SubjectScope } from './SubjectScope';
 import { fieldsOfType, notedRecordOf, suggestionsFor } from './suggestions';
 import { TermField } from './TermEditor';
-import { AssigneeEditor, OptionalAssigneeEditor } from './AssigneeEditor';
 
 export const isBilingualText = (input: Input): boolean => input.property === 'neutral' || input.property === 'question';
 

@@ -2,13 +2,13 @@ import type { ReactNode } from 'react';
 import type { Json, JsonObject } from '../model/json';
 import { objectsOf, stringOf } from '../model/json';
 import type { Input } from '../model/kinds';
-import { isReferenced } from '../model/references';
-import { uniqueId, kebab, textOf } from '../model/text';
+import { textOf, uniqueId } from '../model/text';
 import { helpOf, labelFor } from '../words/describe';
-import { t, localise } from '../words/locale';
-import { TextField, TextPair } from './fields';
+import { localise, t } from '../words/locale';
 import type { Edits } from './context';
 import { asObject, at, useInspector } from './context';
+import { withDerivedId } from './derivedId';
+import { TextField, TextPair } from './fields';
 import { ListEditor } from './ListEditor';
 
 /** Renders the editor of one property. The properties of an object use the same editors as the inputs of a step. */
@@ -78,22 +78,8 @@ export function ObjectsEditor({
   const value = objectsOf(edits.value);
   const taken = (item?: JsonObject): ReadonlySet<string> =>
     new Set(value.filter((sibling) => sibling !== item).map((sibling) => stringOf(sibling['id'])));
-  const named = (item: Edits<JsonObject>, before: JsonObject): Edits<JsonObject> => {
-    const id = stringOf(before['id']);
-    const follows =
-      (/^muc(-\d+)?$/.test(id) || id === uniqueId(kebab(stringOf(before['vi'])), taken(before))) &&
-      !isReferenced(workflow, id);
-    return {
-      ...item,
-      change: (next, undoGroup) =>
-        item.change(
-          follows && next !== undefined && next['vi'] !== before['vi'] && kebab(stringOf(next['vi'])) !== ''
-            ? { ...next, id: uniqueId(kebab(stringOf(next['vi'])), taken(before)) }
-            : next,
-          undoGroup,
-        ),
-    };
-  };
+  const named = (item: Edits<JsonObject>, before: JsonObject): Edits<JsonObject> =>
+    withDerivedId(item, { workflow, placeholder: 'muc', taken: taken(before) });
   return (
     <ListEditor
       value={value}

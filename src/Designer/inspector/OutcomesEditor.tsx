@@ -6,20 +6,20 @@ import { objectsOf, stringOf } from '../model/json';
 import type { StepKind } from '../model/kinds';
 import { goesBack, outcomesOf } from '../model/kinds';
 import { stepsBefore } from '../model/returns';
-import { isReferenced } from '../model/references';
-import { uniqueId, kebab, textOf } from '../model/text';
+import { kebab, textOf, uniqueId } from '../model/text';
 import { activityOf } from '../model/workflow';
-import { t, localise } from '../words/locale';
+import { localise, t } from '../words/locale';
 import { ConditionField } from './ConditionEditor';
-import { AreaField, CheckField, ManyField, SelectField, TextField, TextObject, TextPair } from './fields';
 import type { Edits } from './context';
 import { at, useInspector } from './context';
+import { withDerivedId } from './derivedId';
+import { AreaField, CheckField, ManyField, SelectField, TextField, TextObject, TextPair } from './fields';
+import { FollowUpCasesEditor } from './FollowUpCasesEditor';
 import { ListEditor } from './ListEditor';
 import { PathField, StepField } from './pickers';
 import { More } from './Section';
-import { FollowUpCasesEditor } from './FollowUpCasesEditor';
-import { TermField } from './TermEditor';
 import { fieldsOfType, papersOf } from './suggestions';
+import { TermField } from './TermEditor';
 
 const basicSettings = ['id', 'vi', 'en', 'consequence', 'returnsTo', 'commentRequired'];
 
@@ -135,21 +135,7 @@ function OutcomeSettings({
           .map((stepId) => localise(describeStep(workflow, stepId)))
           .join(', ')
       : '';
-  const id = stringOf(outcome['id']);
-  const follows =
-    !fixed &&
-    (/^ket-qua(-\d+)?$/.test(id) || id === uniqueId(kebab(stringOf(outcome['vi'])), others)) &&
-    !isReferenced(workflow, id);
-  const named: Edits<JsonObject> = {
-    ...edits,
-    change: (next, undoGroup) =>
-      edits.change(
-        follows && next !== undefined && next['vi'] !== outcome['vi'] && kebab(stringOf(next['vi'])) !== ''
-          ? { ...next, id: uniqueId(kebab(stringOf(next['vi'])), others) }
-          : next,
-        undoGroup,
-      ),
-  };
+  const named = fixed ? edits : withDerivedId(edits, { workflow, placeholder: 'ket-qua', taken: others });
   return (
     <>
       <TextPair label={t('Tên kết quả', 'Label')} edits={named} />

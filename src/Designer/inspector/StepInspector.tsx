@@ -6,28 +6,28 @@ import { Icon } from '../icons/Icon';
 import { iconOf } from '../icons/kinds';
 import { portsFollow, withActivity, withProperty } from '../model/edits';
 import type { Json, Path } from '../model/json';
-import { isList, isObject, objectOf, objectsOf, stringOf, valueAt, formatPath } from '../model/json';
+import { formatPath, isList, isObject, objectOf, objectsOf, stringOf, valueAt } from '../model/json';
 import type { Input, StepKind } from '../model/kinds';
 import { outcomesOf } from '../model/kinds';
 import { isReferenced } from '../model/references';
-import { uniqueId, kebab, textIn, textOf, withBothIn } from '../model/text';
+import { kebab, textIn, textOf, uniqueId, withBothIn } from '../model/text';
 import type { Activity } from '../model/workflow';
 import { activitiesOf, labelOf, notesOf, unwrapped } from '../model/workflow';
-import { describeDeadline, describeEffect, labelFor, describeRule, describeAssignees } from '../words/describe';
-import { withFieldNames, describePath } from '../words/paths';
-import { describeCondition, describeTerm } from '../words/sentences';
-import { t, localise } from '../words/locale';
 import { PaperButtons } from '../papers/PaperButtons';
 import { PhaseSection } from '../phases/PhaseSection';
-import { AreaField, SplitText, TextField } from './fields';
+import { describeAssignees, describeDeadline, describeEffect, describeRule, labelFor } from '../words/describe';
+import { localise, t } from '../words/locale';
+import { describePath, withFieldNames } from '../words/paths';
+import { describeCondition, describeTerm } from '../words/sentences';
 import type { Edits, InspectorScope } from './context';
 import { useInspector } from './context';
+import { AreaField, SplitText, TextField } from './fields';
 import { InputEditor, isBilingualText } from './InputEditor';
+import { JsonEditor } from './JsonEditor';
 import { Notes } from './Notes';
 import { OfficialPage, officialPage } from './OfficialPage';
-import { UnconnectedOutcomes } from './UnconnectedOutcomes';
-import { JsonEditor } from './others';
 import { countSummary, Section } from './Section';
+import { UnconnectedOutcomes } from './UnconnectedOutcomes';
 
 /** Compound properties have a section of their own; the simple ones share a section. */
 const plainEditors: ReadonlySet<Input['editor']> = new Set([

@@ -67,3 +67,10 @@ export const asObject = (edits: Edits): Edits<JsonObject> => ({
   path: edits.path,
   change: (next, undoGroup) => edits.change(Object.keys(next ?? {}).length === 0 ? undefined : next, undoGroup),
 });
+
+/** The edits of a list that is always present, even when it is empty. */
+export interface ListEdits {
+  readonly value: readonly JsonObject[];
+  readonly path: string;
+  readonly change: (next: readonly JsonObject[], undoGroup?: string) => void;
+}

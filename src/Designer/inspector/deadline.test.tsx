@@ -1,7 +1,5 @@
-import { fireEvent, render, screen, within } from '@testing-library/react';
+import { fireEvent, screen, within } from '@testing-library/react';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { SessionContext, CatalogueContext } from '../editor/context';
-import { noProblems } from '../editor/problems';
 import type { Session } from '../editor/session';
 import { sessionOf, workflowOf } from '../editor/session';
 import type { Edit } from '../model/edits';
@@ -10,7 +8,7 @@ import { valueAt } from '../model/json';
 import type { Point } from '../model/workflow';
 import { activityOf, connectionsOf, lineId } from '../model/workflow';
 import { catalogue } from '../test/catalogue';
-import { Inspector } from './Inspector';
+import { renderInspector } from '../test/renderInspector';
 
 const step =
   (type: string, id: string, at: Point): Edit =>
@@ -27,13 +25,7 @@ function show(chosen: string): Session {
   ].reduce((now, edit) => edit(now), emptyWorkflow('thu', 'Thử', 'T'));
   const session = sessionOf(drawn, { kind: 'saved', at: undefined }, () => undefined, { undone: '', redone: '' });
   session.select([chosen]);
-  render(
-    <CatalogueContext value={catalogue}>
-      <SessionContext value={session}>
-        <Inspector problemIndex={noProblems} close={() => undefined} leave={() => undefined} />
-      </SessionContext>
-    </CatalogueContext>,
-  );
+  renderInspector(session);
   for (const details of document.querySelectorAll('details')) details.open = true;
   return session;
 }

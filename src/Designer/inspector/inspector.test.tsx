@@ -1,9 +1,7 @@
+import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { SessionContext, CatalogueContext } from '../editor/context';
-import { noProblems } from '../editor/problems';
 import type { Session } from '../editor/session';
 import { sessionOf, workflowOf } from '../editor/session';
 import { add, emptyWorkflow, stepOf, withActivity } from '../model/edits';
@@ -12,7 +10,7 @@ import { objectOf, objectsOf, valueAt } from '../model/json';
 import type { Workflow } from '../model/workflow';
 import { activitiesOf, activityOf, connectionsOf, lineId, procedureOf } from '../model/workflow';
 import { catalogue } from '../test/catalogue';
-import { Inspector } from './Inspector';
+import { renderInspector } from '../test/renderInspector';
 
 const read = (name: string): Workflow =>
   JSON.parse(readFileSync(join(import.meta.dirname, `../../../workflows/${name}/workflow.json`), 'utf8')) as Workflow;
@@ -20,13 +18,7 @@ const read = (name: string): Workflow =>
 function show(workflow: Workflow, chosen?: string): Session {
   const session = sessionOf(workflow, { kind: 'saved', at: undefined }, () => undefined, { undone: '', redone: '' });
   if (chosen !== undefined) session.select([chosen]);
-  render(
-    <CatalogueContext value={catalogue}>
-      <SessionContext value={session}>
-        <Inspector problemIndex={noProblems} close={() => undefined} leave={() => undefined} />
-      </SessionContext>
-    </CatalogueContext>,
-  );
+  renderInspector(session);
   return session;
 }
 

@@ -1,15 +1,13 @@
-import { act, fireEvent, render, screen, within } from '@testing-library/react';
+import { act, fireEvent, screen, within } from '@testing-library/react';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { SessionContext, CatalogueContext } from '../editor/context';
-import { noProblems } from '../editor/problems';
 import type { Session } from '../editor/session';
 import { sessionOf, workflowOf } from '../editor/session';
 import { add, emptyWorkflow, remove, stepOf } from '../model/edits';
 import { objectsOf, valueAt } from '../model/json';
 import { activityOf } from '../model/workflow';
 import { catalogue } from '../test/catalogue';
-import { Inspector } from './Inspector';
-import { revealAndFocus, focusTargetsOf } from './keyboard';
+import { renderInspector } from '../test/renderInspector';
+import { focusTargetsOf, revealAndFocus } from './keyboard';
 
 const onLeave = vi.fn();
 
@@ -32,13 +30,7 @@ function show(): Session {
     { undone: '', redone: '' },
   );
   session.select(['viec']);
-  render(
-    <CatalogueContext value={catalogue}>
-      <SessionContext value={session}>
-        <Inspector problemIndex={noProblems} close={() => undefined} leave={onLeave} />
-      </SessionContext>
-    </CatalogueContext>,
-  );
+  renderInspector(session, catalogue.kinds, onLeave);
   go('Fields');
   return session;
 }

@@ -1,18 +1,15 @@
-import { fireEvent, render, screen } from '@testing-library/react';
+import { fireEvent, screen } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { SessionContext, CatalogueContext } from '../editor/context';
-import { noProblems } from '../editor/problems';
 import { sessionOf, workflowOf } from '../editor/session';
 import { add, emptyWorkflow } from '../model/edits';
 import type { JsonObject } from '../model/json';
 import { retyped } from '../model/naming';
 import { text } from '../model/text';
 import { activityOf, unwrapped } from '../model/workflow';
+import { renderInspector } from '../test/renderInspector';
 import { shippedKinds as kinds } from '../test/shipped';
-import { catalogue } from '../test/catalogue';
 import { formatDateTime } from '../words/locale';
 import { fittingRules } from './fittingRules';
-import { Inspector } from './Inspector';
 
 const fields = ['from', 'to'].map((id) => ({ id, type: 'date', vi: 'Ngày' }));
 const request = add({ id: 'xin', type: 'Procedures.Task', fields })(emptyWorkflow('thu', 'Thử', 'T'));
@@ -21,13 +18,7 @@ function show(type: string, content: JsonObject) {
   const workflow = add({ id: 'it', type, ...content })(request);
   const session = sessionOf(workflow, { kind: 'saved', at: undefined }, vi.fn(), { undone: '', redone: '' });
   session.select(['it']);
-  render(
-    <CatalogueContext value={{ ...catalogue, kinds }}>
-      <SessionContext value={session}>
-        <Inspector problemIndex={noProblems} close={vi.fn()} leave={vi.fn()} />
-      </SessionContext>
-    </CatalogueContext>,
-  );
+  renderInspector(session, kinds);
   return (id = 'it') => activityOf(workflowOf(session.state()), id);
 }
 const textsOf = (selector: string) => [...document.querySelectorAll(selector)].map((found) => found.textContent);

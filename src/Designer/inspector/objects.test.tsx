@@ -1,15 +1,12 @@
-import { fireEvent, render, screen, within } from '@testing-library/react';
+import { fireEvent, screen, within } from '@testing-library/react';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { SessionContext, CatalogueContext } from '../editor/context';
-import { noProblems } from '../editor/problems';
 import { sessionOf, workflowOf } from '../editor/session';
 import { add, emptyWorkflow, stepOf } from '../model/edits';
 import type { JsonObject } from '../model/json';
 import { objectOf } from '../model/json';
 import { kindsOf } from '../model/kinds';
 import { activityOf } from '../model/workflow';
-import { catalogue } from '../test/catalogue';
-import { Inspector } from './Inspector';
+import { renderInspector } from '../test/renderInspector';
 
 /** A kind that the designer has never heard of: its descriptor alone says how its lists and objects are edited. */
 const field = (property: string, editor: string, vi: string): JsonObject => ({
@@ -67,13 +64,7 @@ function shown() {
     { undone: '', redone: '' },
   );
   session.select(['hop']);
-  render(
-    <CatalogueContext value={{ ...catalogue, kinds }}>
-      <SessionContext value={session}>
-        <Inspector problemIndex={noProblems} close={() => undefined} leave={() => undefined} />
-      </SessionContext>
-    </CatalogueContext>,
-  );
+  renderInspector(session, kinds);
   return () => objectOf(activityOf(workflowOf(session.state()), 'hop'));
 }
 

@@ -11,7 +11,7 @@ const venue = {
   columns: null,
 };
 
-it('shows every passage of the shipped templates without markup, and stores it was', () => {
+it('shows every passage of the shipped templates without markup, and stores it as it was', () => {
   for (const name of Object.keys(JSON.parse(repositoryFile('workflows/templates/names.json')) as object)) {
     const html = repositoryFile(`workflows/templates/${name}.html`).replaceAll('\n', ' ');
     const marks = tokenMarks(html, []);

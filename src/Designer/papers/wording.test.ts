@@ -18,7 +18,7 @@ it.each([
   ['{a.day} và {b.day}', '[Ngày (Xin)] và [Ngày (Duyệt)]'],
   ['{b.on} {gone.field}', '[Ngày (Duyệt) (2)] {gone.field}'],
   ['[ghi tay] [{c.x}] [Ngà', '[ghi tay] [[Số cũ]] [Ngà'],
-])('shows %s by name and stores it was', (stored, shown) => {
+])('shows %s by name and stores it as it was', (stored, shown) => {
   expect(shownText(stored, marks)).toBe(shown);
   expect(storedText(shown, marks)).toBe(stored);
 });

@@ -1,36 +1,26 @@
-import { useCallback, useEffect, useRef, useState } from 'react';
-import type { Summary } from '../api/definitions';
-import { deleteDefinition, listDefinitions, listPublished, openDraft, stepKinds } from '../api/definitions';
-import { switches, reactivateProcedure, versions } from '../api/designer';
+import { useRef, useState } from 'react';
+import { deleteDefinition, openDraft } from '../api/definitions';
+import { reactivateProcedure } from '../api/designer';
 import { ApiFailure } from '../api/http';
 import { vocabulary } from '../api/vocabulary';
 import { Dialog } from '../editor/Dialog';
 import { ErrorLine, LoadFailure, Loading } from '../editor/states';
 import { Icon } from '../icons/Icon';
-import type { Kinds, Option } from '../model/kinds';
 import { foldAccents } from '../model/text';
 import { exportJson } from '../picture/exports';
-import { formatDateTime, formatNumber, t, localise } from '../words/locale';
+import { localise, t } from '../words/locale';
 import { Import } from './Import';
 import type { PendingImport } from './importing';
 import { readImport } from './importing';
 import { NewProcedure } from './NewProcedure';
+import { ProcedureRow } from './ProcedureRow';
 import { Retire } from './Retire';
-
-interface ListedProcedure extends Summary {
-  readonly published: number | undefined;
-  readonly running: number | undefined;
-  readonly off: boolean;
-  /** It was in use once and is no more. */ readonly retired: boolean;
-}
+import type { ListedProcedure } from './useProcedures';
+import { useProcedures } from './useProcedures';
 
 /** Lists every procedure with its state. The user opens, creates, imports and exports procedures here. */
 export function ProceduresPage() {
-  const [items, setItems] = useState<readonly ListedProcedure[]>();
-  const [kinds, setKinds] = useState<Kinds>(new Map());
-  const [topics, setTopics] = useState<readonly Option[]>([]);
-  const [failure, setFailure] = useState<unknown>();
-  const [attempt, setAttempt] = useState(0);
+  const { items, kinds, topics, failure, reload } = useProcedures();
   const [query, setQuery] = useState('');
   const [isCreating, setCreating] = useState(false);
   const [importing, setImporting] = useState<PendingImport>();
@@ -42,57 +32,6 @@ export function ProceduresPage() {
     readonly closes?: string;
   }>();
   const file = useRef<HTMLInputElement>(null);
-
-  useEffect(() => {
-    let isCancelled = false;
-    Promise.all([listDefinitions(), listPublished(), stepKinds(), switches(), vocabulary()]).then(
-      ([all, published, known, ordered, choices]) => {
-        if (isCancelled) return;
-        const live = new Map(published.map((procedure) => [procedure.definitionId, procedure.version]));
-        const off = new Set(ordered.filter((setting) => setting.number === null).map((setting) => setting.procedure));
-        setKinds(known);
-        setTopics(choices.topics);
-        setItems(
-          all.map((procedure) => ({
-            ...procedure,
-            name: t(procedure.name, procedure.nameEn || procedure.name),
-            description: t(procedure.description ?? '', procedure.descriptionEn || (procedure.description ?? '')),
-            published: live.get(procedure.definitionId),
-            running: undefined,
-            off: off.has(procedure.definitionId),
-            retired: false,
-          })),
-        );
-        for (const { definitionId } of all) {
-          versions(definitionId).then(
-            (known) => {
-              const running = known.reduce((sum, version) => sum + version.open, 0);
-              const retired =
-                known.some((version) => version.state === 'retired') &&
-                known.every((version) => version.state !== 'published');
-              if (!isCancelled)
-                setItems((before) =>
-                  before?.map((procedure) =>
-                    procedure.definitionId === definitionId ? { ...procedure, running, retired } : procedure,
-                  ),
-                );
-            },
-            () => undefined,
-          );
-        }
-      },
-      (reason: unknown) => {
-        if (!isCancelled) setFailure(reason);
-      },
-    );
-    return () => {
-      isCancelled = true;
-    };
-  }, [attempt]);
-  const reload = useCallback(() => {
-    setFailure(undefined);
-    setAttempt((before) => before + 1);
-  }, []);
 
   const importFile = async (chosen: File): Promise<void> => {
     setNotice(undefined);
@@ -117,6 +56,19 @@ export function ProceduresPage() {
     } catch (reason) {
       setNotice({ words: failureMessage(reason), isError: true });
     }
+  };
+
+  const reactivate = (procedure: ListedProcedure): void => {
+    reactivateProcedure(procedure.definitionId).then(
+      () => {
+        setNotice({
+          words: t(`Đã dùng lại “${procedure.name}”.`, `“${procedure.name}” was reactivated.`),
+          isError: false,
+        });
+        reload();
+      },
+      (reason: unknown) => setNotice({ words: failureMessage(reason), isError: true }),
+    );
   };
 
   if (failure !== undefined) return <LoadFailure failure={failure} reload={reload} />;
@@ -222,104 +174,14 @@ export function ProceduresPage() {
                   </th>
                 </tr>
                 {rows.map((procedure) => (
-                  <tr key={procedure.definitionId}>
-                    <td data-label={t('Tên', 'Name')}>
-                      <a className="procedure-name" href={`/designer/${encodeURIComponent(procedure.definitionId)}`}>
-                        {procedure.name || procedure.definitionId}
-                      </a>
-                      {procedure.description !== undefined && procedure.description !== '' && (
-                        <small className="soft">{procedure.description}</small>
-                      )}
-                    </td>
-                    <td data-label={t('Trạng thái', 'Status')}>
-                      {procedure.published !== undefined && (
-                        <span className="tag done">
-                          {t(`Đã công bố, bản ${procedure.published}`, `Published, version ${procedure.published}`)}
-                        </span>
-                      )}{' '}
-                      {procedure.off && (
-                        <a className="tag soon" href="/administration/switches">
-                          {t('Đang tắt, chờ quyết định', 'Disabled, awaiting authorisation')}
-                        </a>
-                      )}{' '}
-                      {procedure.retired && <span className="tag">{t('Thôi dùng', 'Retired')}</span>}{' '}
-                      {!procedure.isPublished && !(procedure.retired && procedure.version === 1) && (
-                        <span className="tag soon">
-                          {t(`Bản nháp ${procedure.version}`, `Draft ${procedure.version}`)}
-                        </span>
-                      )}
-                    </td>
-                    <td className="number" data-label={t('Hồ sơ đang chạy', 'Running cases')}>
-                      {procedure.running === undefined ? '–' : formatNumber(procedure.running)}
-                    </td>
-                    <td data-label={t('Sửa lần cuối', 'Last edited')}>
-                      <time dateTime={procedure.savedAt ?? procedure.createdAt}>
-                        {formatDateTime(procedure.savedAt ?? procedure.createdAt)}
-                      </time>
-                      {procedure.savedBy !== undefined && <small className="soft">{procedure.savedBy}</small>}
-                    </td>
-                    <td className="row-acts">
-                      <button
-                        type="button"
-                        className="quiet"
-                        onClick={() => void download(procedure.definitionId)}
-                        title={t('Lưu thành tệp', 'Export')}
-                        aria-label={t(`Lưu ${procedure.name} thành tệp`, `Export ${procedure.name}`)}
-                      >
-                        <Icon name="download" />
-                      </button>
-                      <a
-                        className="quiet"
-                        href={`/designer/${encodeURIComponent(procedure.definitionId)}/versions`}
-                        title={t('Các phiên bản', 'Versions')}
-                        aria-label={t(`Các phiên bản của ${procedure.name}`, `Versions of ${procedure.name}`)}
-                      >
-                        <Icon name="history" />
-                      </a>
-                      {procedure.published !== undefined && (
-                        <button
-                          type="button"
-                          className="quiet"
-                          onClick={() => setRetiring(procedure)}
-                          title={t('Thôi dùng', 'Retire')}
-                          aria-label={t(`Thôi dùng ${procedure.name}`, `Retire ${procedure.name}`)}
-                        >
-                          <Icon name="circleStop" />
-                        </button>
-                      )}
-                      {procedure.retired && (
-                        <button
-                          type="button"
-                          className="quiet"
-                          onClick={() => {
-                            reactivateProcedure(procedure.definitionId).then(
-                              () => {
-                                setNotice({
-                                  words: t(`Đã dùng lại “${procedure.name}”.`, `“${procedure.name}” was reactivated.`),
-                                  isError: false,
-                                });
-                                reload();
-                              },
-                              (reason: unknown) => setNotice({ words: failureMessage(reason), isError: true }),
-                            );
-                          }}
-                          title={t('Dùng lại', 'Reactivate')}
-                          aria-label={t(`Dùng lại ${procedure.name}`, `Reactivate ${procedure.name}`)}
-                        >
-                          <Icon name="refresh" />
-                        </button>
-                      )}
-                      <button
-                        type="button"
-                        className="quiet"
-                        onClick={() => setRemoving(procedure)}
-                        title={t('Xóa', 'Delete')}
-                        aria-label={t(`Xóa ${procedure.name}`, `Delete ${procedure.name}`)}
-                      >
-                        <Icon name="trash" />
-                      </button>
-                    </td>
-                  </tr>
+                  <ProcedureRow
+                    key={procedure.definitionId}
+                    procedure={procedure}
+                    download={() => void download(procedure.definitionId)}
+                    retire={() => setRetiring(procedure)}
+                    reactivate={() => reactivate(procedure)}
+                    remove={() => setRemoving(procedure)}
+                  />
                 ))}
               </tbody>
             ))}
@@ -393,12 +255,12 @@ export function ProceduresPage() {
   );
 }
 
-const failureMessage = (reason: unknown): string =>
-  reason instanceof ApiFailure && reason.sentences.length > 0
-    ? reason.sentences.join(' ')
-    : reason instanceof ApiFailure && reason.kind === 'offline'
-      ? t('Mất kết nối. Đề nghị thử lại.', 'No connection. Try again.')
-      : t('Chưa làm được. Đề nghị thử lại.', 'Something went wrong. Try again.');
+function failureMessage(reason: unknown): string {
+  if (reason instanceof ApiFailure && reason.sentences.length > 0) return reason.sentences.join(' ');
+  return reason instanceof ApiFailure && reason.kind === 'offline'
+    ? t('Mất kết nối. Đề nghị thử lại.', 'No connection. Try again.')
+    : t('Chưa làm được. Đề nghị thử lại.', 'Something went wrong. Try again.');
+}
 
 function DeleteDialog({
   removing,

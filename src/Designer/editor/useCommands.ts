@@ -1,77 +1,54 @@
-import type { Dispatch, SetStateAction } from 'react';
 import { flushSync } from 'react-dom';
-import type { FocusTarget } from '../inspector/keyboard';
+import { focusTargetsOf } from '../inspector/keyboard';
 import { dependentsOf } from '../model/dependents';
-import type { Path } from '../model/json';
 import { PhasePath } from '../model/phases';
-import type { Outlet } from '../model/rewiring';
-import type { Text } from '../model/text';
-import type { Point } from '../model/workflow';
 import { activitiesOf } from '../model/workflow';
 import { exportBpmn, exportJson, exportPng, exportSvg } from '../picture/exports';
 import { t } from '../words/locale';
-import type { EditActions } from './editActions';
 import type { Autosave } from './autosave';
 import type { Command } from './commands';
 import { groupLabels } from './commands';
-import type { useSession, useCatalogue } from './context';
-import { inspectorPane, focusNextPane, focusProblems } from './panes';
-import type { View } from './views';
+import { useCatalogue, useSession, useSessionState } from './context';
+import type { EditActions } from './editActions';
+import { focusNextPane, focusProblems, inspectorPane } from './panes';
+import type { Panes } from './usePanes';
 
-/** The dialog that is open, with its arguments. */
-export type OpenDialog =
-  | { readonly kind: 'commands' }
-  | { readonly kind: 'find' }
-  | { readonly kind: 'help' }
-  | { readonly kind: 'removal'; readonly dependents: readonly Text[] }
-  | { readonly kind: 'place'; readonly places: readonly FocusTarget[] }
-  | { readonly kind: 'menu'; readonly at: Point }
-  | { readonly kind: 'add'; readonly at?: Outlet }
-  | { readonly kind: 'port'; readonly step: string }
-  | { readonly kind: 'target'; readonly step: string; readonly port: string };
-
-/** What the commands read of the editor, and what they may do to it. */
-interface EditorState {
+interface CommandContext {
   readonly id: string;
-  readonly session: ReturnType<typeof useSession>;
-  readonly catalogue: ReturnType<typeof useCatalogue>;
   readonly actions: EditActions;
   readonly saving: Autosave;
-  /** The selected step, when exactly one is chosen. */
-  readonly selectedStep: string | undefined;
-  readonly selectedCount: number;
-  readonly line: string | undefined;
-  readonly locked: boolean;
-  readonly canUndo: boolean;
-  readonly canRedo: boolean;
-  readonly setDialog: (dialog: OpenDialog) => void;
-  readonly setInspectorOpen: Dispatch<SetStateAction<boolean>>;
-  readonly setProblemsOpen: Dispatch<SetStateAction<boolean>>;
-  /** Puts the focus on the selected step. */
-  readonly focusSelection: () => void;
-  readonly switchView: (view: View) => void;
-  readonly openInspector: (step: string, field?: Path) => void;
-  readonly pickControl: () => void;
+  readonly panes: Panes;
   readonly rename: (step: string) => void;
-  readonly pickPort: (step: string) => void;
 }
 
-/** Every command of the editor. Keys, the list of commands and the help all read this list. */
-export function commandsOf(editor: EditorState): readonly Command[] {
-  const { id, session, catalogue, actions, saving, selectedStep, selectedCount, line, locked, canUndo, canRedo } =
-    editor;
-  const {
-    setDialog,
-    setInspectorOpen,
-    setProblemsOpen,
-    focusSelection,
-    switchView,
-    openInspector,
-    pickControl,
-    pickPort,
-    rename,
-  } = editor;
-  const any = selectedCount > 0 || line !== undefined;
+/** Every command of the editor. The shortcuts, the command list and the help all read this list. */
+export function useCommands({ id, actions, saving, panes, rename }: CommandContext): readonly Command[] {
+  const session = useSession();
+  const catalogue = useCatalogue();
+  const selection = useSessionState((state) => state.selection);
+  const line = useSessionState((state) => state.line);
+  const canUndo = useSessionState((state) => state.history.past.length > 0);
+  const canRedo = useSessionState((state) => state.history.future.length > 0);
+  const { setDialog, setInspectorOpen, setProblemsOpen, focusSelection, switchView, openInspector } = panes;
+  const locked = useSessionState((state) => state.lockedBy !== undefined);
+  const selectedStep = selection.length === 1 ? selection[0] : undefined;
+  const hasSelection = selection.length > 0 || line !== undefined;
+
+  const pickControl = (): void => {
+    flushSync(() => setInspectorOpen(true));
+    const panel = inspectorPane();
+    if (panel === null) return;
+    const focused = panel.contains(document.activeElement) ? document.activeElement : null;
+    setDialog({ kind: 'place', places: focusTargetsOf(panel, focused) });
+  };
+  const pickPort = (step: string): void => {
+    const ports = actions.portsOfStep(step);
+    const [first] = ports;
+    if (first === undefined) session.announce(t('Bước này không có lối ra', 'This step has no outcomes'));
+    else if (ports.length === 1) setDialog({ kind: 'target', step, port: first.id });
+    else setDialog({ kind: 'port', step });
+  };
+
   return [
     {
       id: 'add',
@@ -130,7 +107,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
         if (dependents.length === 0) actions.removeSelection();
         else setDialog({ kind: 'removal', dependents });
       },
-      disabled: locked || !any,
+      disabled: locked || !hasSelection,
     },
     {
       id: 'find',
@@ -251,7 +228,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       keys: 'Ctrl+C',
       bare: true,
       run: () => void actions.copySelection(),
-      disabled: selectedCount === 0,
+      disabled: selection.length === 0,
     },
     {
       id: 'cut',
@@ -261,7 +238,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       keys: 'Ctrl+X',
       bare: true,
       run: () => void actions.cutSelection(),
-      disabled: locked || selectedCount === 0,
+      disabled: locked || selection.length === 0,
     },
     {
       id: 'paste',
@@ -278,7 +255,7 @@ export function commandsOf(editor: EditorState): readonly Command[] {
       group: groupLabels.edit,
       keys: 'Ctrl+D',
       run: actions.duplicateSelection,
-      disabled: locked || selectedCount === 0,
+      disabled: locked || selection.length === 0,
     },
     {
       id: 'all',

@@ -1,31 +1,25 @@
-import { useState } from 'react';
-import { Icon } from '../icons/Icon';
 import { withEffectKind } from '../model/effects';
-import { isDate, isNumber, isShortText } from '../model/fieldTypes';
-import type { Json, JsonObject } from '../model/json';
+import type { JsonObject } from '../model/json';
 import { objectOf, objectsOf, stringOf, stringsOf } from '../model/json';
-import type { Option } from '../model/kinds';
 import { outcomesOf } from '../model/kinds';
-import { uniqueId, textOf } from '../model/text';
-import { withBody } from '../model/defaults';
+import { textOf, uniqueId } from '../model/text';
 import { activityOf, procedureOf } from '../model/workflow';
-import { WordingEditor } from '../papers/WordingEditor';
 import { describeEffect } from '../words/describe';
-import { isRows, withFieldNames, rowFieldsOf, withRow } from '../words/paths';
-import { t, localise } from '../words/locale';
+import { localise, t } from '../words/locale';
+import { isRows, rowFieldsOf, withFieldNames, withRow } from '../words/paths';
 import { describeCondition } from '../words/sentences';
 import { gradesOf, valuesOf } from '../words/values';
+import { AssigneeEditor } from './AssigneeEditor';
 import { ConditionField } from './ConditionEditor';
-import { CheckField, Field, ManyField, SelectField, TextField, TextPair } from './fields';
 import type { Edits, InspectorScope } from './context';
 import { at, useInspector } from './context';
+import { CheckField, ManyField, SelectField, TextField, TextPair } from './fields';
 import { ListEditor } from './ListEditor';
 import { MailEditor, MergeText } from './MergeText';
 import { NamedField } from './NamedField';
-import { PathField, RuleField, RulesField } from './pickers';
-import { checkPlaces, columnOptions, fieldsOfType, optionOf } from './suggestions';
+import { PathField, RuleField } from './pickers';
+import { checkPlaces, columnOptions } from './suggestions';
 import { TermField } from './TermEditor';
-import { AssigneeEditor } from './AssigneeEditor';
 import { InRow } from './Within';
 
 /** The outcomes of the step that is edited, to choose from. */
@@ -344,244 +338,5 @@ export function RemindersEditor({ edits, name }: { readonly edits: Edits; readon
         </>
       )}
     />
-  );
-}
-
-/** Who votes or meets: a body at a place, or the one that the competence table names. */
-export function BodyEditor({
-  edits,
-  label,
-  others,
-}: {
-  readonly edits: Edits;
-  readonly label: string;
-  readonly others: readonly Option[];
-}) {
-  const { vocabulary, workflow, step = '', changeStep } = useInspector();
-  const change = (body: Json | undefined): void => {
-    const isVote = activityOf(workflow, step)?.type === 'Procedures.Vote';
-    if (isVote && body !== undefined) changeStep((vote) => withBody(vote, body), 'body');
-    else edits.change(body);
-  };
-  const own: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change };
-  const isNamed = own.value?.['rows'] !== undefined;
-  const kind = isNamed ? 'rows' : typeof edits.value === 'string' ? edits.value : stringOf(own.value?.['kind']);
-  const byTable = kind === 'proposer' || kind === 'decider';
-  const options = [
-    ...vocabulary.bodies,
-    ...[
-      {
-        id: 'proposer',
-        label: { vi: 'Cấp đề nghị theo bảng thẩm quyền', en: 'The proposing body of the competence table' },
-      },
-      {
-        id: 'decider',
-        label: { vi: 'Cấp quyết định theo bảng thẩm quyền', en: 'The deciding body of the competence table' },
-      },
-    ].filter((option) => !vocabulary.bodies.some((body) => body.id === option.id)),
-    ...others,
-  ];
-  const bodyOf = (next: string): Json => {
-    if (next === 'proposer' || next === 'decider') return next;
-    if (next === 'rows') return { rows: '' };
-    if (next.startsWith('cell-')) return { kind: next, of: 'cell' };
-    const place = own.value?.['of'] ?? 'cell';
-    return { kind: next, of: place === 'cell' ? 'grassroots' : place };
-  };
-  return (
-    <>
-      <SelectField
-        label={label}
-        edits={{
-          value: kind,
-          path: edits.path,
-          change: (next) => change(next === undefined ? undefined : bodyOf(stringOf(next))),
-        }}
-        options={options}
-      />
-      {isNamed && <PathField label={t('Danh sách', 'List')} edits={at(own, 'rows')} />}
-      {!isNamed && !byTable && kind !== '' && (
-        <SelectField label={t('Ở', 'Level')} edits={at(own, 'of')} options={vocabulary.places} />
-      )}
-    </>
-  );
-}
-
-/** The paper that a step issues. */
-export function DocumentEditor({ edits }: { readonly edits: Edits }) {
-  const inspector = useInspector();
-  const { fields, vocabulary } = inspector;
-  const own: Edits<JsonObject> = { value: objectOf(edits.value), path: edits.path, change: edits.change };
-  const rows = stringOf(own.value?.['rows']);
-  const inRows =
-    rows === '' ? undefined : objectsOf(fields.find((field) => field['id'] === rows)?.['fields']).map(optionOf);
-  return (
-    <>
-      <WordingEditor paper={own} />
-      <TextPair label={t('Tên văn bản', 'Paper name')} edits={own} />
-      <TextField
-        label={t('Mẫu số', 'Code')}
-        help={t('Nếu có, ví dụ 9-KNĐ', 'If it has one, such as 9-KNĐ')}
-        edits={at(own, 'code')}
-      />
-      <TextField
-        label={t('Ký hiệu', 'Series')}
-        help={t('Ví dụ QĐ/ĐU', 'For example QĐ/ĐU')}
-        edits={at(own, 'series')}
-      />
-      <SelectField
-        label={t('Nơi ban hành', 'Issued by')}
-        edits={at(own, 'issuer')}
-        options={[
-          { id: 'handler', label: { vi: 'Tổ chức của người ban hành', en: "The issuer's own organisation" } },
-          ...vocabulary.places.filter((place) => place.id !== 'handler'),
-        ]}
-      />
-      <SelectField
-        label={t('Mỗi dòng một văn bản', 'One paper for each row')}
-        edits={at(own, 'rows')}
-        options={fieldsOfType(fields, (type) => type === 'repeat')}
-        empty={t('Không, một văn bản', 'No, one paper')}
-      />
-      <SelectField
-        label={t('Số lấy từ trường', 'Number field')}
-        edits={at(own, 'numberField')}
-        options={inRows ?? fieldsOfType(fields, (type) => isShortText(type) || isNumber(type))}
-        empty={t('Số kế tiếp trong sổ', 'Next number in the register')}
-      />
-      <SelectField
-        label={t('Ngày lấy từ trường', 'Date field')}
-        edits={at(own, 'dateField')}
-        options={inRows ?? fieldsOfType(fields, isDate)}
-        empty={t('Ngày nhập', 'Date of entry')}
-      />
-      <Printed edits={own} />
-    </>
-  );
-}
-
-/** How a paper is printed: its template, who signs by order, what it cites. */
-export function Printed({ edits }: { readonly edits: Edits<JsonObject> }) {
-  const { vocabulary } = useInspector();
-  return (
-    <>
-      {edits.value?.['wording'] === undefined && (
-        <SelectField
-          label={t('Mẫu trình bày', 'Template')}
-          help={
-            edits.value?.['html'] === undefined
-              ? undefined
-              : t(
-                  'Văn bản này in theo lời văn đã sửa trong quy trình.',
-                  'This paper uses the text edited in this procedure.',
-                )
-          }
-          edits={at(edits, 'template')}
-          options={vocabulary.templates ?? []}
-          empty={t('Mẫu chung', 'Default template')}
-        />
-      )}
-      <SelectField
-        label={t('Ký thừa lệnh (T/L)', 'Signs by order (T/L)')}
-        edits={at(edits, 'signs')}
-        options={vocabulary.roles}
-        empty={t('Không, bí thư ký thay mặt (T/M)', 'Nobody, the secretary signs for the body (T/M)')}
-      />
-      <CheckField
-        label={t('Một văn bản chung cho nhiều hồ sơ', 'One paper covers many cases')}
-        edits={at(edits, 'list')}
-      />
-      <RulesField
-        label={t('Căn cứ nêu trong văn bản', 'Legal basis')}
-        edits={at(edits, 'grounds')}
-        extra={[{ id: 'competence', label: t('Bảng thẩm quyền', 'The competence table') }]}
-      />
-    </>
-  );
-}
-
-/** Edits raw JSON, for a property without an editor of its own. It applies the text only when that is valid. */
-export function JsonEditor({
-  edits,
-  label,
-  help,
-}: {
-  readonly edits: Edits;
-  readonly label: string;
-  readonly help?: string | undefined;
-}) {
-  const { locked } = useInspector();
-  const [typed, setTyped] = useState<string>();
-  const shown = typed ?? (edits.value === undefined ? '' : JSON.stringify(edits.value, null, 2));
-  const read = (): Json | undefined | Error => {
-    try {
-      return shown.trim() === '' ? undefined : (JSON.parse(shown) as Json);
-    } catch (fault) {
-      return fault as Error;
-    }
-  };
-  const isInvalid = read() instanceof Error;
-  return (
-    <Field label={label} path={edits.path} help={help}>
-      {({ id, describedBy }) => (
-        <>
-          <textarea
-            id={id}
-            className="mono"
-            rows={Math.min(18, shown.split('\n').length + 1)}
-            value={shown}
-            readOnly={locked}
-            spellCheck={false}
-            aria-describedby={describedBy}
-            aria-invalid={isInvalid || undefined}
-            onChange={(event) => setTyped(event.target.value)}
-            onBlur={() => {
-              const next = read();
-              if (!(next instanceof Error)) {
-                if (typed !== undefined) edits.change(next);
-                setTyped(undefined);
-              }
-            }}
-          />
-          {isInvalid && (
-            <span className="error" role="alert">
-              {t(
-                'Chưa đúng cách viết; nội dung đang gõ được giữ, chưa lưu.',
-                'This is not valid JSON. Your text is kept here but has not been saved.',
-              )}
-            </span>
-          )}
-        </>
-      )}
-    </Field>
-  );
-}
-
-/** Edits a legal basis, which is either a rule or a sentence. */
-export function BasisField({
-  edits,
-  label,
-  help,
-}: {
-  readonly edits: Edits;
-  readonly label: string;
-  readonly help?: string | undefined;
-}) {
-  const { vocabulary } = useInspector();
-  const value = stringOf(edits.value);
-  const isRule = vocabulary.rules.some((rule) => rule.id === value);
-  const [asRule, setAsRule] = useState(isRule);
-  return (
-    <>
-      {asRule ? (
-        <RuleField label={label} help={help} edits={edits} />
-      ) : (
-        <TextField label={label} help={help} edits={edits} />
-      )}
-      <button type="button" className="pick small" onClick={() => setAsRule(!asRule)}>
-        <Icon name="scale" size={14} />
-        {asRule ? t('Viết thành câu', 'Enter text') : t('Chọn từ các quy định', 'Choose a rule')}
-      </button>
-    </>
   );
 }

@@ -1,0 +1,17 @@
+import { render } from '@testing-library/react';
+import { vi } from 'vitest';
+import { CatalogueContext, SessionContext } from '../editor/context';
+import { noProblems } from '../editor/problems';
+import type { Session } from '../editor/session';
+import { Inspector } from '../inspector/Inspector';
+import { catalogue } from './catalogue';
+
+export function renderInspector(session: Session, kinds = catalogue.kinds, leave: () => void = vi.fn()): void {
+  render(
+    <CatalogueContext value={{ ...catalogue, kinds }}>
+      <SessionContext value={session}>
+        <Inspector problemIndex={noProblems} close={vi.fn()} leave={leave} />
+      </SessionContext>
+    </CatalogueContext>,
+  );
+}
