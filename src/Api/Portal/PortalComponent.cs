@@ -18,9 +18,9 @@ public abstract class PortalComponent : ComponentBase
 
     protected string T(Text text) => text.In(Language);
 
-    protected string Date(DateOnly date) => Written.Date(date);
+    protected string Date(DateOnly date) => date.Print();
 
-    protected string Date(DateOnly? date) => date is { } known ? Written.Date(known) : "";
+    protected string Date(DateOnly? date) => date is { } known ? known.Print() : "";
 
     protected string Moment(DateTimeOffset at) => Written.Moment(at);
 

@@ -15,28 +15,28 @@ public static class CampaignRefusals
     public static Refusal LaunchedTwice(string campaign, DateOnly on) =>
         new(
             "launched-twice",
-            $"{campaign} đã mở ngày {on:dd/MM/yyyy}; đồng chí bổ sung đơn vị trong đợt đó.",
-            $"{campaign} was opened on {on:dd/MM/yyyy}; add units there."
+            $"{campaign} đã mở ngày {on.Print()}; đồng chí bổ sung đơn vị trong đợt đó.",
+            $"{campaign} was opened on {on.Print()}; add units there."
         );
 
     public static Refusal Order(Text lower, Text higher) =>
         new(
             "milestones-order",
-            $"Hạn của {Within(lower.Vi)} phải trước hạn của {Within(higher.Vi)}.",
+            $"Hạn của {lower.Vi.LowerFirst()} phải trước hạn của {higher.Vi.LowerFirst()}.",
             $"The limit of {lower.En} must be before that of {higher.En}."
         );
 
     public static Refusal SummedUp(DateOnly on) =>
         new(
             "summed-up",
-            $"Đợt lấy ý kiến đã tổng hợp ngày {on:dd/MM/yyyy}.",
-            $"The answers were summed up on {on:dd/MM/yyyy}."
+            $"Đợt lấy ý kiến đã tổng hợp ngày {on.Print()}.",
+            $"The answers were summed up on {on.Print()}."
         );
 
     public static Text Done(string name, DateOnly on) =>
         new(
-            $"{name} đã hoàn thành ngày {on:dd/MM/yyyy}, không đưa ra khỏi phạm vi được.",
-            $"{name} was done on {on:dd/MM/yyyy} and stays in."
+            $"{name} đã hoàn thành ngày {on.Print()}, không đưa ra khỏi phạm vi được.",
+            $"{name} was done on {on.Print()} and stays in."
         );
 
     public static Text InScope(string name) =>
@@ -44,7 +44,4 @@ public static class CampaignRefusals
 
     public static Text NotInScope(string name) =>
         new($"{name} không có trong phạm vi của đợt.", $"{name} is not in the scope of the campaign.");
-
-    private static string Within(string label) =>
-        label.Length == 0 ? label : char.ToLowerInvariant(label[0]) + label[1..];
 }

@@ -21,8 +21,8 @@ internal sealed class ClosesBeforeOpening : DefinitionCheck
                 yield return Error(
                     null,
                     $"start.openings[#{index}].closes",
-                    $"Hồ sơ mở ngày {on:dd/MM/yyyy} nhưng chỉ nhập được đến {closes:dd/MM/yyyy}.",
-                    $"The case opens on {on:dd/MM/yyyy} and may be entered until {closes:dd/MM/yyyy} only."
+                    $"Hồ sơ mở ngày {on.Print()} nhưng chỉ nhập được đến {closes.Print()}.",
+                    $"The case opens on {on.Print()} and may be entered until {closes.Print()} only."
                 );
         }
     }

@@ -24,7 +24,7 @@ public sealed record DeadlineExplanation(
         var back = duration.Amount < 0;
         var vi = string.Create(
             CultureInfo.InvariantCulture,
-            $"{duration.Vi} {(back ? "trước" : "kể từ")} {start:dd/MM/yyyy}"
+            $"{duration.Vi} {(back ? "trước" : "kể từ")} {start.Print()}"
         );
         var en = string.Create(
             CultureInfo.InvariantCulture,

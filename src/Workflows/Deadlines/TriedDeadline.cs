@@ -43,7 +43,7 @@ public sealed record TriedDeadline(
         if (drawn.Due is { } term)
         {
             if (term.Of(values).Day is { } day)
-                (due, explanation) = (day, new Text($"Hạn cố định {day:dd/MM/yyyy}", $"Fixed day {day:dd/MM/yyyy}"));
+                (due, explanation) = (day, new Text($"Hạn cố định {day.Print()}", $"Fixed day {day.Print()}"));
         }
         else if ((drawn.From is null ? start : drawn.From.Of(values).Day) is { } from)
         {

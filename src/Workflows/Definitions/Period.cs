@@ -17,8 +17,8 @@ public sealed record Period(string Id, DateOnly Start, DateOnly End)
         {
             4 => new($"năm {Id}", $"the year {Id}"),
             > 7 => new(
-                string.Create(CultureInfo.InvariantCulture, $"đợt {End:dd/MM/yyyy}"),
-                string.Create(CultureInfo.InvariantCulture, $"the round of {End:dd/MM/yyyy}")
+                string.Create(CultureInfo.InvariantCulture, $"đợt {End.Print()}"),
+                string.Create(CultureInfo.InvariantCulture, $"the round of {End.Print()}")
             ),
             _ when Id[5] == 'Q' => new(
                 $"quý {Quarters[(End.Month - 1) / 3]}/{End.Year}",

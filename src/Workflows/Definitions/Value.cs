@@ -174,7 +174,7 @@ public abstract record Value
 
     private sealed record DateValue(DateOnly Day0) : Value
     {
-        public override string Print() => Day0.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
+        public override string Print() => Day0.Print();
 
         public override JsonNode? ToJson() =>
             JsonValue.Create(Day0.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));

@@ -42,8 +42,6 @@ public readonly record struct FigurePeriod(DateOnly First, DateOnly Last)
         this == Year(First.Year) ? new($"năm {First.Year}", $"the year {First.Year}")
         : this == HalfYear(First.Year, 1) ? new($"6 tháng đầu năm {First.Year}", $"the first half of {First.Year}")
         : this == HalfYear(First.Year, 2) ? new($"6 tháng cuối năm {First.Year}", $"the second half of {First.Year}")
-        : First == Last ? new(Written(First))
-        : new($"từ {Written(First)} đến {Written(Last)}", $"{Written(First)} to {Written(Last)}");
-
-    private static string Written(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
+        : First == Last ? new(First.Print())
+        : new($"từ {First.Print()} đến {Last.Print()}", $"{First.Print()} to {Last.Print()}");
 }

@@ -55,8 +55,8 @@ public sealed record RegisterFigures(
     public Text? PartialNote(OrganisationId unit, FigurePeriod period) =>
         Begins(unit, period) is { } day && day > period.First && day <= period.Last
             ? new(
-                $"{FigureNumber.Partial.Vi}: sổ đảng viên có từ {day:dd/MM/yyyy}",
-                $"{FigureNumber.Partial.En}: the register begins on {day:dd/MM/yyyy}"
+                $"{FigureNumber.Partial.Vi}: sổ đảng viên có từ {day.Print()}",
+                $"{FigureNumber.Partial.En}: the register begins on {day.Print()}"
             )
             : null;
 

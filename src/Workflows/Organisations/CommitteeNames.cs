@@ -27,6 +27,6 @@ public static class CommitteeNames
         var name = direct.Name.StartsWith(Organisation, StringComparison.Ordinal)
             ? direct.Name[Organisation.Length..]
             : direct.Name;
-        return char.ToUpperInvariant(name[0]) + name[1..];
+        return name.UpperFirst();
     }
 }

@@ -61,8 +61,8 @@ public static partial class OrganisationActs
         if (organisation.Dissolved is { } ended && ended < facts.Today && act is not EditOrganisation { From: null })
             return No(
                 "ended",
-                $"{organisation.Name} đã kết thúc hoạt động ngày {Written(ended)}.",
-                $"{organisation.NameEn} ended on {Written(ended)}."
+                $"{organisation.Name} đã kết thúc hoạt động ngày {ended.Print()}.",
+                $"{organisation.NameEn} ended on {ended.Print()}."
             );
         return act switch
         {
@@ -159,8 +159,8 @@ public static partial class OrganisationActs
             errors.TryAdd(
                 "from",
                 new(
-                    $"{organisation.Name} thành lập ngày {Written(organisation.Founded)}.",
-                    $"{organisation.NameEn} was founded on {Written(organisation.Founded)}."
+                    $"{organisation.Name} thành lập ngày {organisation.Founded.Print()}.",
+                    $"{organisation.NameEn} was founded on {organisation.Founded.Print()}."
                 )
             );
         var types = organisation.Types;
@@ -266,8 +266,8 @@ public static partial class OrganisationActs
             errors.TryAdd(
                 "lastDay",
                 new(
-                    $"{organisation.Name} thành lập ngày {Written(organisation.Founded)}.",
-                    $"{organisation.NameEn} was founded on {Written(organisation.Founded)}."
+                    $"{organisation.Name} thành lập ngày {organisation.Founded.Print()}.",
+                    $"{organisation.NameEn} was founded on {organisation.Founded.Print()}."
                 )
             );
         ImmutableArray<OrganisationId> below = [.. directory.ChildrenAt(organisation.Id, facts.Today)];
@@ -355,10 +355,10 @@ public static partial class OrganisationActs
             posts.ToImmutable(),
             isCell ? into?.Id : null,
             into is null
-                ? new($"Ngày cuối {Written(end.LastDay)}", $"Last day {Written(end.LastDay)}")
+                ? new($"Ngày cuối {end.LastDay.Print()}", $"Last day {end.LastDay.Print()}")
                 : new(
-                    $"Vào {into.Name}, ngày cuối {Written(end.LastDay)}",
-                    $"Into {into.NameEn}, last day {Written(end.LastDay)}"
+                    $"Vào {into.Name}, ngày cuối {end.LastDay.Print()}",
+                    $"Into {into.NameEn}, last day {end.LastDay.Print()}"
                 )
         );
     }
@@ -493,8 +493,8 @@ public static partial class OrganisationActs
 
     private static Text ChangedSince(DateOnly day) =>
         new(
-            $"Đã ghi một thay đổi từ {Written(day)}; đề nghị chọn ngày từ đó trở đi.",
-            $"A change from {Written(day)} on is noted; choose that day or a later one."
+            $"Đã ghi một thay đổi từ {day.Print()}; đề nghị chọn ngày từ đó trở đi.",
+            $"A change from {day.Print()} on is noted; choose that day or a later one."
         );
 
     private static readonly Text NothingBelow = new(
@@ -504,8 +504,6 @@ public static partial class OrganisationActs
 
     private static Text Homeless(int members) =>
         new($"Còn {members} đảng viên chưa có nơi sinh hoạt mới.", $"{members} members have no new place.");
-
-    private static string Written(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 
     private static OrganisationDecision No(string code, string vi, string en) =>
         OrganisationDecision.No(new(code, vi, en));

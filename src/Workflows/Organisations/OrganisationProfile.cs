@@ -115,7 +115,7 @@ public sealed record OrganisationField(
         {
             null => new(""),
             CommitteeTerm term => new(
-                string.Create(CultureInfo.InvariantCulture, $"{term.Name} ({term.From:dd/MM/yyyy})")
+                string.Create(CultureInfo.InvariantCulture, $"{term.Name} ({term.From.Print()})")
             ),
             string word => Id switch
             {

@@ -30,8 +30,8 @@ internal static class OrganisationRestoration
             [.. reopened, .. takenBack],
             null,
             new(
-                $"Bỏ việc ghi nhầm kết thúc hoạt động ngày {lastDay:dd/MM/yyyy}. Đảng viên và chức danh trở lại; hồ sơ đã chuyển đi không tự trở lại.",
-                $"The end of {lastDay:dd/MM/yyyy} was noted by mistake. Members and posts come back; cases that went along do not."
+                $"Bỏ việc ghi nhầm kết thúc hoạt động ngày {lastDay.Print()}. Đảng viên và chức danh trở lại; hồ sơ đã chuyển đi không tự trở lại.",
+                $"The end of {lastDay.Print()} was noted by mistake. Members and posts come back; cases that went along do not."
             )
         );
 

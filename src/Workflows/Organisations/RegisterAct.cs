@@ -5,7 +5,7 @@ namespace Procedures.Organisations;
 /// <summary>The paper on which a change of the register is based.</summary>
 public sealed record PaperMark(string Number, DateOnly? Date = null)
 {
-    public override string ToString() => Date is { } day ? $"{Number}, {day:dd/MM/yyyy}" : Number;
+    public override string ToString() => Date is { } day ? $"{Number}, {day.Print()}" : Number;
 }
 
 /// <summary>

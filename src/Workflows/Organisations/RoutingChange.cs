@@ -83,22 +83,22 @@ internal sealed class RoutingComparison(
         var parent = after.ParentAt(id, then);
         if (after.SuccessorAt(id, then) is { } successor && before.SuccessorAt(id, on) != successor)
             return new(
-                $"{organisation.Name} đã sáp nhập vào {after.NameOf(successor)}, ngày cuối {Day(organisation.Dissolved!.Value)}.",
-                $"{organisation.NameEn} was merged into {after.NameOf(successor, true)}; its last day was {Day(organisation.Dissolved!.Value)}."
+                $"{organisation.Name} đã sáp nhập vào {after.NameOf(successor)}, ngày cuối {organisation.Dissolved!.Value.Print()}.",
+                $"{organisation.NameEn} was merged into {after.NameOf(successor, true)}; its last day was {organisation.Dissolved!.Value.Print()}."
             );
         if (before.ParentAt(id, on) != parent && parent is { } above)
             return new(
-                $"{organisation.Name} nay trực thuộc {after.NameOf(above)}, từ {Day(organisation.Parents.RowAt(then)!.From)}.",
-                $"{organisation.NameEn} hangs below {after.NameOf(above, true)} from {Day(organisation.Parents.RowAt(then)!.From)}."
+                $"{organisation.Name} nay trực thuộc {after.NameOf(above)}, từ {organisation.Parents.RowAt(then)!.From.Print()}.",
+                $"{organisation.NameEn} hangs below {after.NameOf(above, true)} from {organisation.Parents.RowAt(then)!.From.Print()}."
             );
         if (before.TypeAt(id, on) != type)
             return new(
-                $"{organisation.Name} nay là {Lower(OrganisationTypes.NameOf(type))}, từ {Day(organisation.Types.RowAt(then)!.From)}.",
-                $"{organisation.NameEn} is a {Lower(OrganisationTypes.NameOf(type, true))} from {Day(organisation.Types.RowAt(then)!.From)}."
+                $"{organisation.Name} nay là {OrganisationTypes.NameOf(type).LowerFirst()}, từ {organisation.Types.RowAt(then)!.From.Print()}.",
+                $"{organisation.NameEn} is a {OrganisationTypes.NameOf(type, true).LowerFirst()} from {organisation.Types.RowAt(then)!.From.Print()}."
             );
         return new(
-            $"{organisation.Name} có thay đổi về thẩm quyền từ {Day(then)}.",
-            $"The powers of {organisation.NameEn} changed on {Day(then)}."
+            $"{organisation.Name} có thay đổi về thẩm quyền từ {then.Print()}.",
+            $"The powers of {organisation.NameEn} changed on {then.Print()}."
         );
     }
 
@@ -149,15 +149,15 @@ internal sealed class RoutingComparison(
             var left in was.ExceptBy(now.Select(seat => (seat.Role, seat.Person)), seat => (seat.Role, seat.Person))
         )
             yield return new(
-                $"Đồng chí {Name(left.Person)} thôi giữ chức danh {Lower(after.Roles.NameOf(left.Role))}.",
-                $"{Name(left.Person)} no longer holds the post of {Lower(after.Roles.NameOf(left.Role, true))}."
+                $"Đồng chí {Name(left.Person)} thôi giữ chức danh {after.Roles.NameOf(left.Role).LowerFirst()}.",
+                $"{Name(left.Person)} no longer holds the post of {after.Roles.NameOf(left.Role, true).LowerFirst()}."
             );
         foreach (
             var came in now.ExceptBy(was.Select(seat => (seat.Role, seat.Person)), seat => (seat.Role, seat.Person))
         )
             yield return new(
-                $"Đồng chí {Name(came.Person)} giữ chức danh {Lower(after.Roles.NameOf(came.Role))}.",
-                $"{Name(came.Person)} holds the post of {Lower(after.Roles.NameOf(came.Role, true))}."
+                $"Đồng chí {Name(came.Person)} giữ chức danh {after.Roles.NameOf(came.Role).LowerFirst()}.",
+                $"{Name(came.Person)} holds the post of {after.Roles.NameOf(came.Role, true).LowerFirst()}."
             );
         foreach (
             var seat in now.Where(seat =>
@@ -205,12 +205,12 @@ internal sealed class RoutingComparison(
             (false, null, _) or (true, not null, true) => null,
             (true, null, _) => new($"Đồng chí {Name(person)} trở lại làm việc.", $"{Name(person)} is back."),
             (false, { } away, _) when has is { } substitute => new(
-                $"Đồng chí {Name(person)} vắng mặt từ {Day(away.From)} đến {Day(away.To)}, đồng chí {Name(substitute)} làm thay.",
-                $"{Name(person)} is away from {Day(away.From)} to {Day(away.To)}; {Name(substitute)} stands in."
+                $"Đồng chí {Name(person)} vắng mặt từ {away.From.Print()} đến {away.To.Print()}, đồng chí {Name(substitute)} làm thay.",
+                $"{Name(person)} is away from {away.From.Print()} to {away.To.Print()}; {Name(substitute)} stands in."
             ),
             (false, { } away, _) => new(
-                $"Đồng chí {Name(person)} vắng mặt từ {Day(away.From)} đến {Day(away.To)}.",
-                $"{Name(person)} is away from {Day(away.From)} to {Day(away.To)}."
+                $"Đồng chí {Name(person)} vắng mặt từ {away.From.Print()} đến {away.To.Print()}.",
+                $"{Name(person)} is away from {away.From.Print()} to {away.To.Print()}."
             ),
             _ when has is { } other => new(
                 $"Đồng chí {Name(other)} làm thay đồng chí {Name(person)} đang vắng mặt.",
@@ -230,8 +230,4 @@ internal sealed class RoutingComparison(
             string.Join(' ', sentences.Select(text => text.Vi).Distinct()),
             string.Join(' ', sentences.Select(text => text.En).Distinct())
         );
-
-    private static string Day(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
-
-    private static string Lower(string words) => char.ToLowerInvariant(words[0]) + words[1..];
 }

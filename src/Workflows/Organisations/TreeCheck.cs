@@ -21,14 +21,14 @@ internal static class TreeCheck
 
     public static Text FoundedOn(Organisation organisation) =>
         new(
-            $"{organisation.Name} thành lập ngày {organisation.Founded:dd/MM/yyyy}.",
-            $"{organisation.NameEn} was founded on {organisation.Founded:dd/MM/yyyy}."
+            $"{organisation.Name} thành lập ngày {organisation.Founded.Print()}.",
+            $"{organisation.NameEn} was founded on {organisation.Founded.Print()}."
         );
 
     public static Text EndedOn(Organisation organisation) =>
         new(
-            $"{organisation.Name} đã kết thúc hoạt động ngày {organisation.Dissolved:dd/MM/yyyy}.",
-            $"{organisation.NameEn} ended on {organisation.Dissolved:dd/MM/yyyy}."
+            $"{organisation.Name} đã kết thúc hoạt động ngày {organisation.Dissolved.Print()}.",
+            $"{organisation.NameEn} ended on {organisation.Dissolved.Print()}."
         );
 
     /// <summary>The days on which something changes about an organisation, or about any that ever stood above it.</summary>
@@ -64,15 +64,15 @@ internal static class TreeCheck
             return FoundedOn(parent);
         if (!parent.Exists(day) || OrganisationTypes.IsCell(parent.Types.RowAt(day)!.Value))
             return new(
-                $"Ngày {day:dd/MM/yyyy}, {organisation.Name} trực thuộc {parent.Name} và sẽ không còn cấp trên hợp lệ.",
-                $"On {day:dd/MM/yyyy} {organisation.NameEn} hangs below {parent.NameEn} and would have nothing valid above it."
+                $"Ngày {day.Print()}, {organisation.Name} trực thuộc {parent.Name} và sẽ không còn cấp trên hợp lệ.",
+                $"On {day.Print()} {organisation.NameEn} hangs below {parent.NameEn} and would have nothing valid above it."
             );
         var seen = new HashSet<OrganisationId> { id };
         for (var above = parent; above is not null; above = ParentOf(above))
             if (!seen.Add(above.Id))
                 return new(
-                    $"Ngày {day:dd/MM/yyyy}, {above.Name} sẽ nằm trong chính mình.",
-                    $"On {day:dd/MM/yyyy} {above.NameEn} would lie within itself."
+                    $"Ngày {day.Print()}, {above.Name} sẽ nằm trong chính mình.",
+                    $"On {day.Print()} {above.NameEn} would lie within itself."
                 );
         return null;
     }

@@ -261,7 +261,5 @@ public sealed class PaperFields
         };
 
     private static string Inside(string label) =>
-        label.Length > 1 && char.IsUpper(label[0]) && !char.IsUpper(label[1])
-            ? char.ToLowerInvariant(label[0]) + label[1..]
-            : label;
+        label.Length > 1 && char.IsUpper(label[0]) && !char.IsUpper(label[1]) ? label.LowerFirst() : label;
 }

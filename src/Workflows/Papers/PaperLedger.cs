@@ -44,8 +44,8 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
             ? null
             : new(
                 "book-closed",
-                $"Sổ này đã khóa ngày {closedOn:dd/MM/yyyy}, không ghi thêm được.",
-                $"This book was closed on {closedOn:dd/MM/yyyy}; nothing more is written into it."
+                $"Sổ này đã khóa ngày {closedOn.Print()}, không ghi thêm được.",
+                $"This book was closed on {closedOn.Print()}; nothing more is written into it."
             );
     public int Last => Math.Max(before, ordered is [.., var last] ? last.Serial : 0);
     public int Next => Last + 1;
@@ -223,8 +223,8 @@ public sealed class PaperLedger(PaperBook book, int before, DateOnly? closedOn, 
                     $"Number {number} is written down as {PaperStates.NameOf(there.State).En.ToLowerInvariant()}."
                 ),
                 _ => new(
-                    $"Số {number} đã cấp cho {there.Of.Vi} ngày {there.Date:dd/MM/yyyy}.",
-                    $"Number {number} was given to {there.Of.En} on {there.Date:dd/MM/yyyy}."
+                    $"Số {number} đã cấp cho {there.Of.Vi} ngày {there.Date.Print()}.",
+                    $"Number {number} was given to {there.Of.En} on {there.Date.Print()}."
                 ),
             }
         );

@@ -61,7 +61,7 @@ public static class DefinitionChanges
             OfProcedure();
             foreach (var node in InOrder())
                 if (!before.Nodes.TryGetValue(node.Id, out var was))
-                    Say(node.Id, $"Thêm {Small(Place(node))}.", $"{Place(node, english: true)} is new.");
+                    Say(node.Id, $"Thêm {Place(node).LowerFirst()}.", $"{Place(node, english: true)} is new.");
                 else if (was.GetType() != node.GetType())
                     Say(
                         node.Id,
@@ -250,13 +250,21 @@ public static class DefinitionChanges
                     if (input.Editor == InputEditor.Rule && !StepKind.Human.Contains(input))
                         About(
                             node,
-                            $"{Small(input.Label.Vi)}: {RuleWords(now?.ToString()).Vi} thay vì {RuleWords(old?.ToString()).Vi}",
-                            $"{Small(input.Label.En)}: {RuleWords(now?.ToString()).En} instead of {RuleWords(old?.ToString()).En}"
+                            $"{input.Label.Vi.LowerFirst()}: {RuleWords(now?.ToString()).Vi} thay vì {RuleWords(old?.ToString()).Vi}",
+                            $"{input.Label.En.LowerFirst()}: {RuleWords(now?.ToString()).En} instead of {RuleWords(old?.ToString()).En}"
                         );
                     else if (input.IsNamed && Items(old, now) is { } items)
-                        About(node, $"{Small(input.Label.Vi)}: {items.Vi}", $"{Small(input.Label.En)}: {items.En}");
+                        About(
+                            node,
+                            $"{input.Label.Vi.LowerFirst()}: {items.Vi}",
+                            $"{input.Label.En.LowerFirst()}: {items.En}"
+                        );
                     else
-                        About(node, $"{Small(input.Label.Vi)} thay đổi", $"{Small(input.Label.En)} changed");
+                        About(
+                            node,
+                            $"{input.Label.Vi.LowerFirst()} thay đổi",
+                            $"{input.Label.En.LowerFirst()} changed"
+                        );
                 }
         }
 
@@ -495,7 +503,7 @@ public static class DefinitionChanges
                 else if (!Same(old, otherNode))
                     Say(
                         null,
-                        $"{char.ToUpperInvariant(vi[0])}{vi[1..]} “{Label(otherNode, id).Vi}” thay đổi.",
+                        $"{vi.UpperFirst()} “{Label(otherNode, id).Vi}” thay đổi.",
                         $"The {en} “{Label(otherNode, id).En}” changed."
                     );
             foreach (var (id, node) in was.Where(pair => !now.ContainsKey(pair.Key)))
@@ -585,7 +593,7 @@ public static class DefinitionChanges
 
         private static string PlaceName(string of, bool english) =>
             Places.All.FirstOrDefault(place => place.Id == of).Name is { } name
-                ? Small(english ? name.En : name.Vi)
+                ? (english ? name.En : name.Vi).LowerFirst()
                 : of;
 
         private static string ClassOf(HumanStep step) => step.Class?.ToString() ?? "–";
@@ -666,8 +674,5 @@ public static class DefinitionChanges
             || node is JsonValue flag && flag.TryGetValue<bool>(out var on) && !on
                 ? null
                 : node;
-
-        private static string Small(string text) =>
-            text.Length == 0 ? text : char.ToLowerInvariant(text[0]) + text[1..];
     }
 }

@@ -17,8 +17,8 @@ public abstract class RuleFaultException : Exception
 public sealed class UnknownRule(string ruleId, DateOnly on)
     : RuleFaultException(
         new(
-            $"Chưa có giá trị của quy định “{ruleId}” cho ngày {on:dd/MM/yyyy}. Đề nghị xem lại ngày đã nhập, hoặc báo quản trị bổ sung quy định.",
-            $"There is no value of the rule “{ruleId}” for {on:dd/MM/yyyy}. Look at the date again, or ask an administrator to add the rule."
+            $"Chưa có giá trị của quy định “{ruleId}” cho ngày {on.Print()}. Đề nghị xem lại ngày đã nhập, hoặc báo quản trị bổ sung quy định.",
+            $"There is no value of the rule “{ruleId}” for {on.Print()}. Look at the date again, or ask an administrator to add the rule."
         )
     )
 {

@@ -22,9 +22,7 @@ internal static class RuleSentence
             );
             if (found is not [var only])
                 continue;
-            var put = char.IsUpper(sentence[only.Index])
-                ? char.ToUpper(fresh[0], CultureInfo.InvariantCulture) + fresh[1..]
-                : fresh;
+            var put = char.IsUpper(sentence[only.Index]) ? fresh.UpperFirst() : fresh;
             return string.Concat(sentence.AsSpan(0, only.Index), put, sentence.AsSpan(only.Index + only.Length));
         }
         return null;

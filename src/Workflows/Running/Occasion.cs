@@ -22,8 +22,8 @@ public sealed record Occasion(Period? Period)
         Planned is null || Period is not { } period || period.Contains(on)
             ? null
             : new(
-                $"{name.Vi} {on:dd/MM/yyyy} không thuộc kỳ {period.Name.Vi}.",
-                $"{name.En} {on:dd/MM/yyyy} is not in {period.Name.En}."
+                $"{name.Vi} {on.Print()} không thuộc kỳ {period.Name.Vi}.",
+                $"{name.En} {on.Print()} is not in {period.Name.En}."
             );
 
     /// <summary>The key that distinguishes this occasion from all others of the same subject.</summary>

@@ -58,8 +58,8 @@ internal abstract class RunPart(Run run)
                 "on",
                 "invalid",
                 new Text(
-                    $"Ngày {on:dd/MM/yyyy} ở sau hôm nay ({Today:dd/MM/yyyy}).",
-                    $"{on:dd/MM/yyyy} is after today ({Today:dd/MM/yyyy})."
+                    $"Ngày {on.Print()} ở sau hôm nay ({Today.Print()}).",
+                    $"{on.Print()} is after today ({Today.Print()})."
                 )
             )
         );

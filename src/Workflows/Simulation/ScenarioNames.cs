@@ -97,7 +97,7 @@ internal sealed class ScenarioNames(SimulatedCase? @case)
             null or "" => Nothing,
             true => "có",
             false => "không",
-            DateOnly day => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture),
+            DateOnly day => day.Print(),
             string text when Definitions.Value.Of(text).Day is { } day => Value(day),
             _ => $"{value}",
         };

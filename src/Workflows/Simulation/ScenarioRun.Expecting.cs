@@ -548,7 +548,7 @@ public sealed partial class ScenarioRun
                 @event switch
                 {
                     DeadlineChanged changed =>
-                        $"Thời hạn {changed.Deadline.Of}: {changed.Deadline.Due:dd/MM/yyyy} ({changed.Deadline.Explanation.Vi}). {changed.Reason}",
+                        $"Thời hạn {changed.Deadline.Of}: {changed.Deadline.Due.Print()} ({changed.Deadline.Explanation.Vi}). {changed.Reason}",
                     CaseMoved moved =>
                         $"Chuyển từ {Province.Organisations.NameOf(moved.From)} đến {Province.Organisations.NameOf(moved.To)}: {moved.Reason}",
                     Rerouted rerouted => rerouted.Reason.Vi,

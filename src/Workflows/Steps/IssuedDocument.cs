@@ -161,8 +161,8 @@ public sealed record IssuedDocument(
             errors.Add(
                 "date",
                 new(
-                    $"Ngày của văn bản phải từ {context.Case.EventDate:dd/MM/yyyy} đến hôm nay.",
-                    $"The paper's date must lie between {context.Case.EventDate:dd/MM/yyyy} and today."
+                    $"Ngày của văn bản phải từ {context.Case.EventDate.Print()} đến hôm nay.",
+                    $"The paper's date must lie between {context.Case.EventDate.Print()} and today."
                 )
             );
         var papers = PapersIn(context, data).ToArray();
@@ -177,8 +177,8 @@ public sealed record IssuedDocument(
                 errors.Add(
                     path,
                     new(
-                        $"Sổ {book.Series} của ngày đó đã khóa ngày {closed:dd/MM/yyyy}.",
-                        $"The book {book.Series} of that day was closed on {closed:dd/MM/yyyy}."
+                        $"Sổ {book.Series} của ngày đó đã khóa ngày {closed.Print()}.",
+                        $"The book {book.Series} of that day was closed on {closed.Print()}."
                     )
                 );
             else if (

@@ -10,8 +10,7 @@ public abstract record Node(string Id, Text Label)
     public abstract string Kind { get; }
 
     /// <summary>Elsa's activity type, as <see cref="StepKind.TypeName"/> has it: "graded-vote" is "Procedures.GradedVote".</summary>
-    public virtual string TypeName =>
-        "Procedures." + string.Concat(Kind.Split('-').Select(word => char.ToUpperInvariant(word[0]) + word[1..]));
+    public virtual string TypeName => "Procedures." + string.Concat(Kind.Split('-').Select(word => word.UpperFirst()));
 
     /// <summary>The ports from which lines may leave, in the order of the outcomes.</summary>
     public virtual ImmutableArray<string> Ports => ["Done"];

@@ -346,7 +346,7 @@ public sealed record StepInput(
     public bool IsNamed { get; init; }
 
     /// <summary>The property of the activity: the name with its first letter small.</summary>
-    public string Property => char.ToLowerInvariant(Name[0]) + Name[1..];
+    public string Property => Name.LowerFirst();
 
     internal static StepInput Json(string name, InputEditor editor, string vi, string en, string help, string helpEn) =>
         new(name, "Object", new(vi, en), new(help, helpEn), "json-editor", false) { Editor = editor };

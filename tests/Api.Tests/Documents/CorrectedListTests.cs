@@ -26,7 +26,7 @@ public sealed class CorrectedListTests
             await rating.Forms.BringAsync(rating.Of(member.Id), "decision");
         var sheet = await rating.SheetAsync("decision-paper", Roles.Clerk, commune);
         sheet.Type("f.number", "07-QĐ/ĐU");
-        sheet.Type("f.signedOn", Written.Date(host.Clock.Today));
+        sheet.Type("f.signedOn", host.Clock.Today.Print());
         (await sheet.SendAsync()).ShouldBeEmpty();
         var clerk = rating.Campaign.As(Roles.Clerk, commune);
 

@@ -54,7 +54,7 @@ public sealed class ListApprovalTests
         {
             var sheet = await rating.SheetAsync("decision-paper", Roles.Clerk, commune);
             sheet.Type("f.number", "07-QĐ/ĐU");
-            sheet.Type("f.signedOn", Written.Date(host.Clock.Today));
+            sheet.Type("f.signedOn", host.Clock.Today.Print());
             return (await sheet.SendAsync()).Select(refusal => refusal.Code);
         }
     }

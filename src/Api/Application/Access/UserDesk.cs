@@ -47,7 +47,7 @@ internal sealed class UserDesk(
     {
         if (from >= today)
             return;
-        var day = Written.Date(from);
+        var day = from.Print();
         Warn(
             $"Ngày {day} đã qua. Việc đã làm từ ngày đó giữ nguyên; việc đang mở theo người mới từ hôm nay.",
             $"{day} is past. What was done since stays as it is; open work follows from today on."

@@ -279,8 +279,8 @@ public sealed class UserQueries(UserStore users, ReferenceDataCache referenceDat
         var post = row.Role is { } role
             ? $"{context.RoleWithin(role)}, {(row.Organisation is { } at ? context.OrganisationWords(at) : "")}"
             : "";
-        string From() => row.FirstDay is { } day ? context.Day(day) : "";
-        string To() => row.LastDay is { } day ? context.Day(day) : "";
+        string From() => row.FirstDay is { } day ? day.Print() : "";
+        string To() => row.LastDay is { } day ? day.Print() : "";
         return row.Act switch
         {
             "account-created" => context.Say(

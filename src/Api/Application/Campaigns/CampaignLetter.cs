@@ -17,9 +17,7 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
         public Text Words(bool ahead) =>
             ahead
                 ? new($"hồ sơ chưa đạt mốc “{Milestone.Label.Vi}”", $"cases have not reached “{Milestone.Label.En}”")
-                : new($"hồ sơ: {Within(Milestone.LateWords.Vi)}", $"cases: {Milestone.LateWords.En}");
-
-        private static string Within(string words) => char.ToLowerInvariant(words[0]) + words[1..];
+                : new($"hồ sơ: {Milestone.LateWords.Vi.LowerFirst()}", $"cases: {Milestone.LateWords.En}");
     }
 
     /// <summary>Returns the post that is responsible for a unit in a campaign.</summary>

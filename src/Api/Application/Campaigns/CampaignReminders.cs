@@ -232,5 +232,5 @@ public sealed class CampaignReminders(
     }
 
     private static string Words(CampaignLetter.Line line, ViewContext context) =>
-        $"{line.Count.ToString("#,0", Vietnamese.Culture)} {context.Say(line.Words(ahead: false))}{(line.Due is { } due ? context.Say($", hạn {due:dd/MM/yyyy}", $", due {due:dd/MM/yyyy}") : "")}";
+        $"{line.Count.ToString("#,0", Vietnamese.Culture)} {context.Say(line.Words(ahead: false))}{(line.Due is { } due ? context.Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
 }

@@ -50,7 +50,7 @@ internal static class CampaignWords
     private static Text MomentOf(ViewContext context)
     {
         var at = context.Now.InVietnam;
-        var day = context.Day(at.Day());
+        var day = at.Day().Print();
         return new(
             string.Create(
                 CultureInfo.InvariantCulture,

@@ -60,7 +60,7 @@ public sealed class MilestoneMoves(
                 campaign,
                 letter,
                 today,
-                $"Hạn dời từ {move.From:dd/MM/yyyy} đến {move.To:dd/MM/yyyy}. Lý do: {move.Reason}",
+                $"Hạn dời từ {move.From.Print()} đến {move.To.Print()}. Lý do: {move.Reason}",
                 ahead: true,
                 cancel,
                 $"/moved-{number}"

@@ -73,6 +73,6 @@ internal static class BindingDeadlines
             return null;
         var name = context.Say(LimitWords.Name(limit, definition));
         var left = context.Say(LimitWords.Left(limit.DaysLeft(today, calendar))).ToLowerInvariant();
-        return $"{name}: {context.Day(limit.Due)}, {left}. {shortfall?.Words.In(context.Language)}".TrimEnd();
+        return $"{name}: {limit.Due.Print()}, {left}. {shortfall?.Words.In(context.Language)}".TrimEnd();
     }
 }

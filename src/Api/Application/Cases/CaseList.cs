@@ -118,7 +118,7 @@ internal sealed class CaseList(
     }
 
     private static Text[] Day(string vi, string en, DateOnly? day) =>
-        day is { } known ? [new($"{vi} {Written.Date(known)}", $"{en} {Written.Date(known)}")] : [];
+        day is { } known ? [new($"{vi} {known.Print()}", $"{en} {known.Print()}")] : [];
 
     private async Task<Page<Line>?> PageAsync(Viewer viewer, CaseQuery query, CancellationToken cancel)
     {

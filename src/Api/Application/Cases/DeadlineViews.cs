@@ -54,15 +54,15 @@ internal static class DeadlineViews
         var words =
             state == Paused && deadline.Length is null
                 ? context.Say(
-                    $"Tạm dừng, vẫn là ngày {context.Day(deadline.Due)}",
-                    $"Paused, still on {context.Day(deadline.Due)}"
+                    $"Tạm dừng, vẫn là ngày {deadline.Due.Print()}",
+                    $"Paused, still on {deadline.Due.Print()}"
                 )
                 : Words(state, left, deadline.Due, context);
         // the legal due day still applies, but the text says that it passed before the case or the work existed
         if (state == Late && definition.Start.OpensByItself && deadline.Due < @case.OpenedAt.Day)
             words = context.Say(
-                $"Hạn {context.Day(deadline.Due)} đã qua trước khi mở hồ sơ",
-                $"Due on {context.Day(deadline.Due)}, before the case was opened"
+                $"Hạn {deadline.Due.Print()} đã qua trước khi mở hồ sơ",
+                $"Due on {deadline.Due.Print()}, before the case was opened"
             );
         else if (
             state == Late
@@ -71,8 +71,8 @@ internal static class DeadlineViews
             && deadline.Statutory
         )
             words = context.Say(
-                $"Hạn {context.Day(deadline.Due)} đã qua trước khi việc đến",
-                $"Due on {context.Day(deadline.Due)}, before the work came"
+                $"Hạn {deadline.Due.Print()} đã qua trước khi việc đến",
+                $"Due on {deadline.Due.Print()}, before the work came"
             );
         return new DeadlineView(
             deadline.Id,
@@ -149,7 +149,7 @@ internal static class DeadlineViews
     public static string Words(string state, int left, DateOnly due, ViewContext context) =>
         state switch
         {
-            Waiting => context.Say($"Chờ đến {context.Day(due)}", $"Waits until {context.Day(due)}"),
+            Waiting => context.Say($"Chờ đến {due.Print()}", $"Waits until {due.Print()}"),
             Reached => context.Say("Đã đến ngày", "The day has come"),
             Paused when left < 0 => context.Say(
                 $"Tạm dừng, đã quá hạn {-left} ngày làm việc",

@@ -38,7 +38,7 @@ internal static class DeliveryViews
 
     private static (string State, Text Words) ResultOf(MailDelivery? delivery)
     {
-        var day = $"{delivery?.WrittenAt.Day:dd/MM/yyyy}";
+        var day = $"{delivery?.WrittenAt.Day.Print()}";
         return delivery?.State switch
         {
             "gathering" => (Waiting, WhyItWaits(delivery.Reason)),

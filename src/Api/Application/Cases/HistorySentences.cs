@@ -107,8 +107,8 @@ internal sealed class HistorySentences(
             ),
             SheetRowMoved { Row.PutOff: { } day, Reason: { } why } moved => Line(
                 "work-item-put-off",
-                $"Hoãn “{Step(moved.Step)}” đến ngày {context.Day(day)}.",
-                $"Put “{Step(moved.Step)}” off to {context.Day(day)}.",
+                $"Hoãn “{Step(moved.Step)}” đến ngày {day.Print()}.",
+                $"Put “{Step(moved.Step)}” off to {day.Print()}.",
                 why,
                 moved.Step
             ),
@@ -127,8 +127,8 @@ internal sealed class HistorySentences(
             ),
             VotePutOff put => Line(
                 "vote-put-off",
-                $"Hội nghị {put.Sitting.Number} hoãn “{Step(put.Step)}” đến ngày {context.Day(put.To)}.",
-                $"The sitting {put.Sitting.Number} put “{Step(put.Step)}” off to {context.Day(put.To)}.",
+                $"Hội nghị {put.Sitting.Number} hoãn “{Step(put.Step)}” đến ngày {put.To.Print()}.",
+                $"The sitting {put.Sitting.Number} put “{Step(put.Step)}” off to {put.To.Print()}.",
                 put.Reason,
                 put.Step
             ),
@@ -254,26 +254,26 @@ internal sealed class HistorySentences(
             ),
             InterruptRaised raised => Line(
                 "interrupt-raised",
-                $"{raised.Name.Vi} ngày {context.Day(raised.On)}.",
-                $"{raised.Name.En} on {context.Day(raised.On)}.",
+                $"{raised.Name.Vi} ngày {raised.On.Print()}.",
+                $"{raised.Name.En} on {raised.On.Print()}.",
                 raised.Reason
             ),
             CaseMoved moved => Line(
                 "case-moved",
-                $"Chuyển hồ sơ từ {Organisation(moved.From)} đến {Organisation(moved.To)} ngày {context.Day(moved.On)}.",
-                $"Moved the case from {Organisation(moved.From)} to {Organisation(moved.To)} on {context.Day(moved.On)}.",
+                $"Chuyển hồ sơ từ {Organisation(moved.From)} đến {Organisation(moved.To)} ngày {moved.On.Print()}.",
+                $"Moved the case from {Organisation(moved.From)} to {Organisation(moved.To)} on {moved.On.Print()}.",
                 moved.Reason
             ),
             CaseSuspended { Suspension: var suspension } => Line(
                 "case-suspended",
-                $"Tạm dừng hồ sơ từ ngày {context.Day(suspension.On)}; thời hạn dừng theo.",
-                $"Suspended the case from {context.Day(suspension.On)}; its deadlines rest.",
+                $"Tạm dừng hồ sơ từ ngày {suspension.On.Print()}; thời hạn dừng theo.",
+                $"Suspended the case from {suspension.On.Print()}; its deadlines rest.",
                 suspension.Reason
             ),
             CaseResumed resumed => Line(
                 "case-resumed",
-                $"Tiếp tục hồ sơ từ ngày {context.Day(resumed.On)}.",
-                $"Resumed the case from {context.Day(resumed.On)}.",
+                $"Tiếp tục hồ sơ từ ngày {resumed.On.Print()}.",
+                $"Resumed the case from {resumed.On.Print()}.",
                 resumed.Reason
             ),
             CaseFinished finished => Finished(finished),
@@ -330,8 +330,8 @@ internal sealed class HistorySentences(
                 is { Until: { } until } asked
                 ? Line(
                     "circle-changed",
-                    $"{asked.Name} được biết hồ sơ đến {context.Day(LastDay(until))}.",
-                    $"{asked.Name} may know the case until {context.Day(LastDay(until))}.",
+                    $"{asked.Name} được biết hồ sơ đến {LastDay(until).Print()}.",
+                    $"{asked.Name} may know the case until {LastDay(until).Print()}.",
                     asked.Why
                 )
                 : null,
@@ -395,8 +395,8 @@ internal sealed class HistorySentences(
             ),
             MilestoneMoved moved => Line(
                 "milestone-moved",
-                $"Dời mốc “{moved.Label.Vi}” từ {context.Day(moved.From)} đến {context.Day(moved.To)}.",
-                $"Moved “{moved.Label.En}” from {context.Day(moved.From)} to {context.Day(moved.To)}.",
+                $"Dời mốc “{moved.Label.Vi}” từ {moved.From.Print()} đến {moved.To.Print()}.",
+                $"Moved “{moved.Label.En}” from {moved.From.Print()} to {moved.To.Print()}.",
                 moved.Reason,
                 moved.Step
             ),
@@ -409,8 +409,8 @@ internal sealed class HistorySentences(
             ),
             AnswersClosed closed => Line(
                 "answers-closed",
-                $"Đã tổng hợp ngày {closed.On:dd/MM/yyyy}, không nhận thêm ý kiến.",
-                $"Summed up on {closed.On:dd/MM/yyyy}; no more answers are taken."
+                $"Đã tổng hợp ngày {closed.On.Print()}, không nhận thêm ý kiến.",
+                $"Summed up on {closed.On.Print()}; no more answers are taken."
             ),
             CampaignChanged changed => Line(
                 "campaign-changed",
@@ -431,8 +431,8 @@ internal sealed class HistorySentences(
         var ground = ScopeGrounds.NameOf(change.Ground);
         var paper = change.DocumentNo is { } number ? $", {number}" : "";
         return new(
-            $"{(change.Added ? "thêm" : "bớt")} {change.Name} ({ground.Vi.ToLowerInvariant()}, từ {context.Day(change.On)}{paper})",
-            $"{change.Name} {(change.Added ? "added" : "removed")} ({ground.En.ToLowerInvariant()}, since {context.Day(change.On)}{paper})"
+            $"{(change.Added ? "thêm" : "bớt")} {change.Name} ({ground.Vi.ToLowerInvariant()}, từ {change.On.Print()}{paper})",
+            $"{change.Name} {(change.Added ? "added" : "removed")} ({ground.En.ToLowerInvariant()}, since {change.On.Print()}{paper})"
         );
     }
 
@@ -493,8 +493,8 @@ internal sealed class HistorySentences(
             (vi, en) = ($"{vi}, tại hội nghị {sitting.Number}", $"{en}, at the sitting {sitting.Number}");
         if (done.OnSheet)
             (vi, en) = (
-                $"{vi}, theo phiếu chung ngày {context.Day(done.On)}",
-                $"{en}, on the shared sheet of {context.Day(done.On)}"
+                $"{vi}, theo phiếu chung ngày {done.On.Print()}",
+                $"{en}, on the shared sheet of {done.On.Print()}"
             );
         return Line("work-item-completed", vi + ".", en + ".", done.Comment, done.Step);
     }
@@ -583,7 +583,7 @@ internal sealed class HistorySentences(
                 : definition.DossierLine(codes)?.Name ?? new Text(codes);
         var state = Words.Dossier(ticked[0].Line.State, context);
         var date = ticked[0].Line.PaperDate is { } day
-            ? context.Say($", ngày {context.Day(day)}", $", dated {context.Day(day)}")
+            ? context.Say($", ngày {day.Print()}", $", dated {day.Print()}")
             : "";
         return Line("dossier-ticked", $"{name.Vi} ({codes}): {state}{date}.", $"{name.En} ({codes}): {state}{date}.");
     }
@@ -598,8 +598,8 @@ internal sealed class HistorySentences(
         var name = (definition.Nodes.GetValueOrDefault(paper.Step) as HumanStep)?.Issues?.Name ?? new Text(paper.Code);
         return Line(
             "paper-issued",
-            $"Ban hành {name.Vi} số {paper.Number} ngày {context.Day(paper.Date)}.",
-            $"Issued {name.En} no. {paper.Number} of {context.Day(paper.Date)}.",
+            $"Ban hành {name.Vi} số {paper.Number} ngày {paper.Date.Print()}.",
+            $"Issued {name.En} no. {paper.Number} of {paper.Date.Print()}.",
             null,
             paper.Step
         );
@@ -619,16 +619,16 @@ internal sealed class HistorySentences(
         var (vi, en) = changed.Change switch
         {
             "started" => (
-                $"Bắt đầu tính thời hạn “{Name(deadline)}”: hạn {context.Day(deadline.Due)} ({deadline.Explanation.Vi})",
-                $"The deadline “{Name(deadline)}” began: due {context.Day(deadline.Due)} ({deadline.Explanation.En})"
+                $"Bắt đầu tính thời hạn “{Name(deadline)}”: hạn {deadline.Due.Print()} ({deadline.Explanation.Vi})",
+                $"The deadline “{Name(deadline)}” began: due {deadline.Due.Print()} ({deadline.Explanation.En})"
             ),
             "restarted" => (
-                $"Tính lại thời hạn “{Name(deadline)}” từ đầu: hạn {context.Day(deadline.Due)} ({deadline.Explanation.Vi})",
-                $"The deadline “{Name(deadline)}” began anew: due {context.Day(deadline.Due)} ({deadline.Explanation.En})"
+                $"Tính lại thời hạn “{Name(deadline)}” từ đầu: hạn {deadline.Due.Print()} ({deadline.Explanation.Vi})",
+                $"The deadline “{Name(deadline)}” began anew: due {deadline.Due.Print()} ({deadline.Explanation.En})"
             ),
             "rested" when deadline.Length is null => (
-                $"Thời hạn “{Name(deadline)}” tạm dừng, vẫn là ngày {context.Day(deadline.Due)}",
-                $"The deadline “{Name(deadline)}” rests and stays {context.Day(deadline.Due)}"
+                $"Thời hạn “{Name(deadline)}” tạm dừng, vẫn là ngày {deadline.Due.Print()}",
+                $"The deadline “{Name(deadline)}” rests and stays {deadline.Due.Print()}"
             ),
             "rested" when deadline.RestingWith < 0 => (
                 $"Thời hạn “{Name(deadline)}” tạm dừng, đã quá hạn {-deadline.RestingWith} ngày làm việc",
@@ -639,28 +639,28 @@ internal sealed class HistorySentences(
                 $"The deadline “{Name(deadline)}” rests with {deadline.RestingWith} working days left"
             ),
             "resumed" => (
-                $"Thời hạn “{Name(deadline)}” chạy tiếp: hạn {context.Day(deadline.Due)}",
-                $"The deadline “{Name(deadline)}” goes on: due {context.Day(deadline.Due)}"
+                $"Thời hạn “{Name(deadline)}” chạy tiếp: hạn {deadline.Due.Print()}",
+                $"The deadline “{Name(deadline)}” goes on: due {deadline.Due.Print()}"
             ),
             "migrated" when keepsDay => (
-                $"“{Name(deadline)}” theo thời hạn và lịch nhắc của phiên bản mới: hạn {context.Day(deadline.Due)}",
-                $"“{Name(deadline)}” follows the new version's deadline and reminders: due {context.Day(deadline.Due)}"
+                $"“{Name(deadline)}” theo thời hạn và lịch nhắc của phiên bản mới: hạn {deadline.Due.Print()}",
+                $"“{Name(deadline)}” follows the new version's deadline and reminders: due {deadline.Due.Print()}"
             ),
             "passed" => (
-                $"“{Name(deadline)}” đã quá hạn {context.Day(deadline.Due)}",
-                $"“{Name(deadline)}” is overdue: it was due on {context.Day(deadline.Due)}"
+                $"“{Name(deadline)}” đã quá hạn {deadline.Due.Print()}",
+                $"“{Name(deadline)}” is overdue: it was due on {deadline.Due.Print()}"
             ),
             "reached" => (
-                $"“{Name(deadline)}”: đã qua ngày {context.Day(deadline.Due)}",
-                $"“{Name(deadline)}”: {context.Day(deadline.Due)} has passed"
+                $"“{Name(deadline)}”: đã qua ngày {deadline.Due.Print()}",
+                $"“{Name(deadline)}”: {deadline.Due.Print()} has passed"
             ),
             "extended" => (
-                $"Gia hạn “{Name(deadline)}” đến {context.Day(deadline.Due)}",
-                $"“{Name(deadline)}” was extended to {context.Day(deadline.Due)}"
+                $"Gia hạn “{Name(deadline)}” đến {deadline.Due.Print()}",
+                $"“{Name(deadline)}” was extended to {deadline.Due.Print()}"
             ),
             _ => (
-                $"Hạn của “{Name(deadline)}” nay là {context.Day(deadline.Due)} ({deadline.Explanation.Vi})",
-                $"“{Name(deadline)}” is now due {context.Day(deadline.Due)} ({deadline.Explanation.En})"
+                $"Hạn của “{Name(deadline)}” nay là {deadline.Due.Print()} ({deadline.Explanation.Vi})",
+                $"“{Name(deadline)}” is now due {deadline.Due.Print()} ({deadline.Explanation.En})"
             ),
         };
         return Line("deadline-changed", vi + ".", en + ".", changed.Reason);
@@ -669,8 +669,8 @@ internal sealed class HistorySentences(
     private HistoryLineView Wait(Deadline deadline) =>
         Line(
             "deadline-changed",
-            $"{Name(deadline)}: chờ đến {context.Day(deadline.Due)}.",
-            $"{Name(deadline)}: waits until {context.Day(deadline.Due)}."
+            $"{Name(deadline)}: chờ đến {deadline.Due.Print()}.",
+            $"{Name(deadline)}: waits until {deadline.Due.Print()}."
         );
 
     private HistoryLineView? Ended(DeadlineEnded ended)
@@ -686,8 +686,8 @@ internal sealed class HistorySentences(
         return ended.On is { } on && definition.Spans.Any(span => span.Id == ended.Of)
             ? Line(
                 "deadline-ended",
-                $"“{name}” xong đúng hạn ngày {context.Day(on)}.",
-                $"“{name}” was kept on {context.Day(on)}."
+                $"“{name}” xong đúng hạn ngày {on.Print()}.",
+                $"“{name}” was kept on {on.Print()}."
             )
             : null;
     }
@@ -711,8 +711,8 @@ internal sealed class HistorySentences(
             )
             : Line(
                 "reminded",
-                $"Nhắc hạn “{name}” ({context.Day(reminded.Due)}) tới {Names(reminded.To)}.",
-                $"Reminded {Names(reminded.To)} of “{name}”, due {context.Day(reminded.Due)}.",
+                $"Nhắc hạn “{name}” ({reminded.Due.Print()}) tới {Names(reminded.To)}.",
+                $"Reminded {Names(reminded.To)} of “{name}”, due {reminded.Due.Print()}.",
                 note
             );
     }

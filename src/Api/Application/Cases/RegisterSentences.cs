@@ -26,7 +26,7 @@ internal static class RegisterSentences
         // a preview can mention an organisation that is not founded yet
         var at = context.Organisations.Find(effect.Organisation ?? default)?.Name
             ?? context.Say("tổ chức mới", "the new organisation");
-        var from = context.Day(effect.From);
+        var from = effect.From.Print();
         string Post(string? role, string? body) =>
             role is not null ? context.Organisations.Roles.NameOf(role, context.English).ToLowerInvariant()
             : body is not null ? context.Organisations.Bodies.NameOf(body, context.English).ToLowerInvariant()
@@ -67,8 +67,8 @@ internal static class RegisterSentences
         return effect.Row.State == RegisterRecord.Annulled
             ? new($"Hủy ghi nhận “{name.Vi}” của {of}.", $"“{name.En}” of {of} is annulled.")
             : new(
-                $"Ghi “{name.Vi}” của {of} từ {context.Day(effect.From)}.",
-                $"“{name.En}” of {of} is noted from {context.Day(effect.From)}."
+                $"Ghi “{name.Vi}” của {of} từ {effect.From.Print()}.",
+                $"“{name.En}” of {of} is noted from {effect.From.Print()}."
             );
     }
 
@@ -80,7 +80,7 @@ internal static class RegisterSentences
 
     private static Text Said(RegisterEffect effect, ViewContext context)
     {
-        string Day(DateOnly day) => context.Day(day);
+        string Day(DateOnly day) => day.Print();
         string Cell(OrganisationId cell) => context.Organisations.NameOf(cell, context.English);
         return effect switch
         {

@@ -388,8 +388,8 @@ public sealed class PublishingWork(
                 Stay(
                     state,
                     new Text(
-                        $"Quy định “{unknown.RuleId}” chưa có giá trị vào ngày {unknown.On:dd/MM/yyyy}.",
-                        $"The rule “{unknown.RuleId}” has no value on {unknown.On:dd/MM/yyyy}."
+                        $"Quy định “{unknown.RuleId}” chưa có giá trị vào ngày {unknown.On.Print()}.",
+                        $"The rule “{unknown.RuleId}” has no value on {unknown.On.Print()}."
                     )
                 );
             }

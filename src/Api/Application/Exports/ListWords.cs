@@ -28,9 +28,7 @@ internal static class ListWords
         string.Join(
             "; ",
             assignees.Select(assignee =>
-                assignee.Post.Length == 0
-                    ? assignee.Name
-                    : $"{char.ToLowerInvariant(assignee.Post[0])}{assignee.Post[1..]} {assignee.Name}"
+                assignee.Post.Length == 0 ? assignee.Name : $"{assignee.Post.LowerFirst()} {assignee.Name}"
             )
         );
 }

@@ -99,7 +99,7 @@ public sealed partial class TakenLists
         var lines = 0;
         var tongue = taken.IsReadAgain ? Language.Vietnamese : language;
         var above = Above(list, taken, viewer, now, tongue).ToArray();
-        using (var sheet = new SheetWriter(to, Capital(list.Lines.In(tongue)), taken.Columns, above))
+        using (var sheet = new SheetWriter(to, list.Lines.In(tongue).UpperFirst(), taken.Columns, above))
             await foreach (var row in taken.Rows.WithCancellation(cancel))
             {
                 if (++lines > WithoutPurpose && taken.IsOfPeople && purpose is null)
@@ -150,7 +150,7 @@ public sealed partial class TakenLists
 
     /// <summary>What it is called: "Danh sách hồ sơ".</summary>
     public static string TitleOf(ITakenList list, TakenList taken, Language language) =>
-        Capital((taken.Title ?? list.Name).In(language));
+        (taken.Title ?? list.Name).In(language).UpperFirst();
 
     /// <summary>Returns the list's owner and its filters, in words.</summary>
     public static IEnumerable<string> Words(TakenList taken, Language language) =>
@@ -170,15 +170,12 @@ public sealed partial class TakenLists
             yield return words;
         if (taken.Headline is { } headline)
             yield return headline;
-        yield return Say($"Số liệu tính đến ngày {now.Day:dd/MM/yyyy}", $"As of {now.Day:dd/MM/yyyy}");
+        yield return Say($"Số liệu tính đến ngày {now.Day.Print()}", $"As of {now.Day.Print()}");
         yield return Say(
             $"Người tải: {viewer.Name}, {Written.Moment(now.InVietnam)}",
             $"Taken by {viewer.Name}, {Written.Moment(now.InVietnam)}"
         );
     }
-
-    private static string Capital(string words) =>
-        words.Length == 0 ? words : char.ToUpperInvariant(words[0]) + words[1..];
 
     /// <summary>For the name of a file: "chi-bo-thon-2".</summary>
     private static string Plain(string words) => NotInNames().Replace(Folded.Of(words), "-").Trim('-');

@@ -61,7 +61,7 @@ internal sealed class TakenFigures(FigureQueries figures) : ITakenList
             Headline =
                 board.On == viewer.Today
                     ? null
-                    : Say($"Hết ngày {board.On:dd/MM/yyyy}", $"At the end of {board.On:dd/MM/yyyy}"),
+                    : Say($"Hết ngày {board.On.Print()}", $"At the end of {board.On.Print()}"),
         };
     }
 }
@@ -125,12 +125,10 @@ internal sealed class TakenFigureList(FigureLists lists) : ITakenList
             IsOfPeople = figure.IsOfPeople,
             Narrowed =
                 first.ShowsMissing && first.Missing is not null
-                    ? [new(Within(figure.Missing.Vi), Within(figure.Missing.En))]
+                    ? [new(figure.Missing.Vi.LowerFirst(), figure.Missing.En.LowerFirst())]
                     : [],
             CountAsync = _ =>
                 Task.FromResult(first.ShowsMissing && first.Missing is { } missing ? missing : first.Count),
         };
-
-        static string Within(string words) => char.ToLowerInvariant(words[0]) + words[1..];
     }
 }

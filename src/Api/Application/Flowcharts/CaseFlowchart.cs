@@ -59,7 +59,7 @@ internal static class CaseFlowchart
         var days = row is { Used: { } used, Allowed: { } allowed }
             ? context.Say($"{used}/{allowed} ngày làm việc", $"{used}/{allowed} working days")
             : "";
-        return StepWords.Joined(row?.On is { } day ? context.Day(day) : row?.By, days);
+        return StepWords.Joined(row?.On is { } day ? day.Print() : row?.By, days);
     }
 
     /// <summary>Reconstructs the path from the node that each token came from, and the outcome of each completed step.</summary>

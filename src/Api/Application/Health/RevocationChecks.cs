@@ -37,7 +37,7 @@ internal sealed class RevocationChecks(SigningRoots roots, TimeProvider time) : 
 
     private static string Describe(string file, DateTimeOffset expiresAt)
     {
-        var day = Instant.From(expiresAt).Day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
+        var day = Instant.From(expiresAt).Day.Print();
         return $"{Path.GetFileName(file)} ({day})";
     }
 

@@ -257,8 +257,8 @@ internal sealed class MemberRows(
                 .Select(post => new ReadQuestion(
                     $"post/{post.Id}",
                     new(
-                        $"Đồng chí {was.Name} còn là {Lower(directory.Roles.NameOf(post.Role))} {Lower(directory.NameOf(post.Organisation))}; kết thúc chức danh?",
-                        $"{was.Name} still is {Lower(directory.Roles.NameOf(post.Role, true))} of {directory.NameOf(post.Organisation, true)}. End the post?"
+                        $"Đồng chí {was.Name} còn là {directory.Roles.NameOf(post.Role).LowerFirst()} {directory.NameOf(post.Organisation).LowerFirst()}; kết thúc chức danh?",
+                        $"{was.Name} still is {directory.Roles.NameOf(post.Role, true).LowerFirst()} of {directory.NameOf(post.Organisation, true)}. End the post?"
                     ),
                     [new("keep", new("Vẫn giữ", "Keep it")), new("end", new("Kết thúc", "End it"))]
                 ));
@@ -328,7 +328,7 @@ internal sealed class MemberRows(
         candidates is [var person]
             ? register[person].Known.Record is var record && SameWords.Are(record.Name, listed.Name)
                 ? new(
-                    $"Có phải cùng một người, chuyển từ {Lower(directory.NameOf(record.Cell))}?",
+                    $"Có phải cùng một người, chuyển từ {directory.NameOf(record.Cell).LowerFirst()}?",
                     $"Is it the same person, moved from {directory.NameOf(record.Cell, true)}?"
                 )
                 : new(
@@ -344,7 +344,7 @@ internal sealed class MemberRows(
         RowChoice.Of(
             person,
             new(
-                $"Là đồng chí ở {Lower(Named(found.Known.Record.Cell).Vi)}",
+                $"Là đồng chí ở {Named(found.Known.Record.Cell).Vi.LowerFirst()}",
                 $"Is the one of {Named(found.Known.Record.Cell).En}"
             )
         );
@@ -385,9 +385,6 @@ internal sealed class MemberRows(
         changes.IsEmpty && reason is null && line.Notes.IsEmpty
             ? null
             : ImportJson.Write(new LineRemarks(changes, reason, choices, line.Notes));
-
-    private static string Lower(string words) =>
-        words.Length == 0 ? words : char.ToLowerInvariant(words[0]) + words[1..];
 
     /// <summary>Restores the line as it was taken from the file, with the people to whom it may refer.</summary>
     public static TakenLine Taken(ImportLine line)

@@ -30,8 +30,8 @@ internal static class TargetViews
             "The plan spreads the target evenly over the days."
         );
         var forecastMethod = context.Say(
-            $"Dự báo giữ mức bình quân từ {context.Day(window.First)} đến nay cho những ngày còn lại.",
-            $"The forecast keeps the average since {context.Day(window.First)} for the remaining days."
+            $"Dự báo giữ mức bình quân từ {window.First.Print()} đến nay cho những ngày còn lại.",
+            $"The forecast keeps the average since {window.First.Print()} for the remaining days."
         );
 
         return new(

@@ -82,7 +82,7 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
             Direction = 1,
             Period = $"{period.First.Year}",
             IsPartial = isPartial,
-            Note = isPartial ? new Text($"tính từ {begins:dd/MM/yyyy}", $"counted since {begins:dd/MM/yyyy}") : null,
+            Note = isPartial ? new Text($"tính từ {begins.Print()}", $"counted since {begins.Print()}") : null,
         };
     }
 

@@ -67,7 +67,7 @@ public static class UrgingWords
     {
         var title = new Text("Trả lời đôn đốc:", "Answer:");
         Text? promise = urging.PromisedDay is { } day
-            ? new($"Hẹn xong ngày {Written.Date(day)}.", $"To be done by {Written.Date(day)}.")
+            ? new($"Hẹn xong ngày {day.Print()}.", $"To be done by {day.Print()}.")
             : null;
         string?[] parts = [title.In(language), promise?.In(language), urging.Answer];
         return string.Join(' ', parts.OfType<string>());

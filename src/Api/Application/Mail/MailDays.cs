@@ -20,7 +20,7 @@ internal static class MailDays
         {
             Language.Vietnamese => string.Create(
                 CultureInfo.InvariantCulture,
-                $"{Weekdays[(int)day.DayOfWeek]} {day:dd/MM/yyyy}"
+                $"{Weekdays[(int)day.DayOfWeek]} {day.Print()}"
             ),
             Language.English => day.ToString("dddd d MMMM yyyy", CultureInfo.InvariantCulture),
         };

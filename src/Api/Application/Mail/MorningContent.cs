@@ -42,7 +42,7 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         {
             Language = items.Language,
             Subject = Subject(sections),
-            Greeting = char.ToUpperInvariant(greeting[0]) + greeting[1..],
+            Greeting = greeting.UpperFirst(),
             Lead = MainReminder?.Lead?.In(items.Language) ?? Cause,
             Sections = sections,
             Paragraphs = hasMore

@@ -51,7 +51,7 @@ internal sealed record MorningItems(
 
         string LineOf(TimeLimit limit)
         {
-            var line = $"{LimitWords.Name(limit, definition).In(Language)}: {limit.Due:dd/MM/yyyy}";
+            var line = $"{LimitWords.Name(limit, definition).In(Language)}: {limit.Due.Print()}";
             return limit == limits.Binding ? line : $"{line}, {Left(limit, calendar).ToLowerInvariant()}";
         }
     }

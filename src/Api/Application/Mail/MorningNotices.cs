@@ -83,8 +83,8 @@ internal static class MorningNotices
 
         string Deadline(MailSubject about) =>
             news.IsOfWatchedDay
-                ? $"{limit.Due:dd/MM/yyyy}"
-                : $"{LimitWords.Name(limit, about.Definition).In(about.Language)}: {limit.Due:dd/MM/yyyy}";
+                ? $"{limit.Due.Print()}"
+                : $"{LimitWords.Name(limit, about.Definition).In(about.Language)}: {limit.Due.Print()}";
 
         IEnumerable<string> Details(MailSubject about)
         {

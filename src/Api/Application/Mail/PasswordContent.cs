@@ -16,7 +16,7 @@ internal static class PasswordContent
             Subject = "Mật khẩu dùng một lần của đồng chí",
             Greeting = $"Kính gửi đồng chí {to},",
             Lead = "Đồng chí đã có tài khoản để xử lý hồ sơ của chi bộ, cấp ủy. Tên đăng nhập được báo riêng.",
-            Lines = [new("Mật khẩu dùng một lần", password), new("Dùng được đến hết ngày", Written.Date(mail.LastDay))],
+            Lines = [new("Mật khẩu dùng một lần", password), new("Dùng được đến hết ngày", mail.LastDay.Print())],
             Paragraphs = ["Lần đầu đăng nhập, đồng chí đặt mật khẩu của mình."],
             Button = new("Đăng nhập", addresses.SignIn),
             Footer = "Thư tự động của hệ thống Quy trình công tác Đảng.",

@@ -43,7 +43,7 @@ internal static class RestrictedContent
         {
             Language = language,
             Subject = says,
-            Greeting = char.ToUpperInvariant(greeting[0]) + greeting[1..],
+            Greeting = greeting.UpperFirst(),
             Lead = says + ".",
             Lines = due is { } by ? [new(Say("Ngày", "Day"), by.InWords(language))] : [],
             Button = new(Say("Mở Việc của tôi", "Open my work"), addresses.OfWork),

@@ -19,7 +19,7 @@ internal static class CampaignContent
         string Say(string vi, string en) => language == Language.English ? en : vi;
         var late = mail.Lines.Sum(line => line.Count);
         string Line(CampaignMailLine line) =>
-            $"- {Number(line.Count)} {line.Words.In(language)}{(line.Due is { } due ? Say($", hạn {due:dd/MM/yyyy}", $", due {due:dd/MM/yyyy}") : "")}";
+            $"- {Number(line.Count)} {line.Words.In(language)}{(line.Due is { } due ? Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
         return new MailContent
         {
             Language = language,
@@ -57,7 +57,7 @@ internal static class CampaignContent
                 "subject",
                 ("campaign", mail.Campaign),
                 ("done", mail.Fraction),
-                ("day", mail.Day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture))
+                ("day", mail.Day.Print())
             ),
             Greeting = words.Say("greeting", ("name", name)),
             Lead = words.Say(

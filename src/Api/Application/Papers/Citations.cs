@@ -45,12 +45,12 @@ public sealed partial class Citations(Shipped shipped)
     }
 
     private static string NumberAndDate(Generation generation) =>
-        $"số {generation.Number}, ngày {Written.Date(generation.Date)}";
+        $"số {generation.Number}, ngày {generation.Date.Print()}";
 
     private static bool IsDatedAfter(string text, DateOnly day) =>
         DateOnly.TryParseExact(
             OwnDate().Match(text).Value,
-            "dd/MM/yyyy",
+            Dates.Pattern,
             CultureInfo.InvariantCulture,
             DateTimeStyles.None,
             out var date

@@ -34,7 +34,7 @@ internal static class ContentsSheet
             name += " (hết hiệu lực)";
         if (printed.Corrections.Count > 0)
             name += " (đã được đính chính)";
-        string?[] cells = [$"{place}", paper.Number, Written.Date(paper.Date), name, paper.Issuer, $"{page}"];
+        string?[] cells = [$"{place}", paper.Number, paper.Date.Print(), name, paper.Issuer, $"{page}"];
         return $"<tr>{string.Concat(cells.Select(cell => $"<td>{HtmlEncode(cell)}</td>"))}</tr>";
     }
 }

@@ -64,7 +64,7 @@ internal static class CorrectionSheet
     private static string NameOf(CasePaper original, Definition definition, MergeFieldRevision revision)
     {
         var number = original.Number is null ? "" : $" số {original.Number}";
-        var name = $"{original.Drawn.Name.Vi}{number} ngày {Written.Date(original.Date)}";
+        var name = $"{original.Drawn.Name.Vi}{number} ngày {original.Date.Print()}";
         var namesStep = revision > MergeFieldRevision.First && original.Drawn.Of.Length > 1;
         return namesStep && definition.Nodes.GetValueOrDefault(original.Step) is { } step
             ? $"{name} ({step.Label.Vi})"

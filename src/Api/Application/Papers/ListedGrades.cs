@@ -88,7 +88,7 @@ internal static class ListedGrades
                 .OrderBy(meeting => meeting.Day)
                 .Select(meeting => new Dictionary<string, object?>
                 {
-                    ["date"] = meeting.Day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture),
+                    ["date"] = meeting.Day.Print(),
                     ["present"] = meeting.Present,
                     ["base"] = meeting.Base,
                 }),

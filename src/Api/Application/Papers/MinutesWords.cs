@@ -94,7 +94,7 @@ internal sealed class MinutesWords(HumanStep step, Visit visit, Dictionary<strin
         if (!isWritten)
             return;
         Put("vote.written", true);
-        Put("vote.sentOn", asking is null ? null : Written.Date(asking.SentOn));
+        Put("vote.sentOn", asking is null ? null : asking.SentOn.Print());
         Put("vote.sent", asking?.Asked ?? Typed(VoteSheetFields.Issued).Whole);
     }
 

@@ -49,9 +49,7 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
         if (fate.VoidRows.Count > 0)
             yield return PartlyVoid(fate.VoidRows);
         else if (paper.LapsedOn is { } day)
-            yield return new(
-                new Text($"Hết hiệu lực từ ngày {Written.Date(day)}", $"Not in force since {Written.Date(day)}")
-            );
+            yield return new(new Text($"Hết hiệu lực từ ngày {day.Print()}", $"Not in force since {day.Print()}"));
         if (fate.RevokedBy is { } other)
             yield return new(new Text($"Đã bị văn bản số {other} bãi bỏ", $"Revoked by no. {other}"));
         if (content.IsReworded)
@@ -72,11 +70,11 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
 
     private static Text SentenceOf(VoidRow row)
     {
-        var since = Written.Date(row.Since);
+        var since = row.Since.Print();
         var instead = row.ReplacedBy is { } paper
             ? new Text(
-                $", được thay bằng văn bản số {paper.Number} ngày {Written.Date(paper.Date)}",
-                $"; no. {paper.Number} of {Written.Date(paper.Date)} replaces it"
+                $", được thay bằng văn bản số {paper.Number} ngày {paper.Date.Print()}",
+                $"; no. {paper.Number} of {paper.Date.Print()} replaces it"
             )
             : new Text("", "");
         return new(
@@ -92,7 +90,7 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
     {
         var (label, was, now) = corrected.Change;
         var what = corrected.Row is null ? label : $"{label} ({corrected.Row})";
-        var day = Written.Date(corrected.On);
+        var day = corrected.On.Print();
         return new($"{what}: “{was}” sửa thành “{now}” ngày {day}.", $"{what}: “{was}” became “{now}” on {day}.");
     }
 
@@ -104,7 +102,7 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
 
     private static PaperNotice Outdated(IReadOnlyList<DateOnly> correctedOn)
     {
-        var days = string.Join(", ", correctedOn.Distinct().Select(Written.Date));
+        var days = string.Join(", ", correctedOn.Distinct().Select(Dates.Print));
         return new(
             new("Nội dung đã được sửa trong hồ sơ", "The case has corrected what this paper states"),
             new(
@@ -127,7 +125,7 @@ public sealed record PaperNotice(Text Title, Text? Detail = null)
 
     private static Text NameOf(PaperView correction)
     {
-        var day = Written.Date(correction.Date);
+        var day = correction.Date.Print();
         return correction.Number is { } number
             ? new($"số {number} ngày {day}", $"no. {number} of {day}")
             : new($"ngày {day}", $"of {day}");

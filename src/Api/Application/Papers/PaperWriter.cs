@@ -117,7 +117,7 @@ public sealed class PaperWriter(
             ("hasCommittee", HasCommittee(state.Organisation) ? true : null),
             ("period", state.Occasion?.Period?.Name.Vi),
             ("lastDecision", LastDecision()),
-            ("openedOn", Day(state.OpenedAt.Day))
+            ("openedOn", state.OpenedAt.Day.Print())
         );
         root["subject"] = OfSubject();
         root["list"] = List;
@@ -279,7 +279,7 @@ public sealed class PaperWriter(
             ("name", paper.Drawn.Name.Vi),
             ("number", Number),
             ("series", signer.Series),
-            ("amends", Amended is null ? null : $"số {Amended.Number}, ngày {Day(Amended.Date)}"),
+            ("amends", Amended is null ? null : $"số {Amended.Number}, ngày {Amended.Date.Print()}"),
             ("date", LongDay(paper.Date)),
             ("place", Head.Place),
             ("above", (organ is null ? above : committee)?.ToUpperInvariant()),
@@ -325,7 +325,7 @@ public sealed class PaperWriter(
     /// <summary>"số 12-QĐ/ĐU, ngày 05/01/2026"; null if the case has issued no decision.</summary>
     private string? LastDecision() =>
         state.Papers.LastOrDefault(issued => issued.Number.Contains("QĐ", StringComparison.Ordinal)) is { } decision
-            ? $"số {decision.Number}, ngày {Day(decision.Date)}"
+            ? $"số {decision.Number}, ngày {decision.Date.Print()}"
             : null;
 
     private Dictionary<string, object?> OfSubject()
@@ -339,9 +339,9 @@ public sealed class PaperWriter(
             ("nativePlace", Typed(paper.Step, PaperField.NativePlace) ?? TypedLast(PaperField.NativePlace)),
             ("offices", state.Subject.Person is { } person ? offices.Of(person, paper.Date) : null),
             ("joinDate", facts.Joined?.ToString()),
-            ("probationEnd", Day(facts.ProbationEnd)),
-            ("officialDate", Day(facts.OfficialDate)),
-            ("decisionDate", Day(facts.DecisionDate)),
+            ("probationEnd", facts.ProbationEnd.Print()),
+            ("officialDate", facts.OfficialDate.Print()),
+            ("decisionDate", facts.DecisionDate.Print()),
             ("cell", Name(facts.Cell ?? state.Organisation)),
             ("helper", facts.Helper is { } helper ? Name(helper) : null)
         );
@@ -350,7 +350,7 @@ public sealed class PaperWriter(
     private Dictionary<string, object?> OfVisit(string step, Visit visit)
     {
         var words = OfRow(FieldsAt(step), visit.Data);
-        words["eventDate"] = Day(visit.EventDate);
+        words["eventDate"] = visit.EventDate.Print();
         words["times"] = visit.Count;
         if (definition.Nodes.GetValueOrDefault(step) is HumanStep human)
         {
@@ -360,7 +360,7 @@ public sealed class PaperWriter(
                 human.Issues is not null
                 && state.Papers.LastOrDefault(otherPaper => otherPaper.Step == step) is { } issued
             )
-                words["paper"] = Words(("number", issued.Number), ("date", $"ngày {Day(issued.Date)}"));
+                words["paper"] = Words(("number", issued.Number), ("date", $"ngày {issued.Date.Print()}"));
             var minutes = new MinutesWords(human, visit, words);
             minutes.AddTaker();
             minutes.AddMeeting();
@@ -604,8 +604,6 @@ public sealed class PaperWriter(
         vietnamese.Organisations.Find(id) is null
             ? null
             : CommitteeNames.PlaceOf(id, vietnamese.Organisations, paper.Date, entry.At);
-
-    private static string? Day(DateOnly? day) => day?.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 
     /// <summary>Formats a date as Party papers do: days below 10 and months below 3 get a leading zero.</summary>
     private static string LongDay(DateOnly day) => FormattableString.Invariant($"ngày {day.Day:00} {LongMonth(day)}");

@@ -38,12 +38,12 @@ internal static partial class ResultPhrases
     }
 
     /// <summary>"Kết nạp: ít nhất 2/3 …" becomes "ít nhất 2/3 …".</summary>
-    public static string OfRule(string rule) => InSentence(Label().Replace(rule, ""));
+    public static string OfRule(string rule) => Label().Replace(rule, "").LowerFirst();
 
     private static string OfGrades(JsonElement record, string outcome)
     {
         var votes = $"{Value.At(record, "sum").Print()}/{Value.At(record, "base").Print()}";
-        var grade = InSentence(Value.At(record, "gradeName").Print());
+        var grade = Value.At(record, "gradeName").Print().LowerFirst();
         return (outcome, Value.At(record, "how").Print()) switch
         {
             (GradedVote.NoMeeting, _) => NoMeeting,
@@ -72,9 +72,6 @@ internal static partial class ResultPhrases
         var open = Value.At(record, "open").Whole is > 0 and var seats ? $"; còn khuyết {seats} người" : "";
         return $"{title} {string.Join(", ", elected)} trúng cử{open}";
     }
-
-    private static string InSentence(string words) =>
-        words.Length == 0 ? words : char.ToLowerInvariant(words[0]) + words[1..];
 
     [GeneratedRegex(@"^[^\d:]+: ")]
     private static partial Regex Label();

@@ -106,7 +106,7 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
             yield break;
         if (!IsDecided(row, before))
         {
-            var on = context.Day(row.RecordedOn);
+            var on = row.RecordedOn.Print();
             yield return row.State switch
             {
                 RegisterRecord.UnderReview => context.Say(
@@ -132,15 +132,13 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
                 $"The cell proposed: {NameOf(cell, row.Year, context)}."
             );
         foreach (var vote in votes)
-            yield return $"{context.Day(vote.On)}: {vote.Name}. {vote.Words}.";
+            yield return $"{vote.On.Print()}: {vote.Name}. {vote.Words}.";
 
         var paper = row.DecisionNo is { } number
             ? context.Say($"quyết định {number}", $"decision {number}")
             : context.Say("quyết định", "decision");
-        var entered = context.Day(row.RecordedOn);
-        var when = row.DecidedOn is { } day
-            ? context.Day(day)
-            : context.Say($"Ghi ngày {entered}", $"Entered on {entered}");
+        var entered = row.RecordedOn.Print();
+        var when = row.DecidedOn is { } day ? day.Print() : context.Say($"Ghi ngày {entered}", $"Entered on {entered}");
         var decided = $"{when}: {paper}";
         // If this is the only sentence, it does not repeat the result that is shown beside it.
         if (alone && row is { Self: null, Cell: null } && votes.Count == 0)

@@ -84,7 +84,7 @@ internal sealed class RecordBook(RecordScope scope, string id, RecordRule kind, 
         List<string> values =
         [
             .. kind.Fields.Select(field => Print(field, kept[field.Id], names)),
-            Written.Date(kept.Record.From),
+            kept.Record.From.Print(),
         ];
         if (ShowsLastDay)
             values.Add(Value.Of(kept.Record.To).Print());

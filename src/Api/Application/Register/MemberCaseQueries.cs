@@ -105,7 +105,7 @@ public sealed class MemberCaseQueries(SubjectCaseStore cases, DefinitionStore de
         var holder = item.Assignees.FirstOrDefault(assignee => assignee.Person == item.ClaimedBy, first);
         var step = context.Say(definition[item.Step].Label);
         var who = $"{context.RoleWithin(holder.Role)} {holder.Name}";
-        var since = context.Day(item.OpenedOn);
+        var since = item.OpenedOn.Print();
         return context.Say($"{step}: chờ {who} từ {since}", $"{step}: with {who} since {since}");
     }
 }

@@ -51,7 +51,7 @@ public sealed class ProposalCommands(ProposalStore proposals, RegisterCommands a
         var looked = await acts.PreviewAsync(by, act, proposes: true);
         if (looked.Refusal is not null)
             return looked;
-        var words = act.Since is { } day ? $"{looked.Detail.Vi}, ngày {Written.Date(day)}" : looked.Detail.Vi;
+        var words = act.Since is { } day ? $"{looked.Detail.Vi}, ngày {day.Print()}" : looked.Detail.Vi;
         await proposals.AddAsync(act, looked.Organisation!.Value, words, by.Person, by.Name, clock.Now);
         return looked;
     }

@@ -18,9 +18,7 @@ internal static class RegisterWords
     {
         if (What(row.Act) is not { } what)
             return null;
-        var since = row.FirstDay is { } day
-            ? context.Say($", từ {context.Day(day)}", $", from {context.Day(day)}")
-            : "";
+        var since = row.FirstDay is { } day ? context.Say($", từ {day.Print()}", $", from {day.Print()}") : "";
         return $"{context.Say(what)}: {row.PersonName}{since}{(row.OtherName is { } paper ? context.Say($", theo {paper}", $", by {paper}") : "")}. {row.Detail}".TrimEnd();
     }
 
@@ -28,7 +26,7 @@ internal static class RegisterWords
     public static string Cause(AuditLogRow row, ViewContext context)
     {
         var head =
-            $"{context.Say(What(row.Act) ?? new(row.Act))} {context.Say("ngày", "on")} {context.Day(row.At.Day)}, {row.ByName}";
+            $"{context.Say(What(row.Act) ?? new(row.Act))} {context.Say("ngày", "on")} {row.At.Day.Print()}, {row.ByName}";
         return row.Reason is { Length: > 0 } reason ? $"{head}: {reason}"
             : row.OtherName is { } paper ? $"{head}: {context.Say("theo", "by")} {paper}"
             : head;

@@ -320,8 +320,8 @@ public sealed class CalendarCommands(
     )
     {
         var words = new Text(
-            $"Lịch làm việc: bỏ dòng ngày {Day(day)}{For(organisation, current, false)}",
-            $"Working calendar: the row of {Day(day)} is taken away{For(organisation, current, true)}"
+            $"Lịch làm việc: bỏ dòng ngày {day.Print()}{For(organisation, current, false)}",
+            $"Working calendar: the row of {day.Print()} is taken away{For(organisation, current, true)}"
         );
         if (!MayChange(viewer, organisation, current))
             return (null, words, false, NotYours);
@@ -433,12 +433,12 @@ public sealed class CalendarCommands(
     private static Text WordsOf(CalendarEntry entry, ReferenceData current) =>
         entry.Kind == DayKind.Off
             ? new(
-                $"Lịch làm việc: {Day(entry.Day)} là ngày nghỉ ({entry.Vi}){For(entry.Organisation, current, false)}",
-                $"Working calendar: {Day(entry.Day)} is a day off ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, current, true)}"
+                $"Lịch làm việc: {entry.Day.Print()} là ngày nghỉ ({entry.Vi}){For(entry.Organisation, current, false)}",
+                $"Working calendar: {entry.Day.Print()} is a day off ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, current, true)}"
             )
             : new(
-                $"Lịch làm việc: {Day(entry.Day)} là ngày làm việc ({entry.Vi}){For(entry.Organisation, current, false)}",
-                $"Working calendar: {Day(entry.Day)} is a working day ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, current, true)}"
+                $"Lịch làm việc: {entry.Day.Print()} là ngày làm việc ({entry.Vi}){For(entry.Organisation, current, false)}",
+                $"Working calendar: {entry.Day.Print()} is a working day ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, current, true)}"
             );
 
     private static string For(OrganisationId? organisation, ReferenceData current, bool english) =>
@@ -484,8 +484,6 @@ public sealed class CalendarCommands(
         };
 
     private static bool Blank(string? text) => string.IsNullOrWhiteSpace(text);
-
-    private static string Day(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 
     private static DateOnly? Date(string? text) =>
         DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)

@@ -40,7 +40,7 @@ public sealed record CalendarYearForm(
             .GroupBy(row => (row.Vi, row.En, row.Kind), row => row.Day)
             .Select(days => new HolidayLine(new(days.Key.Vi, days.Key.En), days.Key.Kind, Ranges(days, days.Key.Kind)))
             .UnionBy(SpareLines, line => (line.Name, line.Kind));
-        return new(year, [.. lines], notice?.Issuer, notice?.Number, $"{notice?.Date:dd/MM/yyyy}");
+        return new(year, [.. lines], notice?.Issuer, notice?.Number, $"{notice?.Date.Print()}");
     }
 
     internal Refusal? Check(DateOnly today)
@@ -112,13 +112,13 @@ public sealed record CalendarYearForm(
         {
             if (day.Year != Year && DiffersFromWeek(day, line.Kind))
                 return new(
-                    $"Ngày {day:dd/MM/yyyy} không thuộc năm {Year}. Đề nghị nhập vào lịch năm {day.Year}.",
-                    $"{day:dd/MM/yyyy} is not in {Year}. Enter it in the calendar of {day.Year}."
+                    $"Ngày {day.Print()} không thuộc năm {Year}. Đề nghị nhập vào lịch năm {day.Year}.",
+                    $"{day.Print()} is not in {Year}. Enter it in the calendar of {day.Year}."
                 );
             if (line.Kind == DayKind.Working && WorkingCalendar.IsWeekday(day))
                 return new(
-                    $"Ngày làm bù {day:dd/MM/yyyy} không phải thứ Bảy hay Chủ nhật.",
-                    $"{day:dd/MM/yyyy} is not a Saturday or Sunday."
+                    $"Ngày làm bù {day.Print()} không phải thứ Bảy hay Chủ nhật.",
+                    $"{day.Print()} is not a Saturday or Sunday."
                 );
         }
         return null;

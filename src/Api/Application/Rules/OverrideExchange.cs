@@ -166,7 +166,7 @@ public sealed class OverrideExchange(ReferenceDataCache referenceData, CaseClock
                 : null,
             now is null ? null : kind!.Words(line.Key, now.Content, context).In(language),
             line.IsKnown,
-            line.Replaces is { } replaced ? $"{replaced.ByName}, {replaced.At.InVietnam:dd/MM/yyyy}" : null,
+            line.Replaces is { } replaced ? $"{replaced.ByName}, {replaced.At.Day.Print()}" : null,
             line.Fault?.In(language)
         );
     }

@@ -66,7 +66,7 @@ public sealed class CaseHits(CaseStore cases, CaseQueries queries, InboxStore in
         var view = queries.Row(row, context);
         var state = view.Outcome ?? (view.State == "running" ? view.Waits : null) ?? view.StateWords;
         if (row.ClosedAt is { } closed)
-            state += $", {context.Day(closed.Day)}";
+            state += $", {closed.Day.Print()}";
         else if (holder is not null)
             state += $", {context.Say("chờ", "with")} {context.RoleWithin(holder.Role)} {holder.Name}";
         var place = view.Subject.Name.StartsWith(view.Organisation.Label, StringComparison.Ordinal)

@@ -41,7 +41,7 @@ public sealed class PaperHits(PaperSearchStore papers, ReferenceDataCache refere
     {
         var row = paper.Row;
         var number = PaperNumbers.InFull(row.Number, row.Series);
-        var day = context.Day(row.PaperDate);
+        var day = row.PaperDate.Print();
         var title = context.Say($"Số {number}, ngày {day}", $"No. {number} of {day}");
         var issuer = context.Organisation(row.Issuer).Label;
         var lapsed =

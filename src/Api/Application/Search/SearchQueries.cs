@@ -275,7 +275,7 @@ public sealed class SearchQueries(
             var when = Text.When switch
             {
                 null => null,
-                var day when day.Start == day.End => Written.Date(day.Start),
+                var day when day.Start == day.End => day.Start.Print(),
                 var period => Context.Say(period.Name),
             };
             return new(reading.What, where, when, [.. groups.Where(group => group.Count > 0)]);

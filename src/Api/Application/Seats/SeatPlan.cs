@@ -68,7 +68,7 @@ internal sealed class SeatPlan(
         }
         if (existing.Includes(seat))
             return null;
-        var since = Written.Date(existing.From);
+        var since = existing.From.Print();
         return At(
             "from",
             $"Đồng chí {name} đã là ủy viên từ {since}. Đề nghị sửa ngày ở dòng đó.",
@@ -89,8 +89,8 @@ internal sealed class SeatPlan(
         if (!organisation.Exists(entry.From))
             return At(
                 "from",
-                $"{organisation.Name} không hoạt động vào ngày này (thành lập ngày {Written.Date(organisation.Founded)}).",
-                $"{organisation.NameEn} does not exist on that day (it was founded on {Written.Date(organisation.Founded)})."
+                $"{organisation.Name} không hoạt động vào ngày này (thành lập ngày {organisation.Founded.Print()}).",
+                $"{organisation.NameEn} does not exist on that day (it was founded on {organisation.Founded.Print()})."
             );
         return entry.To < entry.From
             ? At("to", "Ngày cuối không được trước ngày bắt đầu.", "The last day cannot be before the first.")

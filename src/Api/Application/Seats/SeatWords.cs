@@ -16,11 +16,8 @@ public static class SeatWords
     /// <summary>"từ 01/07/2025 đến hết 30/06/2030"</summary>
     public static Text Days(DateOnly from, DateOnly? to) =>
         to is { } last
-            ? new(
-                $"từ {Written.Date(from)} đến hết {Written.Date(last)}",
-                $"from {Written.Date(from)} to {Written.Date(last)}"
-            )
-            : new($"từ {Written.Date(from)}", $"from {Written.Date(from)}");
+            ? new($"từ {from.Print()} đến hết {last.Print()}", $"from {from.Print()} to {last.Print()}")
+            : new($"từ {from.Print()}", $"from {from.Print()}");
 
     /// <summary>"Ban thường vụ, Đảng bộ xã Mẫu"</summary>
     internal static Text Body(OrganisationId organisation, string body, OrganisationDirectory directory) =>
@@ -47,8 +44,7 @@ public static class SeatWords
         static (OrganisationId, string, PersonId) HolderOf(BodyMember seat) =>
             (seat.Organisation, seat.Body, seat.Person);
 
-        static string Span(BodyMember seat) =>
-            $"{Written.Date(seat.From)} – {(seat.To is { } last ? Written.Date(last) : "…")}";
+        static string Span(BodyMember seat) => $"{seat.From.Print()} – {(seat.To is { } last ? last.Print() : "…")}";
 
         AuditLogEntry EntryOf(BodyMember seat) =>
             new(

@@ -36,8 +36,8 @@ internal sealed class GapFinder(
         from need in needs.Rules
         where !office.Rules.TryAt(need.Key, day, out _, office.Province)
         let sentence = new Text(
-            $"Quy định “{need.Key}” chưa có giá trị cho ngày {Written.Date(day)}. Cần cho: {need.Value.Name.Vi}.",
-            $"The rule “{need.Key}” has no value for {Written.Date(day)}. Needed for: {need.Value.Name.En}."
+            $"Quy định “{need.Key}” chưa có giá trị cho ngày {day.Print()}. Cần cho: {need.Value.Name.Vi}.",
+            $"The rule “{need.Key}” has no value for {day.Print()}. Needed for: {need.Value.Name.En}."
         )
         select new Gap(GapKind.Rule, directory.Root, sentence, $"/rules/rule/{Uri.EscapeDataString(need.Key)}");
 

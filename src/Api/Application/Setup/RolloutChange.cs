@@ -87,7 +87,7 @@ public sealed record RolloutChange(
             );
         if (Day is not { } day || day > today.AddYears(MostYearsAhead))
         {
-            var example = Shared.Written.Date(today.AddDays(1));
+            var example = Shared.Dates.Print(today.AddDays(1));
             return Refusal.At(
                 "day",
                 "invalid",

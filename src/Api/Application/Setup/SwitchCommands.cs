@@ -99,8 +99,8 @@ public sealed class SwitchCommands
                 "date",
                 "invalid",
                 new(
-                    $"Ngày {on:dd/MM/yyyy} ở sau hôm nay ({clock.Today:dd/MM/yyyy}).",
-                    $"{on:dd/MM/yyyy} is after today ({clock.Today:dd/MM/yyyy})."
+                    $"Ngày {on.Print()} ở sau hôm nay ({clock.Today.Print()}).",
+                    $"{on.Print()} is after today ({clock.Today.Print()})."
                 )
             );
         var order = new SwitchOrder(number.Trim(), on);
@@ -127,8 +127,8 @@ public sealed class SwitchCommands
                             "procedures",
                             "already-on",
                             new(
-                                $"{definition.Name.Vi} đã bật theo quyết định số {before.Number} ngày {before.Date:dd/MM/yyyy}.",
-                                $"{definition.Name.En} was switched on by decision {before.Number} of {before.Date:dd/MM/yyyy}."
+                                $"{definition.Name.Vi} đã bật theo quyết định số {before.Number} ngày {before.Date.Print()}.",
+                                $"{definition.Name.En} was switched on by decision {before.Number} of {before.Date.Print()}."
                             )
                         );
                     calls.Add(SwitchStore.Setting(procedure, order));

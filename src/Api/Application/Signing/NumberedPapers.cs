@@ -85,8 +85,8 @@ public sealed class NumberedPapers(
         if (paper.LapsedOn is { } day)
             return partlyVoid?.Detail
                 ?? new(
-                    $"Văn bản hết hiệu lực từ ngày {Written.Date(day)}.",
-                    $"The paper has not been in force since {Written.Date(day)}."
+                    $"Văn bản hết hiệu lực từ ngày {day.Print()}.",
+                    $"The paper has not been in force since {day.Print()}."
                 );
         if (
             await PaperLedgerStore.RevokedByAsync(

@@ -111,7 +111,7 @@ internal static class SignatureWords
     }
 
     private static string? DayOfRevocation(CertificateHolder? holder) =>
-        holder?.RevokedAt is { } time ? Written.Date(Instant.From(time).Day) : null;
+        holder?.RevokedAt is { } time ? Instant.From(time).Day.Print() : null;
 
     private static Refusal No(string code, string vi, string en) => Refusal.At("file", code, new(vi, en));
 }

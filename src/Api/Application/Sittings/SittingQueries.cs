@@ -187,7 +187,7 @@ public sealed class SittingQueries(
     private static string? NoteOf(OpenVote vote, ViewContext context) =>
         vote.Item switch
         {
-            { PutOffTo: { } day } => context.Say($"Đã hoãn đến {context.Day(day)}", $"Put off to {context.Day(day)}"),
+            { PutOffTo: { } day } => context.Say($"Đã hoãn đến {day.Print()}", $"Put off to {day.Print()}"),
             { MustBeDiscussed: true } => context.Say("Có đề nghị thảo luận", "A member asks for a discussion"),
             _ => vote.Case.Subject.Person is null ? null : context.Organisation(vote.Case.Organisation).Name,
         };

@@ -121,8 +121,8 @@ public sealed class ServiceAccounts(
         if (request.LastDay is not { } day || day < clock.Today || day > latest)
             return Invalid(
                 "lastDay",
-                $"Đề nghị ghi một ngày từ hôm nay đến {latest:dd/MM/yyyy}.",
-                $"Give a day from today to {latest:dd/MM/yyyy}."
+                $"Đề nghị ghi một ngày từ hôm nay đến {latest.Print()}.",
+                $"Give a day from today to {latest.Print()}."
             );
         return null;
     }

@@ -177,9 +177,9 @@ internal static class UserAccess
 
     public static Text Because(string reason) => new($"Lý do: {reason}", $"Reason: {reason}");
 
-    public static Text From(DateOnly day) => new($"Từ ngày {Written.Date(day)}", $"From {Written.Date(day)}");
+    public static Text From(DateOnly day) => new($"Từ ngày {day.Print()}", $"From {day.Print()}");
 
-    private static Text Until(DateOnly day) => new($"Đến hết ngày {Written.Date(day)}", $"Until {Written.Date(day)}");
+    private static Text Until(DateOnly day) => new($"Đến hết ngày {day.Print()}", $"Until {day.Print()}");
 
     /// <summary>
     /// When somebody is removed or absent, his restricted work passes to other posts. The actor must not steer it to himself this way.

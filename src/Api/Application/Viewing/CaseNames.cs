@@ -50,7 +50,7 @@ internal static class CaseNames
         if (
             DateOnly.TryParseExact(
                 lastWord,
-                "dd/MM/yyyy",
+                Dates.Pattern,
                 CultureInfo.InvariantCulture,
                 DateTimeStyles.None,
                 out var day

@@ -56,8 +56,6 @@ public sealed record ViewContext(
     public ImmutableArray<Field> Worded(ImmutableArray<Field> fields, CaseState @case, Definition definition) =>
         [.. fields.Select(field => Worded(field, @case, definition))];
 
-    public string Day(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
-
     public OrganisationReference Organisation(OrganisationId id) =>
         Organisations.Find(id) is null
             ? new(id.Value, Organisations.NameOf(id, English), OrganisationTypes.Cell)
@@ -105,8 +103,7 @@ public sealed record ViewContext(
     public string Role(string role) => Organisations.Roles.NameOfHolder(role, English);
 
     /// <summary>The role inside a sentence: "bí thư chi bộ".</summary>
-    public string RoleWithin(string role) =>
-        Role(role) is { Length: > 0 } name ? char.ToLower(name[0], CultureInfo.InvariantCulture) + name[1..] : "";
+    public string RoleWithin(string role) => Role(role).LowerFirst();
 
     public AssigneeView Assignee(Assignee assignee) =>
         new(

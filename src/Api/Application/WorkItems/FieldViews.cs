@@ -182,7 +182,7 @@ internal static class FieldViews
     {
         public bool English => context.English;
 
-        public string Day(DateOnly day) => context.Day(day);
+        public string Day(DateOnly day) => day.Print();
 
         public string Option(string id) => LabelOf(id) ?? id;
 

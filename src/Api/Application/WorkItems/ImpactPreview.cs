@@ -24,8 +24,8 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
                 : context.Organisations.NameOf(moved.Key, context.English);
             sentences.Add(
                 new(
-                    $"{Written(moved.Count())} đảng viên về {to} từ {context.Day(moved.First().From)}.",
-                    $"{Written(moved.Count())} members go to {to} on {context.Day(moved.First().From)}."
+                    $"{Written(moved.Count())} đảng viên về {to} từ {moved.First().From.Print()}.",
+                    $"{Written(moved.Count())} members go to {to} on {moved.First().From.Print()}."
                 )
             );
         }

@@ -193,7 +193,7 @@ internal sealed class OpenWorkItem(
 
     private OptionView DayOption(DateOnly day) =>
         new(
-            Written.Date(day),
+            day.Print(),
             (context.Today.DayNumber - day.DayNumber) switch
             {
                 0 => context.Say("Hôm nay", "Today"),

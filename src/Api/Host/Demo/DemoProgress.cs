@@ -12,6 +12,6 @@ internal sealed class DemoProgress
         var done = day.DayNumber - from.DayNumber;
         Percent = 100 * done / (until.DayNumber - from.DayNumber);
         if (done % DaysBetweenLines == 0)
-            Console.WriteLine($"  {day:dd/MM/yyyy}  {Percent, 3} %");
+            Console.WriteLine($"  {day.Print()}  {Percent, 3} %");
     }
 }

@@ -58,7 +58,7 @@ public sealed class SignIns(
     /// <summary>This refusal is shown only after a correct password.</summary>
     private static Refusal OneTimeOver(Instant until)
     {
-        var last = Written.Date(until.Day.AddDays(-1));
+        var last = until.Day.AddDays(-1).Print();
         return new(
             "one-time-over",
             $"Mật khẩu dùng một lần này đã hết hạn ngày {last}. Đề nghị người quản trị cấp lại.",

@@ -47,5 +47,5 @@ internal sealed record AmendmentChoice(string Act, Text Title, Text Help)
     }
 
     private static Text Noted(DateOnly day) =>
-        new($"Sổ đang ghi ngày {Written.Date(day)}.", $"The register says {Written.Date(day)}.");
+        new($"Sổ đang ghi ngày {day.Print()}.", $"The register says {day.Print()}.");
 }

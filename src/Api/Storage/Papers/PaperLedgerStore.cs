@@ -145,7 +145,7 @@ public static class PaperLedgerStore
     private static string WordsOf(string? kind, string? about) =>
         string.Join(
             ' ',
-            new[] { kind is { Length: > 0 } ? char.ToLowerInvariant(kind[0]) + kind[1..] : null, about }.Where(word =>
+            new[] { kind is { Length: > 0 } ? kind.LowerFirst() : null, about }.Where(word =>
                 !string.IsNullOrEmpty(word)
             )
         )

@@ -27,12 +27,9 @@ public sealed record CalendarEntry(
     public string Source =>
         string.Join(
             ", ",
-            new[]
-            {
-                $"{DocumentType} {Number}".Trim(),
-                Issuer,
-                DocumentDate?.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture),
-            }.Where(part => part is { Length: > 0 })
+            new[] { $"{DocumentType} {Number}".Trim(), Issuer, DocumentDate?.Print() }.Where(part =>
+                part is { Length: > 0 }
+            )
         );
 
     public CalendarEdit Edit =>

@@ -89,7 +89,7 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
     private static IEnumerable<string> AsPrinted(Entered entered)
     {
         var value = Value.From(entered.Value);
-        var printed = value.Day?.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture) ?? value.Print();
+        var printed = value.Day?.Print() ?? value.Print();
         return printed.Split('\n').Select(SingleSpaced).Where(line => line.Length > 0);
     }
 

@@ -23,8 +23,8 @@ public static class FigureLocking
             return No(
                 new(
                     "period-runs",
-                    $"Kỳ này đến hết ngày {period.Last:dd/MM/yyyy} mới chốt được.",
-                    $"This period can be locked after {period.Last:dd/MM/yyyy}."
+                    $"Kỳ này đến hết ngày {period.Last.Print()} mới chốt được.",
+                    $"This period can be locked after {period.Last.Print()}."
                 )
             );
         if (!ReportingUnits.Reports(unit, tree, period.Last))

@@ -120,8 +120,8 @@ public sealed record Competence(
     /// <summary>Returns a sentence that names the competent body on that day and the legal basis, for a user who chose another body.</summary>
     internal Text InWords(DateOnly on, OrganisationDirectory organisations) =>
         new(
-            $"Ngày {on:dd/MM/yyyy} thẩm quyền thuộc {organisations.Bodies.NameOf(DeciderBody).ToLowerInvariant()} {organisations.NameOf(Decider)} ({Basis}).",
-            $"On {on:dd/MM/yyyy} the competent body is the {organisations.Bodies.NameOf(DeciderBody, true)} of {organisations.NameOf(Decider, true)} ({Basis})."
+            $"Ngày {on.Print()} thẩm quyền thuộc {organisations.Bodies.NameOf(DeciderBody).ToLowerInvariant()} {organisations.NameOf(Decider)} ({Basis}).",
+            $"On {on.Print()} the competent body is the {organisations.Bodies.NameOf(DeciderBody, true)} of {organisations.NameOf(Decider, true)} ({Basis})."
         );
 }
 

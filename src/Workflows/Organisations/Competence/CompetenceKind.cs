@@ -143,7 +143,10 @@ internal sealed class CompetenceKind : OwnKind
         var now = Decider(after.Competence, then);
         return was.Vi == now.Vi
             ? null
-            : new($"{now.Vi} quyết định, thay vì {Small(was.Vi)}", $"{now.En} decides instead of {Small(was.En)}");
+            : new(
+                $"{now.Vi} quyết định, thay vì {was.Vi.LowerFirst()}",
+                $"{now.En} decides instead of {was.En.LowerFirst()}"
+            );
 
         Text Decider(CompetenceTable table, OrganisationDirectory tree) =>
             table.Find(key, organisation, on, tree, CompetenceTargets.IsUsual) is { } found
@@ -153,8 +156,6 @@ internal sealed class CompetenceKind : OwnKind
                 )
                 : new("Không tập thể nào", "Nobody");
     }
-
-    private static string Small(string text) => char.ToLowerInvariant(text[0]) + text[1..];
 
     public override IReadOnlyDictionary<string, ImmutableArray<Stretch>>? ReadFile(string name, string text) =>
         name.EndsWith("competence.json", StringComparison.Ordinal) ? StretchesOf(CompetenceTable.Load(text)) : null;

@@ -273,8 +273,8 @@ public sealed record Matter(string Id, string Vi, string En);
 public sealed class NobodyCompetent(string organisation, string english, DateOnly on)
     : RuleFaultException(
         new(
-            $"Bảng thẩm quyền chưa nêu cấp nào quyết định cho {organisation} ngày {on:dd/MM/yyyy}. Đề nghị xem lại ngày đã nhập, hoặc báo quản trị bổ sung thẩm quyền.",
-            $"The competence table names no deciding body for {english} on {on:dd/MM/yyyy}. Look at the date again, or ask an administrator to complete the table."
+            $"Bảng thẩm quyền chưa nêu cấp nào quyết định cho {organisation} ngày {on.Print()}. Đề nghị xem lại ngày đã nhập, hoặc báo quản trị bổ sung thẩm quyền.",
+            $"The competence table names no deciding body for {english} on {on.Print()}. Look at the date again, or ask an administrator to complete the table."
         )
     );
 

@@ -52,10 +52,10 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
         var since = (row.From, row.To) switch
         {
             ({ } from, { } to) => en
-                ? $" From {from:dd/MM/yyyy} to {to:dd/MM/yyyy}."
-                : $" Từ {from:dd/MM/yyyy} đến {to:dd/MM/yyyy}.",
-            ({ } from, null) => en ? $" Since {from:dd/MM/yyyy}." : $" Từ {from:dd/MM/yyyy}.",
-            (null, { } to) => en ? $" Until {to:dd/MM/yyyy}." : $" Đến {to:dd/MM/yyyy}.",
+                ? $" From {from.Print()} to {to.Print()}."
+                : $" Từ {from.Print()} đến {to.Print()}.",
+            ({ } from, null) => en ? $" Since {from.Print()}." : $" Từ {from.Print()}.",
+            (null, { } to) => en ? $" Until {to.Print()}." : $" Đến {to.Print()}.",
             _ => "",
         };
         return string.Create(
@@ -69,18 +69,17 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
         if (row.Refused is { } refused)
             return en ? $"No case is opened (“{refused.En}”)" : $"Không lập hồ sơ (“{refused.Vi}”)";
         if (row.Bodies is { } all)
-            return Capital(
-                string.Join(
+            return string.Join(
                     "; ",
                     all.Select(party => $"{Party(party, en)} ({Share(party, en)}) {What(party.May!, en)}")
                 )
-            );
+                .UpperFirst();
         var decides = $"{Party(row.Decider!, en)} {(en ? "decides" : "quyết định")} ({Share(row.Decider!, en)})";
-        return Capital(
+        return (
             row.Proposer is { } proposer
                 ? $"{Party(proposer, en)} {(en ? "proposes" : "đề nghị")} ({Share(proposer, en)}), {decides}"
                 : decides
-        );
+        ).UpperFirst();
     }
 
     /// <summary>"ban thường vụ cấp trên trực tiếp"</summary>
@@ -89,10 +88,10 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
         var of = party.Of == Places.Cell ? "" : " " + In(Levels.First(level => level.Id == party.Of).Of, en);
         var instead = party.OrElse is { } other
             ? en
-                ? $", where there is none the {Small(bodies.NameOf(other, true))}"
-                : $", nơi không có thì {Small(bodies.NameOf(other))}"
+                ? $", where there is none the {bodies.NameOf(other, true).LowerFirst()}"
+                : $", nơi không có thì {bodies.NameOf(other).LowerFirst()}"
             : "";
-        return $"{(en ? "the " : "")}{Small(bodies.NameOf(party.Body, en))}{of}{instead}";
+        return $"{(en ? "the " : "")}{bodies.NameOf(party.Body, en).LowerFirst()}{of}{instead}";
     }
 
     /// <summary>"trên 1/2"</summary>
@@ -122,7 +121,7 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
                             entry.Says,
                             Grades: grades
                                 .Where(grade => may.Over(grade.Id) == entry.May)
-                                .Select(grade => Small(In(grade.Name, en)))
+                                .Select(grade => In(grade.Name, en).LowerFirst())
                                 .ToArray()
                         )
                     )
@@ -137,7 +136,7 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
             return (en ? "the person concerned is " : "người được xét là ")
                 + string.Join(
                     en ? " or " : " hoặc ",
-                    targets.Select(target => Small(In(CompetenceTargets.NameOf(target), en)))
+                    targets.Select(target => In(CompetenceTargets.NameOf(target), en).LowerFirst())
                 );
         if (condition.Term is { } term)
             return
@@ -145,29 +144,25 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
                     words.Term == term && Value.From(words.Is).IsSameAs(Value.From(condition.Is!.Value))
                 )
                     is { } known
-                ? Small(In(known.Name, en))
+                ? In(known.Name, en).LowerFirst()
                 : $"{term} = {Value.From(condition.Is!.Value).Print()}";
-        var place = Small(In(Levels.First(level => level.Id == condition.Of).Name, en));
+        var place = In(Levels.First(level => level.Id == condition.Of).Name, en).LowerFirst();
         return string.Join(
             en ? " and " : " và ",
             new[]
             {
                 condition.Type is { } type
                     ? en
-                        ? $"{place} is a {Small(OrganisationTypes.NameOf(type, true))}"
-                        : $"{place} là {Small(OrganisationTypes.NameOf(type))}"
+                        ? $"{place} is a {OrganisationTypes.NameOf(type, true).LowerFirst()}"
+                        : $"{place} là {OrganisationTypes.NameOf(type).LowerFirst()}"
                     : null,
-                condition.Flag is { } flag ? $"{place}: {Small(OrganisationFlags.NameOf(flag, en))}" : null,
+                condition.Flag is { } flag ? $"{place}: {OrganisationFlags.NameOf(flag, en).LowerFirst()}" : null,
                 condition.WithoutFlag is { } without
-                    ? $"{place}: {Small(OrganisationFlags.NameWithout(without, en))}"
+                    ? $"{place}: {OrganisationFlags.NameWithout(without, en).LowerFirst()}"
                     : null,
             }.OfType<string>()
         );
     }
 
     private static string In(Text text, bool en) => en ? text.En : text.Vi;
-
-    private static string Small(string text) => text.Length == 0 ? text : char.ToLowerInvariant(text[0]) + text[1..];
-
-    private static string Capital(string text) => text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
 }

@@ -134,9 +134,9 @@ public static class Comparison
         if (was.Joined != now.Joined)
             yield return new(JoinDate, was.Joined?.ToString(), now.Joined?.ToString());
         if (was.DecisionDate != now.DecisionDate)
-            yield return new(DecisionDate, Day(was.DecisionDate), Day(now.DecisionDate));
+            yield return new(DecisionDate, was.DecisionDate.Print(), now.DecisionDate.Print());
         if (was.OfficialDate != now.OfficialDate)
-            yield return new(OfficialDate, Day(was.OfficialDate), Day(now.OfficialDate));
+            yield return new(OfficialDate, was.OfficialDate.Print(), now.OfficialDate.Print());
         if (was.MemberNumber != now.MemberNumber)
             yield return new(MemberNumber, was.MemberNumber, now.MemberNumber);
         if (was.Exempt != now.Exempt)
@@ -189,6 +189,4 @@ public static class Comparison
     }
 
     private static string? Or(string text) => text.Length == 0 ? null : text;
-
-    private static string? Day(DateOnly? day) => day?.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 }

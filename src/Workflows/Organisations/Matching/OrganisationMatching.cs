@@ -216,7 +216,7 @@ public sealed class OrganisationMatching
         if (was.Area != now.Area)
             yield return new(Area, was.Area, now.Area);
         if (was.Founded != now.Founded)
-            yield return new(Founded, Day(was.Founded), Day(now.Founded));
+            yield return new(Founded, was.Founded.Print(), now.Founded.Print());
         if (Standing(was) is var flags && Standing(now) is var then && flags != then)
             yield return new(Flags, flags, then);
     }
@@ -260,6 +260,4 @@ public sealed class OrganisationMatching
         }
         return made.ToImmutable();
     }
-
-    private static string Day(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 }

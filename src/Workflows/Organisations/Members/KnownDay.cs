@@ -29,7 +29,7 @@ public readonly record struct KnownDay(DateOnly First, KnownPart Part = KnownPar
         First.ToString(
             Part switch
             {
-                KnownPart.Day => "dd/MM/yyyy",
+                KnownPart.Day => Dates.Pattern,
                 KnownPart.Month => "M/yyyy",
                 KnownPart.Year => "yyyy",
             },

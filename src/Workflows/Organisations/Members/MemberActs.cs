@@ -91,8 +91,8 @@ public static class MemberActs
     {
         if (timeline.On(day.AddDays(-1)) is not { IsMember: true } && timeline.On(day) is not { IsMember: true })
             return new(
-                $"Sổ không ghi người này là đảng viên ngày {Written(day)}.",
-                $"The register does not have this person as a member on {Written(day)}."
+                $"Sổ không ghi người này là đảng viên ngày {day.Print()}.",
+                $"The register does not have this person as a member on {day.Print()}."
             );
         var later = timeline
             .Changes(record => (record.State, record.Cell))
@@ -111,8 +111,8 @@ public static class MemberActs
 
     private static Text ChangedLater(DateOnly day) =>
         new(
-            $"Sổ đã ghi một thay đổi của người này từ {Written(day)}. Đề nghị xem lại ngày, hoặc sửa thay đổi đó trước.",
-            $"The register notes a change of this person from {Written(day)} on. Check the day, or correct that change first."
+            $"Sổ đã ghi một thay đổi của người này từ {day.Print()}. Đề nghị xem lại ngày, hoặc sửa thay đổi đó trước.",
+            $"The register notes a change of this person from {day.Print()} on. Check the day, or correct that change first."
         );
 
     private static MemberDecision DecideAlone(MemberAct act, MemberFacts facts)
@@ -525,8 +525,8 @@ public static class MemberActs
             ? Ask($"{found.Name} không phải là chi bộ. Đề nghị chọn chi bộ.", $"{found.NameEn} is no cell. Choose one.")
         : found.Dissolved < (today > on ? today : on)
             ? Ask(
-                $"{found.Name} đã kết thúc hoạt động ngày {found.Dissolved:dd/MM/yyyy}.",
-                $"{found.NameEn} ended on {found.Dissolved:dd/MM/yyyy}."
+                $"{found.Name} đã kết thúc hoạt động ngày {found.Dissolved.Print()}.",
+                $"{found.NameEn} ended on {found.Dissolved.Print()}."
             )
         : null;
 
@@ -546,11 +546,9 @@ public static class MemberActs
 
     private static Text TooEarly(MemberFacts facts) =>
         Ask(
-            $"Danh sách chỉ biết người này từ {Written(facts.History.Min(row => row.ValidFrom))}.",
-            $"The register knows this person since {Written(facts.History.Min(row => row.ValidFrom))} only."
+            $"Danh sách chỉ biết người này từ {facts.History.Min(row => row.ValidFrom).Print()}.",
+            $"The register knows this person since {facts.History.Min(row => row.ValidFrom).Print()} only."
         );
-
-    private static string Written(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 
     private static Refusal Invalid(Dictionary<string, Text> errors) =>
         Refusal.Invalid(
@@ -566,8 +564,8 @@ public static class MemberActs
             path,
             "invalid",
             new(
-                $"Ngày {Written(day)} chưa đến; đề nghị ghi khi đến ngày.",
-                $"{Written(day)} has not come yet; note it then."
+                $"Ngày {day.Print()} chưa đến; đề nghị ghi khi đến ngày.",
+                $"{day.Print()} has not come yet; note it then."
             )
         );
 

@@ -163,16 +163,16 @@ public static class MemberAmendments
             return No(
                 "from",
                 new(
-                    $"Ngày chuyển phải sau {cameOn:dd/MM/yyyy}, ngày vào chi bộ trước.",
-                    $"The move must be after {cameOn:dd/MM/yyyy}, when he came to the cell before."
+                    $"Ngày chuyển phải sau {cameOn.Print()}, ngày vào chi bộ trước.",
+                    $"The move must be after {cameOn.Print()}, when he came to the cell before."
                 )
             );
         if (LastEnd(after) is { Day: var end } && right >= end)
             return No(
                 "from",
                 new(
-                    $"Ngày chuyển phải trước {end:dd/MM/yyyy}, ngày ra khỏi danh sách.",
-                    $"The move must be before {end:dd/MM/yyyy}, when he left the lists."
+                    $"Ngày chuyển phải trước {end.Print()}, ngày ra khỏi danh sách.",
+                    $"The move must be before {end.Print()}, when he left the lists."
                 )
             );
         after = after.Change(right, _ => true, record => record with { Cell = arrived.Cell });
@@ -274,12 +274,12 @@ public static class MemberAmendments
 
     private static Text Undone(Text name, DateOnly day) =>
         new(
-            $"Bỏ việc ghi nhầm “{name.Vi}” ngày {day:dd/MM/yyyy}.",
-            $"“{name.En}” of {day:dd/MM/yyyy} was noted by mistake and is undone."
+            $"Bỏ việc ghi nhầm “{name.Vi}” ngày {day.Print()}.",
+            $"“{name.En}” of {day.Print()} was noted by mistake and is undone."
         );
 
     private static Text Redated(Text name, DateOnly day, DateOnly right) =>
-        Changes.Say(name, new($"{day:dd/MM/yyyy}"), new($"{right:dd/MM/yyyy}"));
+        Changes.Say(name, new($"{day.Print()}"), new($"{right.Print()}"));
 
     private static MemberDecision No(string field, Text sentence) =>
         MemberDecision.No(Refusal.At(field, "invalid", sentence));

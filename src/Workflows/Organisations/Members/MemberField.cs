@@ -160,7 +160,7 @@ public sealed record MemberField(
         {
             null => new(""),
             bool yes => yes ? new("có", "yes") : new("không", "no"),
-            DateOnly day => new(day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture)),
+            DateOnly day => new(day.Print()),
             OrganisationId cell => new(
                 organisation?.Invoke(cell, false) ?? $"#{cell}",
                 organisation?.Invoke(cell, true)

@@ -59,7 +59,7 @@ public static class PostWords
                 ? en
                     ? "Named by a case"
                     : "Do hồ sơ nêu tên"
-                : $"{(en ? "At" : "Có ở")}: {string.Join(", ", post.At.Select(type => Small(OrganisationTypes.NameOf(type, en))))}",
+                : $"{(en ? "At" : "Có ở")}: {string.Join(", ", post.At.Select(type => OrganisationTypes.NameOf(type, en).LowerFirst()))}",
             post.Does is { } does
                 ? en
                     ? does.En
@@ -67,7 +67,7 @@ public static class PostWords
                 : null,
             post.StandIns.IsEmpty
                 ? null
-                : $"{(en ? "Steps in when nobody is there" : "Làm thay khi vắng")}: {string.Join(", ", post.StandIns.Select(role => Small(roles.NameOf(role, en))))}",
+                : $"{(en ? "Steps in when nobody is there" : "Làm thay khi vắng")}: {string.Join(", ", post.StandIns.Select(role => roles.NameOf(role, en).LowerFirst()))}",
             post.At.IsEmpty ? null
             : en ? Reads.En
             : Reads.Vi,
@@ -75,6 +75,4 @@ public static class PostWords
         ];
         return string.Join(" ", said.OfType<string>().Select(entry => entry.TrimEnd('.') + "."));
     }
-
-    private static string Small(string text) => text.Length == 0 ? text : char.ToLowerInvariant(text[0]) + text[1..];
 }

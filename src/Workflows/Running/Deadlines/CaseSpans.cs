@@ -39,7 +39,7 @@ internal sealed class CaseSpans(Run run) : RunPart(run)
             Schedule = span.Schedule,
             Start = start,
             Due = start,
-            Explanation = new($"Ngày {start:dd/MM/yyyy}", $"On {start:dd/MM/yyyy}"),
+            Explanation = new($"Ngày {start.Print()}", $"On {start.Print()}"),
         };
         if (fixedDay is null)
             deadline = Run.Counting.Count(

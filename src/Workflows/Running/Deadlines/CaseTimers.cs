@@ -126,7 +126,7 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
                     Due = day,
                     OriginalDue = day,
                     Next = Instant.StartOf(day),
-                    Explanation = new($"Chờ đến ngày {day:dd/MM/yyyy}", $"Waits until {day:dd/MM/yyyy}"),
+                    Explanation = new($"Chờ đến ngày {day.Print()}", $"Waits until {day.Print()}"),
                 },
                 "started",
                 null

@@ -110,7 +110,7 @@ internal sealed class ComputedDays(Run run) : RunPart(run)
     {
         var moved = DeadlineCounting.Until(deadline, day);
         if (deadline.IsWait)
-            moved = moved with { Explanation = new($"Chờ đến ngày {day:dd/MM/yyyy}", $"Waits until {day:dd/MM/yyyy}") };
+            moved = moved with { Explanation = new($"Chờ đến ngày {day.Print()}", $"Waits until {day.Print()}") };
         return Run.Counting.Afresh(moved);
     }
 

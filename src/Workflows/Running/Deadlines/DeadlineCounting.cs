@@ -28,8 +28,8 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             Due = counted.Due,
             Length = null,
             Explanation = new(
-                $"Hạn {deadline.Due:dd/MM/yyyy} đã qua trước khi mở hồ sơ nên được tính lại: {counted.Vi}",
-                $"The day {deadline.Due:dd/MM/yyyy} passed before the case was opened, so it is counted anew: {counted.En}"
+                $"Hạn {deadline.Due.Print()} đã qua trước khi mở hồ sơ nên được tính lại: {counted.Vi}",
+                $"The day {deadline.Due.Print()} passed before the case was opened, so it is counted anew: {counted.En}"
             ),
         };
     }
@@ -53,8 +53,8 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             Length = null,
             Passed = false,
             Explanation = new(
-                $"Hạn {deadline.Due:dd/MM/yyyy} đã qua trước khi việc đến nên được tính lại từ {Today:dd/MM/yyyy}",
-                $"The day {deadline.Due:dd/MM/yyyy} passed before the work came, so it is counted anew from {Today:dd/MM/yyyy}"
+                $"Hạn {deadline.Due.Print()} đã qua trước khi việc đến nên được tính lại từ {Today.Print()}",
+                $"The day {deadline.Due.Print()} passed before the work came, so it is counted anew from {Today.Print()}"
             ),
         };
     }
@@ -71,7 +71,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             Due = due,
             OriginalDue = due,
             Passed = false,
-            Explanation = new($"Hạn cố định {due:dd/MM/yyyy}", $"Fixed day {due:dd/MM/yyyy}"),
+            Explanation = new($"Hạn cố định {due.Print()}", $"Fixed day {due.Print()}"),
         };
 
     /// <summary>

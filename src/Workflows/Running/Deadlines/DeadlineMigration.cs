@@ -128,7 +128,7 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                     OriginalDue = day,
                     ExtendedBy = 0,
                     RestedFor = 0,
-                    Explanation = new($"Hạn cố định {day:dd/MM/yyyy}", $"Fixed day {day:dd/MM/yyyy}"),
+                    Explanation = new($"Hạn cố định {day.Print()}", $"Fixed day {day.Print()}"),
                 };
         }
         else if (drawnLength is not null || rule is not null)
@@ -220,12 +220,12 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                     deadline.Of,
                     to,
                     new(
-                        $"Hồ sơ {State.Number}: hạn mới {deadline.Due:dd/MM/yyyy}",
-                        $"Case {State.Number}: now due {deadline.Due:dd/MM/yyyy}"
+                        $"Hồ sơ {State.Number}: hạn mới {deadline.Due.Print()}",
+                        $"Case {State.Number}: now due {deadline.Due.Print()}"
                     ),
                     new(
-                        $"Quy trình có phiên bản {Definition.Version}. Hạn của “{name.Vi}” nay là {deadline.Due:dd/MM/yyyy} thay vì {was:dd/MM/yyyy} ({deadline.Explanation.Vi}).",
-                        $"The procedure has version {Definition.Version}. “{name.En}” is now due on {deadline.Due:dd/MM/yyyy} instead of {was:dd/MM/yyyy} ({deadline.Explanation.En})."
+                        $"Quy trình có phiên bản {Definition.Version}. Hạn của “{name.Vi}” nay là {deadline.Due.Print()} thay vì {was.Print()} ({deadline.Explanation.Vi}).",
+                        $"The procedure has version {Definition.Version}. “{name.En}” is now due on {deadline.Due.Print()} instead of {was.Print()} ({deadline.Explanation.En})."
                     )
                 )
             );
@@ -235,12 +235,12 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                     deadline.Of,
                     to,
                     new(
-                        $"Hồ sơ {State.Number}: hạn vẫn là {deadline.Due:dd/MM/yyyy}",
-                        $"Case {State.Number}: still due {deadline.Due:dd/MM/yyyy}"
+                        $"Hồ sơ {State.Number}: hạn vẫn là {deadline.Due.Print()}",
+                        $"Case {State.Number}: still due {deadline.Due.Print()}"
                     ),
                     new(
-                        $"Phiên bản mới của quy trình đã được thu hồi. Hạn của “{name.Vi}” vẫn là {deadline.Due:dd/MM/yyyy}, không phải {was:dd/MM/yyyy}.",
-                        $"The new version of the procedure was taken back. “{name.En}” is still due on {deadline.Due:dd/MM/yyyy}, not on {was:dd/MM/yyyy}."
+                        $"Phiên bản mới của quy trình đã được thu hồi. Hạn của “{name.Vi}” vẫn là {deadline.Due.Print()}, không phải {was.Print()}.",
+                        $"The new version of the procedure was taken back. “{name.En}” is still due on {deadline.Due.Print()}, not on {was.Print()}."
                     )
                 )
             );

@@ -31,10 +31,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
                     Due = last,
                     OriginalDue = last,
                     Next = Instant.StartOf(last.AddDays(1)),
-                    Explanation = new(
-                        $"Nhập được đến hết ngày {last:dd/MM/yyyy}",
-                        $"May be entered until {last:dd/MM/yyyy}"
-                    ),
+                    Explanation = new($"Nhập được đến hết ngày {last.Print()}", $"May be entered until {last.Print()}"),
                 },
                 "started",
                 null

@@ -61,8 +61,7 @@ internal sealed class Reminders(Run run) : RunPart(run)
         Emit(new DeadlineChanged(moved, "kept", null));
     }
 
-    private static Text ExplanationOf(DateOnly day) =>
-        new($"Nhắc ngày {day:dd/MM/yyyy}", $"A mail on {day:dd/MM/yyyy}");
+    private static Text ExplanationOf(DateOnly day) => new($"Nhắc ngày {day.Print()}", $"A mail on {day.Print()}");
 
     internal void Remember(DateOnly day, string what, WorkItem? item) =>
         Emit(
@@ -128,8 +127,8 @@ internal sealed class Reminders(Run run) : RunPart(run)
                 [.. handlers.Select(assignee => new Recipient(assignee.Person, assignee.Name, "handler"))],
                 new($"Xem lại hồ sơ tạm dừng {State.Number}", $"Look again at the suspended case {State.Number}"),
                 new(
-                    $"Hồ sơ {State.Number} tạm dừng, hẹn xem lại ngày {mail.Due:dd/MM/yyyy}.",
-                    $"The case {State.Number} is suspended and was to be looked at again on {mail.Due:dd/MM/yyyy}."
+                    $"Hồ sơ {State.Number} tạm dừng, hẹn xem lại ngày {mail.Due.Print()}.",
+                    $"The case {State.Number} is suspended and was to be looked at again on {mail.Due.Print()}."
                 )
             )
         );

@@ -190,8 +190,8 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             Today <= deadline.Due,
             new Refusal(
                 "expired",
-                $"Đã quá hạn {deadline.Due:dd/MM/yyyy}: chỉ gia hạn khi thời hạn còn.",
-                $"The deadline of {deadline.Due:dd/MM/yyyy} has passed; extend before it does."
+                $"Đã quá hạn {deadline.Due.Print()}: chỉ gia hạn khi thời hạn còn.",
+                $"The deadline of {deadline.Due.Print()} has passed; extend before it does."
             )
         );
         Emit(

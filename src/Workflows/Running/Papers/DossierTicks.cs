@@ -19,8 +19,8 @@ internal sealed class DossierTicks(Run run) : RunPart(run)
                 errors.Add(
                     $"dossier.{code}",
                     new(
-                        $"{code}: ngày của giấy {tick.PaperDate:dd/MM/yyyy} ở sau hôm nay ({Today:dd/MM/yyyy}).",
-                        $"{code}: the paper's date {tick.PaperDate:dd/MM/yyyy} is after today ({Today:dd/MM/yyyy})."
+                        $"{code}: ngày của giấy {tick.PaperDate.Print()} ở sau hôm nay ({Today.Print()}).",
+                        $"{code}: the paper's date {tick.PaperDate.Print()} is after today ({Today.Print()})."
                     )
                 );
         }
@@ -42,8 +42,8 @@ internal sealed class DossierTicks(Run run) : RunPart(run)
                 "paperDate",
                 "invalid",
                 new(
-                    $"Ngày của giấy {tick.Tick.PaperDate:dd/MM/yyyy} ở sau hôm nay ({Today:dd/MM/yyyy}).",
-                    $"The paper's date {tick.Tick.PaperDate:dd/MM/yyyy} is after today ({Today:dd/MM/yyyy})."
+                    $"Ngày của giấy {tick.Tick.PaperDate.Print()} ở sau hôm nay ({Today.Print()}).",
+                    $"The paper's date {tick.Tick.PaperDate.Print()} is after today ({Today.Print()})."
                 )
             )
         );

@@ -57,8 +57,8 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
                     $"An earlier sanction of {State.Subject.Name} comes to its end"
                 ),
                 new(
-                    $"Ngày {last:dd/MM/yyyy} là ngày cuối của kỷ luật trước ({names}). Hồ sơ này còn mở nên kỷ luật đó vẫn còn hiệu lực đến khi hồ sơ kết thúc. Nếu không có vi phạm mới, đồng chí ghi “Kỷ luật trước hết hiệu lực”.",
-                    $"{last:dd/MM/yyyy} is the last day of an earlier sanction ({english}). As this case is open it stays in force until the case ends. Where there is no new violation, record that it has lapsed."
+                    $"Ngày {last.Print()} là ngày cuối của kỷ luật trước ({names}). Hồ sơ này còn mở nên kỷ luật đó vẫn còn hiệu lực đến khi hồ sơ kết thúc. Nếu không có vi phạm mới, đồng chí ghi “Kỷ luật trước hết hiệu lực”.",
+                    $"{last.Print()} is the last day of an earlier sanction ({english}). As this case is open it stays in force until the case ends. Where there is no new violation, record that it has lapsed."
                 )
             )
         );

@@ -177,8 +177,8 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
             && ended < Today
         )
             return new(
-                $"Dòng này đã hết hiệu lực từ {ended.AddDays(1):dd/MM/yyyy}.",
-                $"It has lapsed since {ended.AddDays(1):dd/MM/yyyy}."
+                $"Dòng này đã hết hiệu lực từ {ended.AddDays(1).Print()}.",
+                $"It has lapsed since {ended.AddDays(1).Print()}."
             );
         if (
             kind.Unique is { } unique

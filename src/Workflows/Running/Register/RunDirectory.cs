@@ -95,8 +95,8 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
             : kind.Name;
         var number = Value.At(row.Data, "decisionNo").Print();
         return new(
-            $"{name.Vi}{(number.Length > 0 ? $", {number}" : "")}, từ ngày {row.From:dd/MM/yyyy}",
-            $"{name.En}{(number.Length > 0 ? $", {number}" : "")}, from {row.From:dd/MM/yyyy}"
+            $"{name.Vi}{(number.Length > 0 ? $", {number}" : "")}, từ ngày {row.From.Print()}",
+            $"{name.En}{(number.Length > 0 ? $", {number}" : "")}, from {row.From.Print()}"
         );
     }
 

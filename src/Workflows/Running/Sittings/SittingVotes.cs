@@ -81,7 +81,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         RequireReason(reason);
 
         Emit(new VotePutOff(item.Id, item.Step, sitting, day, reason));
-        var words = new Text($"Hoãn đến ngày {day:dd/MM/yyyy}: {reason}", $"Put off to {day:dd/MM/yyyy}: {reason}");
+        var words = new Text($"Hoãn đến ngày {day.Print()}: {reason}", $"Put off to {day.Print()}: {reason}");
         return Accept(Nothing with { AtSitting = new(ItemResult.PutOff, words) });
     }
 

@@ -68,8 +68,8 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             item,
             round,
             new(
-                $"Xin ý kiến {round.Members.Length} đồng chí bằng văn bản, hạn {until:dd/MM/yyyy}.",
-                $"Asked {round.Members.Length} members in writing, until {until:dd/MM/yyyy}."
+                $"Xin ý kiến {round.Members.Length} đồng chí bằng văn bản, hạn {until.Print()}.",
+                $"Asked {round.Members.Length} members in writing, until {until.Print()}."
             )
         );
         Run.Reminders.Remember(until.AddDays(1), WrittenRound.Closing, item);
@@ -79,8 +79,8 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
                 [.. round.Members.Select(member => new Recipient(member.Person, member.Name, AsMember))],
                 new($"Xin ý kiến về hồ sơ {State.Number}", $"Your opinion on case {State.Number}"),
                 new(
-                    $"Đề nghị đồng chí cho ý kiến chậm nhất ngày {until:dd/MM/yyyy}. Không trả lời thì không tính là tán thành.",
-                    $"Please answer by {until:dd/MM/yyyy}. Silence is not consent."
+                    $"Đề nghị đồng chí cho ý kiến chậm nhất ngày {until.Print()}. Không trả lời thì không tính là tán thành.",
+                    $"Please answer by {until.Print()}. Silence is not consent."
                 )
             )
         );
@@ -192,8 +192,8 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             if (until <= round.Until)
                 continue;
             var words = new Text(
-                $"Hạn cho ý kiến lùi đến {until:dd/MM/yyyy} vì hồ sơ đã tạm dừng.",
-                $"The case was suspended, so the members may answer until {until:dd/MM/yyyy}."
+                $"Hạn cho ý kiến lùi đến {until.Print()} vì hồ sơ đã tạm dừng.",
+                $"The case was suspended, so the members may answer until {until.Print()}."
             );
             MoveLastDay(item, round with { Until = until, Time = time }, words);
         }
@@ -213,8 +213,8 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             if (until == round.Until)
                 continue;
             var words = new Text(
-                $"Hạn cho ý kiến nay là {until:dd/MM/yyyy} vì lịch làm việc thay đổi.",
-                $"The working calendar has changed, so the members may answer until {until:dd/MM/yyyy}."
+                $"Hạn cho ý kiến nay là {until.Print()} vì lịch làm việc thay đổi.",
+                $"The working calendar has changed, so the members may answer until {until.Print()}."
             );
             MoveLastDay(item, round with { Until = until }, words, reason);
         }

@@ -216,7 +216,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                     {
                         Due = day,
                         Next = Instant.StartOf(day),
-                        Explanation = new($"Chờ đến ngày {day:dd/MM/yyyy}", $"Waits until {day:dd/MM/yyyy}"),
+                        Explanation = new($"Chờ đến ngày {day.Print()}", $"Waits until {day.Print()}"),
                     },
                     "migrated",
                     reason

@@ -18,19 +18,19 @@ internal sealed class BirthDates(Run run) : RunPart(run)
     {
         if (born > Today)
             return new(
-                $"Ngày sinh {born:dd/MM/yyyy} ở sau hôm nay ({Today:dd/MM/yyyy}).",
-                $"The date of birth {born:dd/MM/yyyy} is after today ({Today:dd/MM/yyyy})."
+                $"Ngày sinh {born.Print()} ở sau hôm nay ({Today.Print()}).",
+                $"The date of birth {born.Print()} is after today ({Today.Print()})."
             );
         var months = DeadlineArithmetic.CompletedMonths(born, Today);
         if (Facts.Rules.TryAt(Youngest, Today, out var least, Facts.Province) && months < least.Count)
             return new(
-                $"Ngày sinh {born:dd/MM/yyyy}: đến hôm nay mới {months / 12} tuổi, lập hồ sơ từ đủ {least.Short!.Vi}.",
-                $"Born on {born:dd/MM/yyyy}: {months / 12} years old today; a case is opened from {least.Short.En}."
+                $"Ngày sinh {born.Print()}: đến hôm nay mới {months / 12} tuổi, lập hồ sơ từ đủ {least.Short!.Vi}.",
+                $"Born on {born.Print()}: {months / 12} years old today; a case is opened from {least.Short.En}."
             );
         if (Facts.Rules.TryAt(Oldest, Today, out var most, Facts.Province) && months > most.Count)
             return new(
-                $"Ngày sinh {born:dd/MM/yyyy}: đến hôm nay đã {months / 12} tuổi. Đề nghị kiểm tra lại năm sinh.",
-                $"Born on {born:dd/MM/yyyy}: {months / 12} years old today. Check the year."
+                $"Ngày sinh {born.Print()}: đến hôm nay đã {months / 12} tuổi. Đề nghị kiểm tra lại năm sinh.",
+                $"Born on {born.Print()}: {months / 12} years old today. Check the year."
             );
         return null;
     }

@@ -261,10 +261,7 @@ internal sealed class Completion(Run run) : RunPart(run)
                             Passed = false,
                             Extensions = deadline.Extensions + 1,
                             Length = null,
-                            Explanation = new(
-                                $"Được đồng ý đến ngày {due:dd/MM/yyyy}",
-                                $"Allowed until {due:dd/MM/yyyy}"
-                            ),
+                            Explanation = new($"Được đồng ý đến ngày {due.Print()}", $"Allowed until {due.Print()}"),
                         }
                     ),
                     "extended",

@@ -52,8 +52,8 @@ internal sealed class DoubtfulDates(Facts facts, DateOnly today)
             return null;
         var years = day.Year - today.Year;
         return new(
-            $"{field.Label.Vi}: {day:dd/MM/yyyy} là {years} năm nữa. Đề nghị kiểm tra lại năm.",
-            $"{field.Label.En}: {day:dd/MM/yyyy} is {years} years from now. Check the year."
+            $"{field.Label.Vi}: {day.Print()} là {years} năm nữa. Đề nghị kiểm tra lại năm.",
+            $"{field.Label.En}: {day.Print()} is {years} years from now. Check the year."
         );
     }
 
@@ -65,8 +65,8 @@ internal sealed class DoubtfulDates(Facts facts, DateOnly today)
             return null;
         var name = row.At(MemberPaths.Name).Print();
         return new(
-            $"{column.Label.Vi}: {day:dd/MM/yyyy} ở trước ngày sinh của đồng chí {name}. Đề nghị kiểm tra lại năm.",
-            $"{column.Label.En}: {day:dd/MM/yyyy} is before {name} was born. Check the year."
+            $"{column.Label.Vi}: {day.Print()} ở trước ngày sinh của đồng chí {name}. Đề nghị kiểm tra lại năm.",
+            $"{column.Label.En}: {day.Print()} is before {name} was born. Check the year."
         );
     }
 

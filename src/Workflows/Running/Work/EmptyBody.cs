@@ -34,8 +34,8 @@ internal sealed record EmptyBody(Seat Seat, Text Sentence)
         return new(
             seat,
             new(
-                $"Sổ chưa ghi ủy viên nào của {vi} vào ngày {context.On:dd/MM/yyyy}. Đề nghị {who.Vi} ghi danh sách ủy viên, rồi làm tiếp bước này.",
-                $"{en}: the register lists no member on {context.On:dd/MM/yyyy}. {who.En} can enter the members. Then continue with this step."
+                $"Sổ chưa ghi ủy viên nào của {vi} vào ngày {context.On.Print()}. Đề nghị {who.Vi} ghi danh sách ủy viên, rồi làm tiếp bước này.",
+                $"{en}: the register lists no member on {context.On.Print()}. {who.En} can enter the members. Then continue with this step."
             )
         );
     }

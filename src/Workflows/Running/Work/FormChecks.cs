@@ -35,8 +35,8 @@ internal sealed class FormChecks(Run run) : RunPart(run)
         errors.Add(
             "breachReason",
             new(
-                $"Quá thời hạn pháp định {late.Due:dd/MM/yyyy}. Đề nghị ghi lý do chậm.",
-                $"The statutory deadline of {late.Due:dd/MM/yyyy} has passed. Give the reason for being late."
+                $"Quá thời hạn pháp định {late.Due.Print()}. Đề nghị ghi lý do chậm.",
+                $"The statutory deadline of {late.Due.Print()} has passed. Give the reason for being late."
             )
         );
     }

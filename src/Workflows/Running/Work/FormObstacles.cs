@@ -48,8 +48,8 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
         let name = DayNames.Of(bound, values, step.Fields)
         select new Obstacle(
             new(
-                $"Việc này ghi được từ {first:dd/MM/yyyy} ({name.Vi}).",
-                $"This can be recorded from {first:dd/MM/yyyy} ({name.En})."
+                $"Việc này ghi được từ {first.Print()} ({name.Vi}).",
+                $"This can be recorded from {first.Print()} ({name.En})."
             ),
             []
         );

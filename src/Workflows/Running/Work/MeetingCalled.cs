@@ -28,16 +28,10 @@ public sealed record MeetingCalled(string Step, MeetingNews News, DateOnly On, I
     public Text Words =>
         News switch
         {
-            MeetingNews.Convened when Changed is null => new(
-                $"Mời họp {On:dd/MM/yyyy}",
-                $"Invitation for {On:dd/MM/yyyy}"
-            ),
-            MeetingNews.Convened => new(
-                $"Thay đổi giấy mời họp {On:dd/MM/yyyy}",
-                $"Changed invitation for {On:dd/MM/yyyy}"
-            ),
-            MeetingNews.Postponed => new($"Hoãn họp đến {On:dd/MM/yyyy}", $"Postponed to {On:dd/MM/yyyy}"),
-            MeetingNews.CalledOff => new($"Không họp {On:dd/MM/yyyy}", $"No meeting on {On:dd/MM/yyyy}"),
+            MeetingNews.Convened when Changed is null => new($"Mời họp {On.Print()}", $"Invitation for {On.Print()}"),
+            MeetingNews.Convened => new($"Thay đổi giấy mời họp {On.Print()}", $"Changed invitation for {On.Print()}"),
+            MeetingNews.Postponed => new($"Hoãn họp đến {On.Print()}", $"Postponed to {On.Print()}"),
+            MeetingNews.CalledOff => new($"Không họp {On.Print()}", $"No meeting on {On.Print()}"),
         };
 
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };

@@ -73,13 +73,13 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
                 new("Đồng chí ghi ngày họp mới, ví dụ 05/02/2026.", "Give the new day, e.g. 05/02/2026.")
             );
         else if (day < Today)
-            errors.Add("newDate", new($"Ngày họp {day:dd/MM/yyyy} đã qua.", $"{day:dd/MM/yyyy} is past."));
+            errors.Add("newDate", new($"Ngày họp {day.Print()} đã qua.", $"{day.Print()} is past."));
         else if (LastDayOf(item) is { } last && day > last)
             errors.Add(
                 "newDate",
                 new(
-                    $"Ngày họp {day:dd/MM/yyyy} sau hạn của đợt là {last:dd/MM/yyyy}; đồng chí chọn ngày sớm hơn.",
-                    $"{day:dd/MM/yyyy} is after the campaign's limit of {last:dd/MM/yyyy}; choose an earlier day."
+                    $"Ngày họp {day.Print()} sau hạn của đợt là {last.Print()}; đồng chí chọn ngày sớm hơn.",
+                    $"{day.Print()} is after the campaign's limit of {last.Print()}; choose an earlier day."
                 )
             );
         RefuseOn(errors);

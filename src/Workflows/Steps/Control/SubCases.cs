@@ -155,8 +155,8 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             ? Settled.Then(
                 Adjusting,
                 new(
-                    $"Đã phát động “{launched.Name}”, phạm vi theo danh sách ngày {launched.On:dd/MM/yyyy}.",
-                    $"“{launched.Name}” is launched; its scope is that of the register on {launched.On:dd/MM/yyyy}."
+                    $"Đã phát động “{launched.Name}”, phạm vi theo danh sách ngày {launched.On.Print()}.",
+                    $"“{launched.Name}” is launched; its scope is that of the register on {launched.On.Print()}."
                 )
             ) with
             {

@@ -309,7 +309,7 @@ internal sealed class ElectionListWork : IElectionWork
                 : context.Facts.Organisations.Bodies.NameOf(step.Body!)
         )
             is var name
-            ? char.ToLowerInvariant(name[0]) + name[1..]
+            ? name.LowerFirst()
             : "";
 
     private static Text Words(CandidateList list)

@@ -34,8 +34,5 @@ internal static class DayNames
         };
 
     /// <summary>A label inside a sentence.</summary>
-    public static Text Within(Text label) => new(LowerFirst(label.Vi), LowerFirst(label.En));
-
-    private static string LowerFirst(string text) =>
-        text.Length == 0 ? text : char.ToLower(text[0], CultureInfo.InvariantCulture) + text[1..];
+    public static Text Within(Text label) => new(label.Vi.LowerFirst(), label.En.LowerFirst());
 }

@@ -195,7 +195,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                     HearingFields.All[0].Label,
                     [
                         .. Invited(context, context.Typed)
-                            .Select(invitation => new OfferedRow($"{invitation.For:dd/MM/yyyy}", NoteOf(invitation))),
+                            .Select(invitation => new OfferedRow($"{invitation.For.Print()}", NoteOf(invitation))),
                     ]
                 ),
             ],
@@ -208,8 +208,8 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         : invitation.HoldsFrom is not { } first ? new("chưa có ngày đến tay", "not known to have arrived")
         : invitation.Holds(invitation.For) ? new("đến tay đúng hạn", "arrived in time")
         : new(
-            $"đến tay muộn, nghe sớm nhất ngày {first:dd/MM/yyyy}",
-            $"arrived late: {first:dd/MM/yyyy} is the earliest day"
+            $"đến tay muộn, nghe sớm nhất ngày {first.Print()}",
+            $"arrived late: {first.Print()} is the earliest day"
         );
 
     internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)
@@ -222,8 +222,8 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             errors.Add(
                 HearingFields.HeardOn,
                 new(
-                    $"Từ ngày {rest.From:dd/MM/yyyy} đến ngày {rest.To:dd/MM/yyyy} hồ sơ chưa xem xét, nên không nghe trình bày ngày {context.On:dd/MM/yyyy}.",
-                    $"From {rest.From:dd/MM/yyyy} to {rest.To:dd/MM/yyyy} the case was deferred: there is no hearing on {context.On:dd/MM/yyyy}."
+                    $"Từ ngày {rest.From.Print()} đến ngày {rest.To.Print()} hồ sơ chưa xem xét, nên không nghe trình bày ngày {context.On.Print()}.",
+                    $"From {rest.From.Print()} to {rest.To.Print()} the case was deferred: there is no hearing on {context.On.Print()}."
                 )
             );
         var body = BodyOf(context);

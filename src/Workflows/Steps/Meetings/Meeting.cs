@@ -240,13 +240,13 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             errors.Add(
                 MeetingFields.PlannedOn,
                 new(
-                    $"Triệu tập ngày {context.Today:dd/MM/yyyy} cho cuộc họp ngày {day:dd/MM/yyyy} là quá gấp; cần báo trước {rule.Vi}.",
-                    $"Convening on {context.Today:dd/MM/yyyy} for {day:dd/MM/yyyy} is too short; {rule.En} are needed."
+                    $"Triệu tập ngày {context.Today.Print()} cho cuộc họp ngày {day.Print()} là quá gấp; cần báo trước {rule.Vi}.",
+                    $"Convening on {context.Today.Print()} for {day.Print()} is too short; {rule.En} are needed."
                 )
             );
             return null;
         }
-        return Settled.Then(Hold, new($"Họp ngày {day:dd/MM/yyyy}", $"Meets on {day:dd/MM/yyyy}")) with
+        return Settled.Then(Hold, new($"Họp ngày {day.Print()}", $"Meets on {day.Print()}")) with
         {
             Record = MeetingPack.Of(this, context),
             Brings = IsInvitedElsewhere(data)

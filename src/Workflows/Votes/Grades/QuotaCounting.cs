@@ -50,8 +50,8 @@ public sealed record QuotaGroup(
     /// <param name="grade">short names of the grade and of the next lower one</param>
     public Text Words(Text grade, Text lower) =>
         new(
-            $"Nhóm {Name}: {Count}/{Allowed} chỉ tiêu {Small(grade.Vi)} ({Base} {Those} từ {lower.Vi} trở lên)",
-            $"Group {Name}: {Count} of {Allowed} places at {Small(grade.En)} ({Base} at {Small(lower.En)} or better)"
+            $"Nhóm {Name}: {Count}/{Allowed} chỉ tiêu {grade.Vi.LowerFirst()} ({Base} {Those} từ {lower.Vi} trở lên)",
+            $"Group {Name}: {Count} of {Allowed} places at {grade.En.LowerFirst()} ({Base} at {lower.En.LowerFirst()} or better)"
         );
 
     /// <summary>The label of the action that moves the rows over the quota down one grade.</summary>
@@ -69,8 +69,6 @@ public sealed record QuotaGroup(
             $"{Tied.Length} {Those} bằng nhau ở {Places} chỉ tiêu cuối của nhóm {Name}; cấp ủy biểu quyết chọn.",
             $"{Tied.Length} are equal for the last {Places} places of {Name}; let the committee vote."
         );
-
-    private static string Small(string word) => word.Length == 0 ? word : char.ToLowerInvariant(word[0]) + word[1..];
 }
 
 /// <summary>Checks a list of grades against the share of a group that may have the best grade. The order of the rows never matters.</summary>

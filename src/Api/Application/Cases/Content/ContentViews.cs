@@ -60,7 +60,7 @@ internal sealed class ContentViews(
         var last = recorded
             .Steps.TakeLast(Steps)
             .Select(step =>
-                $"{Words.Step(step.Last.Step, step.Last.Drawn, context).Name} {context.Day(step.Last.Entry.At.Day)}"
+                $"{Words.Step(step.Last.Step, step.Last.Drawn, context).Name} {step.Last.Entry.At.Day.Print()}"
             );
         var attached = recorded.Steps.SelectMany(step =>
             step.Last.Fields.Where(asked => asked is { Type: FieldType.File, Private: false })
@@ -328,7 +328,7 @@ internal sealed class ContentViews(
                     day.Id,
                     "date",
                     day.Label,
-                    new ContentValueView(context.Day(day.Day!.Value), null, []),
+                    new ContentValueView(day.Day!.Value.Print(), null, []),
                     [],
                     []
                 )),

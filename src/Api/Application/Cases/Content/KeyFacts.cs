@@ -65,7 +65,7 @@ internal static class KeyFacts
                 round.Vote is { } vote ? $"{context.Say(outcome.Label)} {vote.For}/{vote.Base}"
                     : outcome.Computed && round.Explanation is { } found ? Short(context.Say(found))
                     : context.Say(outcome.Label),
-                context.Day(DayOf(round))
+                DayOf(round).Print()
             );
 
     /// <summary>The day of the meeting or paper, which may be long before it was entered.</summary>

@@ -73,9 +73,9 @@ internal sealed record BundledOverride(BundleItemView View, IReadOnlyList<OwnPro
 
     private static Text Period(OwnProposal line)
     {
-        var from = Written.Date(line.From);
+        var from = line.From.Print();
         return line.To is { } to
-            ? new($"từ {from} đến {Written.Date(to)}", $"from {from} to {Written.Date(to)}")
+            ? new($"từ {from} đến {to.Print()}", $"from {from} to {to.Print()}")
             : new($"từ {from}", $"from {from}");
     }
 }

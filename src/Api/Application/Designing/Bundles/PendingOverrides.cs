@@ -101,8 +101,8 @@ internal sealed class PendingOverrides
             ? kind.Words(entry.Key, content, current.ContextOn(today))
             : new("dùng lại bản gốc", "as shipped");
         return new(
-            $"{kind.Name.Vi}, cho mọi quy trình từ {entry.From:dd/MM/yyyy}: {words.Vi}",
-            $"{kind.Name.En}, for all procedures from {entry.From:dd/MM/yyyy}: {words.En}"
+            $"{kind.Name.Vi}, cho mọi quy trình từ {entry.From.Print()}: {words.Vi}",
+            $"{kind.Name.En}, for all procedures from {entry.From.Print()}: {words.En}"
         );
     }
 }

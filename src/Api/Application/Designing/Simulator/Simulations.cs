@@ -46,7 +46,7 @@ public sealed class Simulations(ReferenceDataCache referenceData, PersonStore pe
             {
                 if (Run.Cause is not { } failure)
                     return null;
-                var day = Written.Date(Run.Moments[failure.Step - 1].Today);
+                var day = (Run.Moments[failure.Step - 1].Today).Print();
                 return new(
                     $"Thao tác {failure.Step}, ngày {day}. {failure.Explanation.Vi}",
                     $"Step {failure.Step}, on {day}: {failure.Explanation.En}."

@@ -65,8 +65,7 @@ internal static partial class BlankLabels
 
     private static string[] WordsOf(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
-    private static string Capitalised(string words) =>
-        (char.ToUpperInvariant(words[0]) + words[1..]).TrimEnd(':', '.', ',', '…', ' ');
+    private static string Capitalised(string words) => words.UpperFirst().TrimEnd(':', '.', ',', '…', ' ');
 
     [GeneratedRegex(@"</?(p|div|li|td|th|h\d|br)\b[^<>]*>", RegexOptions.ExplicitCapture)]
     private static partial Regex LineEnd();

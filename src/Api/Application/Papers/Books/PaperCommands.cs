@@ -91,8 +91,8 @@ public sealed partial class PaperCommands(
                     "date",
                     "invalid",
                     new(
-                        $"Văn bản ngày {day:dd/MM/yyyy} thuộc sổ khác của {place.Series}.",
-                        $"A paper of {day:dd/MM/yyyy} belongs into another book of {place.Series}."
+                        $"Văn bản ngày {day.Print()} thuộc sổ khác của {place.Series}.",
+                        $"A paper of {day.Print()} belongs into another book of {place.Series}."
                     )
                 );
             foreach (var number in numbers)
@@ -173,7 +173,7 @@ public sealed partial class PaperCommands(
                     }
                 )
             );
-            book.Says(PaperWords.Held, [number], $"Đến hết ngày {until:dd/MM/yyyy}", reason);
+            book.Says(PaperWords.Held, [number], $"Đến hết ngày {until.Print()}", reason);
             return null;
         });
 

@@ -45,8 +45,8 @@ public sealed record PaperNote(
                     "date",
                     [
                         new(
-                            $"Ngày {Date:dd/MM/yyyy} ở sau hôm nay ({today:dd/MM/yyyy}).",
-                            $"{Date:dd/MM/yyyy} is after today ({today:dd/MM/yyyy})."
+                            $"Ngày {Date.Print()} ở sau hôm nay ({today.Print()}).",
+                            $"{Date.Print()} is after today ({today.Print()})."
                         ),
                     ]
                 );

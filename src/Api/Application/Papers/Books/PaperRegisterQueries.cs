@@ -293,8 +293,8 @@ public sealed class PaperRegisterQueries(
             { IsOfTerm: false } => new($"năm {book.Begins}", $"year {book.Begins}"),
             _ when terms.TryGetValue(book.Begins, out var term) => new($"nhiệm kỳ {term}", $"term {term}"),
             _ => new(
-                $"nhiệm kỳ từ {DateOnly.ParseExact(book.Begins.ToString(CultureInfo.InvariantCulture), "yyyyMMdd", CultureInfo.InvariantCulture):dd/MM/yyyy}",
-                $"term from {DateOnly.ParseExact(book.Begins.ToString(CultureInfo.InvariantCulture), "yyyyMMdd", CultureInfo.InvariantCulture):dd/MM/yyyy}"
+                $"nhiệm kỳ từ {DateOnly.ParseExact(book.Begins.ToString(CultureInfo.InvariantCulture), "yyyyMMdd", CultureInfo.InvariantCulture).Print()}",
+                $"term from {DateOnly.ParseExact(book.Begins.ToString(CultureInfo.InvariantCulture), "yyyyMMdd", CultureInfo.InvariantCulture).Print()}"
             ),
         };
 
@@ -358,12 +358,12 @@ public sealed class PaperRegisterQueries(
         {
             { RevokedBy: { } by } => new($"Bãi bỏ bằng văn bản số {by}.", $"Revoked by {by}."),
             { State: PaperStates.Held, HeldUntil: { } until } when until < today => new(
-                $"Hết hạn giữ từ ngày {until:dd/MM/yyyy}.",
-                $"Held until {until:dd/MM/yyyy} only."
+                $"Hết hạn giữ từ ngày {until.Print()}.",
+                $"Held until {until.Print()} only."
             ),
             { State: PaperStates.Held, HeldUntil: { } until } => new(
-                $"Giữ đến hết ngày {until:dd/MM/yyyy}.",
-                $"Held until {until:dd/MM/yyyy}."
+                $"Giữ đến hết ngày {until.Print()}.",
+                $"Held until {until.Print()}."
             ),
             { Revokes: { } other } => new($"Bãi bỏ văn bản số {other}.", $"Revokes {other}."),
             var row => ledger.Line(row.Number) is { } there ? ledger.OutOfOrder(there) : null,

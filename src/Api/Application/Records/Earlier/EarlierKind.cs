@@ -56,7 +56,7 @@ public sealed record EarlierKind(
             { } end
         )
         {
-            var day = Written.Date(first);
+            var day = first.Print();
             return (
                 null,
                 Refusal.At(
@@ -93,8 +93,8 @@ public sealed record EarlierKind(
     private static string ValueOf(RegisterRecord record, string id) =>
         id switch
         {
-            From => Written.Date(record.From),
-            To => record.To is { } last ? Written.Date(last) : "",
+            From => record.From.Print(),
+            To => record.To is { } last ? last.Print() : "",
             Year => $"{Value.At(record.Data, id).Whole}",
             _ => Value.At(record.Data, id).Print(),
         };

@@ -74,8 +74,8 @@ internal sealed partial class SignedHead
             errors["date"] =
             [
                 new(
-                    $"Bản đã ký ghi ngày {Written.Date(date)}. Đề nghị sửa ngày và chọn lại tệp.",
-                    $"The signed file is dated {Written.Date(date)}. Correct the date and choose the file again."
+                    $"Bản đã ký ghi ngày {date.Print()}. Đề nghị sửa ngày và chọn lại tệp.",
+                    $"The signed file is dated {date.Print()}. Correct the date and choose the file again."
                 ),
             ];
         if (errors.Count == 0)

@@ -40,7 +40,7 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
         {
             CellKind.Number when column.Type is "text" or "longText" => NumberCells.Text(cell),
             CellKind.Number => NumberCells.Amount(cell),
-            CellKind.Day => DayOf(cell) is { } day ? Written.Date(day) : $"{cell.Text}?",
+            CellKind.Day => DayOf(cell) is { } day ? day.Print() : $"{cell.Text}?",
             CellKind.Text or CellKind.Error or CellKind.Empty => cell.Text.TrimStart('\''),
         };
 

@@ -19,15 +19,13 @@ internal static class FieldLabels
     /// <summary>The title of a fold with optional fields: "Thêm: tôn giáo, nơi công tác…".</summary>
     public static string OfFold(IReadOnlyList<FieldView> fields, Language language)
     {
-        var labels = fields.Select(field => Small(field.Label)).ToArray();
+        var labels = fields.Select(field => field.Label.LowerFirst()).ToArray();
         var named = Math.Max(
             1,
             labels.Index().Count(label => string.Join(", ", labels[..(label.Index + 1)]).Length <= LongestTitle)
         );
         var rest = named < labels.Length ? "…" : "";
         return $"{new Text("Thêm", "More").In(language)}: {string.Join(", ", labels[..named])}{rest}";
-
-        static string Small(string label) => label.Length == 0 ? label : char.ToLowerInvariant(label[0]) + label[1..];
     }
 
     /// <summary>The value for a summary. A long list is only counted.</summary>

@@ -41,5 +41,5 @@ internal static class TypedWords
 
     private static string Plain(FieldView field, string text) =>
         field.Options?.FirstOrDefault(option => option.Id == text)?.Label
-        ?? (field.Type == "date" && PostedForm.ParseDate(text) is { } day ? Written.Date(day) : text);
+        ?? (field.Type == "date" && PostedForm.ParseDate(text) is { } day ? day.Print() : text);
 }

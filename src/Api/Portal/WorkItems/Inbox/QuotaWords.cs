@@ -9,7 +9,7 @@ internal static class QuotaWords
     {
         var drawn = quota.Drawn;
         var english = language == Language.English;
-        var best = Small(quota.Grade.Label);
+        var best = quota.Grade.Label.LowerFirst();
         var lower = quota.Lower.Label;
         return JsonSerializer.Serialize(
             new
@@ -30,12 +30,10 @@ internal static class QuotaWords
                 }),
                 and = english ? " and " : " và ",
                 words = english
-                    ? $"Group {{name}}: {{count}} of {{allowed}} places at {best} ({{base}} at {Small(lower)} or better)"
+                    ? $"Group {{name}}: {{count}} of {{allowed}} places at {best} ({{base}} at {lower.LowerFirst()} or better)"
                     : $"Nhóm {{name}}: {{count}}/{{allowed}} chỉ tiêu {best} ({{base}} đồng chí từ {lower} trở lên)",
             },
             JsonSerializerOptions.Web
         );
     }
-
-    private static string Small(string word) => word.Length == 0 ? word : char.ToLowerInvariant(word[0]) + word[1..];
 }

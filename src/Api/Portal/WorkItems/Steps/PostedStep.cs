@@ -127,7 +127,7 @@ internal sealed record PostedStep(
             )
             .Where(each =>
                 each.Typed.State != each.Line.State
-                || each.Typed.PaperDate != (each.Line.PaperDate is { } date ? Written.Date(date) : null)
+                || each.Typed.PaperDate != (each.Line.PaperDate is { } date ? date.Print() : null)
                 || each.Typed.KeptAt != (each.Line.KeptAt is { Length: > 0 } kept ? kept : null)
             )
             .ToDictionary(each => each.Line.Code, each => each.Typed);

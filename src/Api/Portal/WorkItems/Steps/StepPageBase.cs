@@ -235,11 +235,7 @@ public abstract class StepPageBase : PortalPage
                     .Dossier.Where(line => line.State != "checked")
                     .ToDictionary(
                         line => line.Code,
-                        line => new TypedLine(
-                            "checked",
-                            line.PaperDate is { } date ? Written.Date(date) : null,
-                            line.KeptAt
-                        )
+                        line => new TypedLine("checked", line.PaperDate is { } date ? date.Print() : null, line.KeptAt)
                     );
                 var example = await Work.FillByExampleAsync(Viewer, Key, typed.Completion) ?? data;
                 await KeepAsync(typed with { Data = example, Dossier = papers }, EndOfForm);

@@ -26,20 +26,20 @@ internal sealed class DateFieldKind : FieldKind
         var today = at.Form.Today;
         if (!at.Field.Future && day > today)
             at.RefuseAsSubject(
-                $"không được ở tương lai (hôm nay {Print(today)}).",
-                $"must not be in the future (today {Print(today)})."
+                $"không được ở tương lai (hôm nay {today.Print()}).",
+                $"must not be in the future (today {today.Print()})."
             );
         foreach (var term in at.Field.NotBefore)
             if (term.Of(at.Values).Day is { } first && day < first)
                 at.RefuseAsSubject(
-                    $"không được trước {at.NameOf(term).Vi} ({Print(first)}).",
-                    $"must not be before {at.NameOf(term).En} ({Print(first)})."
+                    $"không được trước {at.NameOf(term).Vi} ({first.Print()}).",
+                    $"must not be before {at.NameOf(term).En} ({first.Print()})."
                 );
         foreach (var term in at.Field.NotAfter)
             if (term.Of(at.Values).Day is { } last && day > last)
                 at.RefuseAsSubject(
-                    $"không được sau {at.NameOf(term).Vi} ({Print(last)}).",
-                    $"must not be after {at.NameOf(term).En} ({Print(last)})."
+                    $"không được sau {at.NameOf(term).Vi} ({last.Print()}).",
+                    $"must not be after {at.NameOf(term).En} ({last.Print()})."
                 );
     }
 
@@ -50,6 +50,4 @@ internal sealed class DateFieldKind : FieldKind
         var day = first > sources.Today ? first.Value : sources.Today;
         return (last < day ? last.Value : day).ToString(Stored, CultureInfo.InvariantCulture);
     }
-
-    private static string Print(DateOnly day) => day.ToString("dd/MM/yyyy", CultureInfo.InvariantCulture);
 }
