@@ -46,9 +46,6 @@ public sealed record StepPreview(IReadOnlyList<PreviewedPaper> Papers, Refusal? 
         [.. Papers.SelectMany(paper => paper.Printed.MissingSigns).DistinctBy(missing => missing.Sign)];
 }
 
-/// <summary>A case as it would be after a step, with the papers that the step would make.</summary>
-internal sealed record TriedStep(FoundCase Case, IReadOnlyList<CasePaper> Papers, bool IsSketch);
-
 /// <summary>Prints the papers of a step before it is sent. Nothing is stored, so another paper may still take the number.</summary>
 public sealed class StepPreviews(
     CaseStore cases,
@@ -150,20 +147,7 @@ public sealed class StepPreviews(
     )
     {
         var by = WorkItemCommands.Actor(context.Viewer, found.State, item, context);
-        var number = found.State.Version + 1;
-        var entry = new CaseEntry(
-            number,
-            context.Now,
-            by.Person,
-            by.Name,
-            by.Role,
-            by.Organisation,
-            context.Today,
-            events
-        );
-        var sent = found with { Entries = [.. found.Entries, entry] };
-        var made = CasePapers.Of(sent.Entries, sent.Drawing, context, sketched: isSketch ? number : null);
-        return new(sent, made.FindAll(paper => paper.Entry == number), isSketch);
+        return TriedStep.Of(found, by, events, isSketch, context);
     }
 
     /// <summary>Refuses words for a passage that the step's papers do not have, because they would never be printed.</summary>

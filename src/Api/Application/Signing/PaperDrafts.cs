@@ -144,20 +144,6 @@ public sealed class PaperDrafts(
 
     private static (FoundCase After, ImmutableList<CasePaper> Papers) AsIssued(ReadyDocument ready, ViewContext context)
     {
-        var entry = EntryOf(ready, context);
-        var after = ready.Case with { Entries = [.. ready.Case.Entries, entry] };
-        var papers = CasePapers
-            .Of(after.Entries, after.Drawing, context)
-            .FindAll(paper => paper.Entry == entry.Number && paper.Number is not null);
-        return (after, papers);
-    }
-
-    private static ListedCase RowOf(FoundCase after, CasePaper paper) =>
-        new(PaperPrinter.AsOf(after.Entries, paper.Entry), after.Drawing, paper.Step);
-
-    private static CaseEntry EntryOf(ReadyDocument ready, ViewContext context)
-    {
-        var by = ready.Command.By;
         var events = ready.Accepted.Events.Select(@event =>
             @event is WorkItemCompleted done && done.WorkItem == ready.Work.Item
                 ? done with
@@ -166,15 +152,10 @@ public sealed class PaperDrafts(
                 }
                 : @event
         );
-        return new(
-            ready.Accepted.State.Version,
-            context.Now,
-            by.Person,
-            by.Name,
-            by.Role,
-            by.Organisation,
-            context.Today,
-            [.. events]
-        );
+        var tried = TriedStep.Of(ready.Case, ready.Command.By, [.. events], isSketch: false, context);
+        return (tried.Case, [.. tried.Papers.Where(paper => paper.Number is not null)]);
     }
+
+    private static ListedCase RowOf(FoundCase after, CasePaper paper) =>
+        new(PaperPrinter.AsOf(after.Entries, paper.Entry), after.Drawing, paper.Step);
 }

@@ -1,7 +1,5 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using DiffPlex;
-using DiffPlex.Chunkers;
 using DiffPlex.Model;
 using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Api.Storage.Signing;
@@ -11,8 +9,6 @@ namespace Procedures.Api.Application.Signing.National;
 /// <summary>Compares the text of a signed PDF with our draft, from the title on. Digits and accents count; the layout does not.</summary>
 internal sealed partial class TextComparison
 {
-    private const int WordsAround = 8;
-
     /// <summary>What follows our last word is not compared, so a much longer file need not be read to its end.</summary>
     private const int MostExtraWords = 3_000;
 
@@ -38,19 +34,14 @@ internal sealed partial class TextComparison
             signed = [.. signed.Select((word, index) => covered.Contains(index) ? new(Covered) : word)];
             blocks = BlocksOf(signed);
         }
-        return [.. blocks.Where(block => Counts(block, signed)).Select(block => PassageOf(block, signed))];
+        var ours = draft.Select(word => word.Text).ToArray();
+        var theirs = signed.Select(word => Spelling.Of(word.Text)).ToArray();
+        var changes = blocks.Where(block => Counts(block, theirs));
+        return [.. changes.Select(block => WordDiff.Passage(block, ours, theirs, WordDiff.Quote.Earlier))];
     }
 
     private IList<DiffBlock> BlocksOf(PdfWord[] signed) =>
-        Differ
-            .Instance.CreateDiffs(
-                string.Join('\n', draft.Select(word => Plain(word.Text))),
-                string.Join('\n', signed.Select(word => Plain(word.Text))),
-                ignoreWhiteSpace: false,
-                ignoreCase: false,
-                LineChunker.Instance
-            )
-            .DiffBlocks;
+        WordDiff.Blocks(draft.Select(word => Plain(word.Text)), signed.Select(word => Plain(word.Text)));
 
     /// <summary>The places of words that equal our text, but that a reader cannot see because a picture lies on them.</summary>
     private HashSet<int> CoveredText(PdfWord[] signed, IList<DiffBlock> blocks)
@@ -67,11 +58,11 @@ internal sealed partial class TextComparison
         ];
     }
 
-    private bool Counts(DiffBlock block, PdfWord[] signed)
+    private bool Counts(DiffBlock block, string[] signed)
     {
         var removed = draft.Skip(block.DeleteStartA).Take(block.DeleteCountA).ToArray();
         var ours = Plain(string.Concat(removed.Select(word => word.Text)));
-        var theirs = Plain(string.Concat(AddedBy(block, signed)));
+        var theirs = Plain(string.Concat(signed.Skip(block.InsertStartB).Take(block.InsertCountB)));
         var isOnlyLayout =
             ours == theirs || tableHeads.Any(head => theirs.Replace(head, "", StringComparison.Ordinal) == ours);
         if (isOnlyLayout || block.DeleteStartA == draft.Length)
@@ -81,20 +72,6 @@ internal sealed partial class TextComparison
         var followsText = block.DeleteStartA > 0 && draft[block.DeleteStartA - 1].Part != PaperPart.Frame;
         return removed.Any(word => word.Part != PaperPart.Frame) || (followsText && theirs.Length > 0);
     }
-
-    private ChangedPassage PassageOf(DiffBlock block, PdfWord[] signed)
-    {
-        var ours = draft.Select(word => word.Text);
-        return new(
-            Before: string.Join(' ', ours.Take(block.DeleteStartA).TakeLast(WordsAround)),
-            Removed: string.Join(' ', ours.Skip(block.DeleteStartA).Take(block.DeleteCountA)),
-            Added: string.Join(' ', AddedBy(block, signed)),
-            After: string.Join(' ', ours.Skip(block.DeleteStartA + block.DeleteCountA).Take(WordsAround))
-        );
-    }
-
-    private static IEnumerable<string> AddedBy(DiffBlock block, PdfWord[] signed) =>
-        signed.Skip(block.InsertStartB).Take(block.InsertCountB).Select(word => Spelling.Of(word.Text));
 
     /// <summary>The short rule under a paper's subject is typed as dashes.</summary>
     private static bool IsWord(string text) => Plain(text).Length > 0 && !Rule().IsMatch(text);
