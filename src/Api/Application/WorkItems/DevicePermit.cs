@@ -48,7 +48,5 @@ public sealed record DevicePermit(IReadOnlyList<string> PrivateFields, bool MayP
         });
 
     private static string[] PrivateIn(IEnumerable<Field> fields) =>
-        [.. fields.Where(HoldsPrivate).Select(field => field.Id).Distinct()];
-
-    private static bool HoldsPrivate(Field field) => field.Private || field.Identity || field.Fields.Any(HoldsPrivate);
+        [.. fields.Where(field => field.HoldsPrivate()).Select(field => field.Id).Distinct()];
 }

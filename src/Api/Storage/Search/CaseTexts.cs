@@ -39,7 +39,7 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
         var hiddenPaths = hidden.Select(entered => entered.Path).ToHashSet();
         var typed =
             from entered in ValuesOf(open, drawing)
-            where IsTyped(entered) && !IsPrivate(entered.Field) && !hiddenPaths.Contains(entered.Path)
+            where IsTyped(entered) && !entered.Field.HoldsPrivate() && !hiddenPaths.Contains(entered.Path)
             select new CasePassage(TextKind.Typed, entered.Field.Label, entered.Value.GetString()!);
         if (!hidden.All(IsRecognisableInPrint))
             return [.. typed];
@@ -77,7 +77,7 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
         return from form in forms
             from version in versions
             from entered in ValuesOf(form.Step, FieldsOf(form.Step, version).WithPrivate, form.Data)
-            where IsPrivate(entered.Field) && entered.Value.ValueKind != JsonValueKind.Null
+            where entered.Field.HoldsPrivate() && entered.Value.ValueKind != JsonValueKind.Null
             select entered;
     }
 
@@ -129,11 +129,7 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
             : new([], []);
 
     private static StepFields Classify(HumanStep step) =>
-        new([.. step.Fields.Where(HoldsText)], [.. step.Fields.Where(HoldsPrivate)]);
-
-    private static bool IsPrivate(Field field) => field.Private || field.Identity;
-
-    private static bool HoldsPrivate(Field field) => IsPrivate(field) || field.Fields.Any(HoldsPrivate);
+        new([.. step.Fields.Where(HoldsText)], [.. step.Fields.Where(field => field.HoldsPrivate())]);
 
     private static bool HoldsText(Field field) =>
         field is { Type: FieldType.Text or FieldType.LongText, ReadOnly: false } || field.Fields.Any(HoldsText);

@@ -73,4 +73,7 @@ public sealed record Field(string Id, FieldType Type, Text Label)
 
     /// <summary>For a column: no two rows may have the same value.</summary>
     public bool Unique { get; init; }
+
+    /// <summary>Whether the field or one of its columns is <see cref="Private"/> or an <see cref="Identity"/>.</summary>
+    public bool HoldsPrivate() => Private || Identity || Fields.Any(column => column.HoldsPrivate());
 }
