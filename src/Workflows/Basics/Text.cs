@@ -18,3 +18,9 @@ public enum Language
     Vietnamese,
     English,
 }
+
+public static class LanguageExtensions
+{
+    /// <summary>Chooses one of two texts, for code that writes in one language and needs no <see cref="Text"/>.</summary>
+    public static string Say(this Language language, string vi, string en) => language == Language.English ? en : vi;
+}

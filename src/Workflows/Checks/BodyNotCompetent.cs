@@ -35,7 +35,7 @@ internal sealed class BodyNotCompetent : DefinitionCheck
                     node.Id,
                     use.Path,
                     $"{At(node).Vi}: theo bảng thẩm quyền, {drawing.Facts.Known.Bodies.NameOf(body.Kind).ToLowerInvariant()} ở cấp này không đề nghị và không quyết định trong quy trình này ({parties[0].Basis}).",
-                    $"{At(node).En}: the competence table lets the {drawing.Facts.Known.Bodies.NameOf(body.Kind, true).ToLowerInvariant()} at this level neither propose nor decide in this procedure ({parties[0].Basis})."
+                    $"{At(node).En}: the competence table lets the {drawing.Facts.Known.Bodies.LabelOf(body.Kind).En.ToLowerInvariant()} at this level neither propose nor decide in this procedure ({parties[0].Basis})."
                 );
             else if (
                 use is MatterUse { Of: { CompetentAs: null } own }

@@ -68,7 +68,7 @@ internal sealed class PostNobodyHolds : DefinitionCheck
         );
 
         string Vietnamese(string post) => directory.Roles.NameOf(post).ToLowerInvariant();
-        string English(string post) => directory.Roles.NameOf(post, english: true).ToLowerInvariant();
+        string English(string post) => directory.Roles.LabelOf(post).En.ToLowerInvariant();
     }
 
     private static string Print(int number, string culture) =>

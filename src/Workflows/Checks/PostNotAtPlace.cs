@@ -29,7 +29,7 @@ internal sealed class PostNotAtPlace : DefinitionCheck
                 step.Id,
                 "who[#0].of",
                 $"{At(step).Vi}: “{place.Vi}” không có chức danh “{post.Vi}”, nên việc sẽ đến “{roles.NameOf(standIn)}”. Đề nghị chọn lại nơi.",
-                $"{At(step).En}: “{place.En}” has no post “{post.Name.En}”, so the work goes to “{roles.NameOf(standIn, english: true)}”. Choose another place."
+                $"{At(step).En}: “{place.En}” has no post “{post.Name.En}”, so the work goes to “{roles.LabelOf(standIn).En}”. Choose another place."
             );
         }
     }

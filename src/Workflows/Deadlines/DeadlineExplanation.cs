@@ -62,13 +62,13 @@ public sealed record DeadlineExplanation(
 
         if (off.Length > 0)
         {
-            vi += ", bỏ " + Days(off, start.Year, english: false);
-            en += ", leaving out " + Days(off, start.Year, english: true);
+            vi += ", bỏ " + Days(off, start.Year, Language.Vietnamese);
+            en += ", leaving out " + Days(off, start.Year, Language.English);
         }
         if (makeUp.Length > 0)
         {
-            vi += (off.Length > 0 ? "; tính " : ", tính ") + Days(makeUp, start.Year, english: false);
-            en += (off.Length > 0 ? "; counting " : ", counting ") + Days(makeUp, start.Year, english: true);
+            vi += (off.Length > 0 ? "; tính " : ", tính ") + Days(makeUp, start.Year, Language.Vietnamese);
+            en += (off.Length > 0 ? "; counting " : ", counting ") + Days(makeUp, start.Year, Language.English);
         }
         if (provisional)
         {
@@ -81,7 +81,7 @@ public sealed record DeadlineExplanation(
     private static bool IsWeekend(DateOnly day) => day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday;
 
     /// <summary>Lists days. Three or more in a row are written as a range. The year is shown if it differs from the start's.</summary>
-    private static string Days(ImmutableArray<DateOnly> days, int startYear, bool english)
+    private static string Days(ImmutableArray<DateOnly> days, int startYear, Language language)
     {
         var parts = new List<string>();
         for (var i = 0; i < days.Length; )
@@ -104,13 +104,7 @@ public sealed record DeadlineExplanation(
 
         string Day(DateOnly day) =>
             day.ToString(
-                (english, day.Year == startYear) switch
-                {
-                    (false, true) => "d/M",
-                    (false, false) => "d/M/yyyy",
-                    (true, true) => "d MMMM",
-                    (true, false) => "d MMMM yyyy",
-                },
+                day.Year == startYear ? language.Say("d/M", "d MMMM") : language.Say("d/M/yyyy", "d MMMM yyyy"),
                 CultureInfo.InvariantCulture
             );
     }

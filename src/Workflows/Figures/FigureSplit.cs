@@ -108,11 +108,11 @@ public static class FigureSplit
                 ? new(organisation.Name, organisation.NameEn)
                 : new(id),
             ByKind when id == OrganisationKinds.Unsaid => new("Chưa ghi loại hình", "Kind not said"),
-            ByKind => new(OrganisationKinds.NameOf(id), OrganisationKinds.NameOf(id, english: true)),
+            ByKind => OrganisationKinds.LabelOf(id),
             _ => id switch
             {
                 "" => new("Chưa ghi khu vực", "Area not said"),
-                _ => new(OrganisationAreas.NameOf(id), OrganisationAreas.NameOf(id, english: true)),
+                _ => OrganisationAreas.LabelOf(id),
             },
         };
 }

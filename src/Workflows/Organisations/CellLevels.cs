@@ -72,6 +72,5 @@ internal static class CellLevels
         return [unit.Founded, .. days.Where(day => day > unit.Founded).Order()];
     }
 
-    private static Text TypeName(Organisation unit, DateOnly day) =>
-        new(OrganisationTypes.NameOf(unit.TypeAt(day)), OrganisationTypes.NameOf(unit.TypeAt(day), english: true));
+    private static Text TypeName(Organisation unit, DateOnly day) => OrganisationTypes.LabelOf(unit.TypeAt(day));
 }

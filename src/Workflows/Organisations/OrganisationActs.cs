@@ -131,7 +131,7 @@ public static partial class OrganisationActs
             null,
             new(
                 $"{OrganisationTypes.NameOf(profile.Type)}, {facts.Directory.NameOf(found.Parent)}",
-                $"{OrganisationTypes.NameOf(profile.Type, true)}, {facts.Directory.NameOf(found.Parent, true)}"
+                $"{OrganisationTypes.LabelOf(profile.Type).En}, {facts.Directory.LabelOf(found.Parent).En}"
             )
         );
     }
@@ -244,11 +244,8 @@ public static partial class OrganisationActs
                 null,
                 Changes.Say(
                     new("Trực thuộc", "Below"),
-                    new(
-                        directory.NameOf(directory.ParentAt(organisation.Id, facts.Today)!.Value),
-                        directory.NameOf(directory.ParentAt(organisation.Id, facts.Today)!.Value, true)
-                    ),
-                    new(directory.NameOf(move.Parent), directory.NameOf(move.Parent, true))
+                    directory.LabelOf(directory.ParentAt(organisation.Id, facts.Today)!.Value),
+                    directory.LabelOf(move.Parent)
                 )
             );
     }

@@ -9,6 +9,7 @@ namespace Procedures.Organisations;
 public sealed partial class OrganisationDirectory
 {
     private readonly Dictionary<OrganisationId, Organisation> organisations;
+    private readonly Dictionary<OrganisationId, Text> labels;
     private readonly Dictionary<OrganisationId, ImmutableArray<OrganisationId>> everChildren;
     private readonly Dictionary<(OrganisationId, string), ImmutableArray<Position>> posts;
     private readonly Dictionary<PersonId, ImmutableArray<Position>> postsOfPerson;
@@ -36,6 +37,7 @@ public sealed partial class OrganisationDirectory
         var all = organisations.ToArray();
         paths = new(Math.Max(256, 4 * all.Length), FindPath);
         this.organisations = all.ToDictionary(o => o.Id);
+        labels = all.ToDictionary(o => o.Id, o => new Text(o.Name, o.NameEn));
         everChildren = all.SelectMany(o =>
                 o.Parents.Where(p => p.Value is not null).Select(p => (Parent: p.Value!.Value, Child: o.Id)).Distinct()
             )
@@ -82,12 +84,9 @@ public sealed partial class OrganisationDirectory
         Find(id) ?? throw new KeyNotFoundException($"No organisation has the id {id}.");
 
     /// <summary>The name shown; an unknown organisation shows as its number.</summary>
-    public string NameOf(OrganisationId id, bool english = false) =>
-        Find(id) is { } found
-            ? english
-                ? found.NameEn
-                : found.Name
-            : $"#{id}";
+    public Text LabelOf(OrganisationId id) => labels.GetValueOrDefault(id) ?? new($"#{id}", $"#{id}");
+
+    public string NameOf(OrganisationId id, bool english = false) => english ? LabelOf(id).En : LabelOf(id).Vi;
 
     public string TypeAt(OrganisationId id, DateOnly on) => Get(id).TypeAt(on);
 

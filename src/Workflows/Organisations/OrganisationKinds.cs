@@ -41,10 +41,7 @@ public static class OrganisationKinds
     public static bool IsKnown(string kind) => All.Any(entry => entry.Id == kind);
 
     /// <summary>The name shown; an unknown kind shows as its id.</summary>
-    public static string NameOf(string kind, bool english = false) =>
-        All.FirstOrDefault(entry => entry.Id == kind).Name is { } name
-            ? english
-                ? name.En
-                : name.Vi
-            : kind;
+    public static Text LabelOf(string kind) => All.FirstOrDefault(entry => entry.Id == kind).Name ?? new(kind, kind);
+
+    public static string NameOf(string kind, bool english = false) => english ? LabelOf(kind).En : LabelOf(kind).Vi;
 }

@@ -119,14 +119,14 @@ public sealed record OrganisationField(
             ),
             string word => Id switch
             {
-                "type" => new(OrganisationTypes.NameOf(word), OrganisationTypes.NameOf(word, true)),
-                "kind" => new(OrganisationKinds.NameOf(word), OrganisationKinds.NameOf(word, true)),
-                "area" => new(OrganisationAreas.NameOf(word), OrganisationAreas.NameOf(word, true)),
+                "type" => OrganisationTypes.LabelOf(word),
+                "kind" => OrganisationKinds.LabelOf(word),
+                "area" => OrganisationAreas.LabelOf(word),
                 "flags" => new(
                     string.Join(", ", OrganisationProfile.Split(word).Select(flag => OrganisationFlags.NameOf(flag))),
                     string.Join(
                         ", ",
-                        OrganisationProfile.Split(word).Select(flag => OrganisationFlags.NameOf(flag, true))
+                        OrganisationProfile.Split(word).Select(flag => OrganisationFlags.LabelOf(flag).En)
                     )
                 ),
                 _ => new(word),
@@ -149,10 +149,7 @@ public static class OrganisationAreas
 
     public static bool IsKnown(string area) => All.Any(entry => entry.Id == area);
 
-    public static string NameOf(string area, bool english = false) =>
-        All.FirstOrDefault(entry => entry.Id == area).Name is { } name
-            ? english
-                ? name.En
-                : name.Vi
-            : area;
+    public static Text LabelOf(string area) => All.FirstOrDefault(entry => entry.Id == area).Name ?? new(area, area);
+
+    public static string NameOf(string area, bool english = false) => english ? LabelOf(area).En : LabelOf(area).Vi;
 }

@@ -16,21 +16,18 @@ public static class OrganisationTypes
     public const string SubGrassrootsCommittee = "sub-grassroots-committee";
     public const string Cell = "cell";
 
-    private static readonly FrozenDictionary<string, (string Vi, string En)> Names = new Dictionary<
-        string,
-        (string, string)
-    >
+    private static readonly FrozenDictionary<string, Text> Names = new Dictionary<string, Text>
     {
-        [Province] = ("Đảng bộ tỉnh", "Provincial Party organisation"),
-        [DirectSuperior] = (
+        [Province] = new("Đảng bộ tỉnh", "Provincial Party organisation"),
+        [DirectSuperior] = new(
             "Đảng bộ cấp trên trực tiếp của tổ chức cơ sở đảng",
             "Party organisation directly above the grassroots"
         ),
-        [GrassrootsCommittee] = ("Đảng bộ cơ sở", "Grassroots Party organisation"),
-        [GrassrootsCell] = ("Chi bộ cơ sở", "Grassroots cell"),
-        [SectionalCommittee] = ("Đảng bộ bộ phận", "Sectional Party organisation"),
-        [SubGrassrootsCommittee] = ("Đảng bộ trực thuộc cơ sở", "Sub-grassroots Party organisation"),
-        [Cell] = ("Chi bộ", "Cell"),
+        [GrassrootsCommittee] = new("Đảng bộ cơ sở", "Grassroots Party organisation"),
+        [GrassrootsCell] = new("Chi bộ cơ sở", "Grassroots cell"),
+        [SectionalCommittee] = new("Đảng bộ bộ phận", "Sectional Party organisation"),
+        [SubGrassrootsCommittee] = new("Đảng bộ trực thuộc cơ sở", "Sub-grassroots Party organisation"),
+        [Cell] = new("Chi bộ", "Cell"),
     }.ToFrozenDictionary();
 
     public static IEnumerable<string> All =>
@@ -47,12 +44,9 @@ public static class OrganisationTypes
     public static bool IsKnown(string type) => Names.ContainsKey(type);
 
     /// <summary>The name shown; an unknown type shows as its id.</summary>
-    public static string NameOf(string type, bool english = false) =>
-        Names.TryGetValue(type, out var name)
-            ? english
-                ? name.En
-                : name.Vi
-            : type;
+    public static Text LabelOf(string type) => Names.GetValueOrDefault(type) ?? new(type, type);
+
+    public static string NameOf(string type, bool english = false) => english ? LabelOf(type).En : LabelOf(type).Vi;
 
     /// <summary>Members meet and vote here; it has no committee below it.</summary>
     public static bool IsCell(string type) => type is Cell or GrassrootsCell;
@@ -83,47 +77,36 @@ public static class OrganisationFlags
     /// <summary>The cell is divided into Party groups, which may meet each by itself.</summary>
     public const string PartyGroups = "party-groups";
 
-    private static readonly FrozenDictionary<string, (string Vi, string En)> Names = new Dictionary<
-        string,
-        (string, string)
-    >
+    private static readonly FrozenDictionary<string, Text> Names = new Dictionary<string, Text>
     {
-        [DelegatedToAdmit] = ("Được ủy quyền kết nạp", "Delegated to admit"),
-        [EthnicMinority] = ("Đồng bào dân tộc thiểu số", "Ethnic minority"),
-        [Border] = ("Biên giới", "Border"),
-        [NoStandingCommittee] = ("Không có ban thường vụ", "No standing committee"),
-        [OnlineMeeting] = ("Được họp trực tuyến", "May meet online"),
-        [PartyGroups] = ("Có tổ đảng", "Has Party groups"),
+        [DelegatedToAdmit] = new("Được ủy quyền kết nạp", "Delegated to admit"),
+        [EthnicMinority] = new("Đồng bào dân tộc thiểu số", "Ethnic minority"),
+        [Border] = new("Biên giới", "Border"),
+        [NoStandingCommittee] = new("Không có ban thường vụ", "No standing committee"),
+        [OnlineMeeting] = new("Được họp trực tuyến", "May meet online"),
+        [PartyGroups] = new("Có tổ đảng", "Has Party groups"),
     }.ToFrozenDictionary();
 
     public static IEnumerable<string> All =>
         [DelegatedToAdmit, EthnicMinority, Border, NoStandingCommittee, OnlineMeeting, PartyGroups];
 
-    public static string NameOf(string flag, bool english = false) =>
-        Names.TryGetValue(flag, out var name)
-            ? english
-                ? name.En
-                : name.Vi
-            : flag;
+    public static Text LabelOf(string flag) => Names.GetValueOrDefault(flag) ?? new(flag, flag);
+
+    public static string NameOf(string flag, bool english = false) => english ? LabelOf(flag).En : LabelOf(flag).Vi;
 
     /// <summary>Returns the wording for an organisation that does not have the flag.</summary>
-    public static string NameWithout(string flag, bool english = false) =>
-        Without.TryGetValue(flag, out var name)
-            ? english
-                ? name.En
-                : name.Vi
-            : flag;
+    public static Text LabelWithout(string flag) => Without.GetValueOrDefault(flag) ?? new(flag, flag);
 
-    private static readonly FrozenDictionary<string, (string Vi, string En)> Without = new Dictionary<
-        string,
-        (string, string)
-    >
+    public static string NameWithout(string flag, bool english = false) =>
+        english ? LabelWithout(flag).En : LabelWithout(flag).Vi;
+
+    private static readonly FrozenDictionary<string, Text> Without = new Dictionary<string, Text>
     {
-        [DelegatedToAdmit] = ("Không được ủy quyền kết nạp", "Not delegated to admit"),
-        [EthnicMinority] = ("Không phải vùng đồng bào dân tộc thiểu số", "No ethnic minority"),
-        [Border] = ("Không ở biên giới", "Not at the border"),
-        [NoStandingCommittee] = ("Có ban thường vụ", "Has a standing committee"),
-        [OnlineMeeting] = ("Không họp trực tuyến", "Does not meet online"),
-        [PartyGroups] = ("Không có tổ đảng", "No Party groups"),
+        [DelegatedToAdmit] = new("Không được ủy quyền kết nạp", "Not delegated to admit"),
+        [EthnicMinority] = new("Không phải vùng đồng bào dân tộc thiểu số", "No ethnic minority"),
+        [Border] = new("Không ở biên giới", "Not at the border"),
+        [NoStandingCommittee] = new("Có ban thường vụ", "Has a standing committee"),
+        [OnlineMeeting] = new("Không họp trực tuyến", "Does not meet online"),
+        [PartyGroups] = new("Không có tổ đảng", "No Party groups"),
     }.ToFrozenDictionary();
 }

@@ -82,7 +82,7 @@ public abstract record MemberEffect : RegisterEffect
     private protected static string? Unless(bool allowed, MemberRecord record, string what) =>
         allowed
             ? null
-            : $"{record.Name}: {what} không thực hiện được khi đang là “{MemberStates.OpenNameOf(record.State)}”.";
+            : $"{record.Name}: {what} không thực hiện được khi đang là “{MemberStates.OpenLabelOf(record.State).Vi}”.";
 }
 
 /// <summary>An admission was opened: the person is an applicant of the cell. What the start form says of the person is taken over.</summary>

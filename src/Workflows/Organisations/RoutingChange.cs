@@ -84,17 +84,17 @@ internal sealed class RoutingComparison(
         if (after.SuccessorAt(id, then) is { } successor && before.SuccessorAt(id, on) != successor)
             return new(
                 $"{organisation.Name} đã sáp nhập vào {after.NameOf(successor)}, ngày cuối {organisation.Dissolved!.Value.Print()}.",
-                $"{organisation.NameEn} was merged into {after.NameOf(successor, true)}; its last day was {organisation.Dissolved!.Value.Print()}."
+                $"{organisation.NameEn} was merged into {after.LabelOf(successor).En}; its last day was {organisation.Dissolved!.Value.Print()}."
             );
         if (before.ParentAt(id, on) != parent && parent is { } above)
             return new(
                 $"{organisation.Name} nay trực thuộc {after.NameOf(above)}, từ {organisation.Parents.RowAt(then)!.From.Print()}.",
-                $"{organisation.NameEn} hangs below {after.NameOf(above, true)} from {organisation.Parents.RowAt(then)!.From.Print()}."
+                $"{organisation.NameEn} hangs below {after.LabelOf(above).En} from {organisation.Parents.RowAt(then)!.From.Print()}."
             );
         if (before.TypeAt(id, on) != type)
             return new(
                 $"{organisation.Name} nay là {OrganisationTypes.NameOf(type).LowerFirst()}, từ {organisation.Types.RowAt(then)!.From.Print()}.",
-                $"{organisation.NameEn} is a {OrganisationTypes.NameOf(type, true).LowerFirst()} from {organisation.Types.RowAt(then)!.From.Print()}."
+                $"{organisation.NameEn} is a {OrganisationTypes.LabelOf(type).En.LowerFirst()} from {organisation.Types.RowAt(then)!.From.Print()}."
             );
         return new(
             $"{organisation.Name} có thay đổi về thẩm quyền từ {then.Print()}.",
@@ -150,14 +150,14 @@ internal sealed class RoutingComparison(
         )
             yield return new(
                 $"Đồng chí {Name(left.Person)} thôi giữ chức danh {after.Roles.NameOf(left.Role).LowerFirst()}.",
-                $"{Name(left.Person)} no longer holds the post of {after.Roles.NameOf(left.Role, true).LowerFirst()}."
+                $"{Name(left.Person)} no longer holds the post of {after.Roles.LabelOf(left.Role).En.LowerFirst()}."
             );
         foreach (
             var came in now.ExceptBy(was.Select(seat => (seat.Role, seat.Person)), seat => (seat.Role, seat.Person))
         )
             yield return new(
                 $"Đồng chí {Name(came.Person)} giữ chức danh {after.Roles.NameOf(came.Role).LowerFirst()}.",
-                $"{Name(came.Person)} holds the post of {after.Roles.NameOf(came.Role, true).LowerFirst()}."
+                $"{Name(came.Person)} holds the post of {after.Roles.LabelOf(came.Role).En.LowerFirst()}."
             );
         foreach (
             var seat in now.Where(seat =>

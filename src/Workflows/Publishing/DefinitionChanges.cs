@@ -61,12 +61,12 @@ public static class DefinitionChanges
             OfProcedure();
             foreach (var node in InOrder())
                 if (!before.Nodes.TryGetValue(node.Id, out var was))
-                    Say(node.Id, $"Thêm {Place(node).LowerFirst()}.", $"{Place(node, english: true)} is new.");
+                    Say(node.Id, $"Thêm {Place(node).Vi.LowerFirst()}.", $"{Place(node).En} is new.");
                 else if (was.GetType() != node.GetType())
                     Say(
                         node.Id,
-                        $"{Place(node)}: nay là bước “{KindOf(afterFile, node.Id).Vi}” thay vì “{KindOf(beforeFile, node.Id).Vi}”.",
-                        $"{Place(node, english: true)} is now a “{KindOf(afterFile, node.Id).En}” instead of a “{KindOf(beforeFile, node.Id).En}”."
+                        $"{Place(node).Vi}: nay là bước “{KindOf(afterFile, node.Id).Vi}” thay vì “{KindOf(beforeFile, node.Id).Vi}”.",
+                        $"{Place(node).En} is now a “{KindOf(afterFile, node.Id).En}” instead of a “{KindOf(beforeFile, node.Id).En}”."
                     );
                 else
                     OfNode(was, node);
@@ -140,12 +140,12 @@ public static class DefinitionChanges
             )
                 Say(
                     null,
-                    $"Người được mở hồ sơ: {People(after.Start.Who, english: false)} thay vì {People(before.Start.Who, english: false)}.".Replace(
+                    $"Người được mở hồ sơ: {People(after.Start.Who).Vi} thay vì {People(before.Start.Who).Vi}.".Replace(
                         "  ",
                         " ",
                         StringComparison.Ordinal
                     ),
-                    $"Who may open a case: {People(after.Start.Who, english: true)} instead of {People(before.Start.Who, english: true)}."
+                    $"Who may open a case: {People(after.Start.Who).En} instead of {People(before.Start.Who).En}."
                 );
             Members("dossier", "code", "giấy tờ", "paper");
             Members("papers", "code", "văn bản in ra", "printed paper");
@@ -295,13 +295,13 @@ public static class DefinitionChanges
             OfDeadline(was, step);
             if (!Same(Raw(beforeFile, step.Id)["who"], Raw(afterFile, step.Id)["who"]))
             {
-                var vi = People(step.Who, english: false);
-                var en = People(step.Who, english: true);
-                if (vi != People(was.Who, english: false))
+                var vi = People(step.Who).Vi;
+                var en = People(step.Who).En;
+                if (vi != People(was.Who).Vi)
                     About(
                         step,
-                        $"do {vi} xử lý thay vì {People(was.Who, english: false)}",
-                        $"is handled by {en} instead of {People(was.Who, english: true)}"
+                        $"do {vi} xử lý thay vì {People(was.Who).Vi}",
+                        $"is handled by {en} instead of {People(was.Who).En}"
                     );
                 else
                     About(step, "điều kiện chọn người xử lý thay đổi", "who handles it is chosen another way");
@@ -455,20 +455,20 @@ public static class DefinitionChanges
                 if (now.Count == 0)
                     About(
                         from,
-                        $"“{label.Vi}” không còn nối tới “{Names(before, was, english: false)}”",
-                        $"“{label.En}” no longer leads to “{Names(before, was, english: true)}”"
+                        $"“{label.Vi}” không còn nối tới “{Names(before, was).Vi}”",
+                        $"“{label.En}” no longer leads to “{Names(before, was).En}”"
                     );
                 else if (was.Count == 0)
                     About(
                         from,
-                        $"“{label.Vi}” nay dẫn tới “{Names(after, now, english: false)}”",
-                        $"“{label.En}” now leads to “{Names(after, now, english: true)}”"
+                        $"“{label.Vi}” nay dẫn tới “{Names(after, now).Vi}”",
+                        $"“{label.En}” now leads to “{Names(after, now).En}”"
                     );
                 else
                     About(
                         from,
-                        $"“{label.Vi}” nay dẫn tới “{Names(after, now, english: false)}” thay vì “{Names(before, was, english: false)}”",
-                        $"“{label.En}” now leads to “{Names(after, now, english: true)}” instead of “{Names(before, was, english: true)}”"
+                        $"“{label.Vi}” nay dẫn tới “{Names(after, now).Vi}” thay vì “{Names(before, was).Vi}”",
+                        $"“{label.En}” now leads to “{Names(after, now).En}” instead of “{Names(before, was).En}”"
                     );
             }
         }
@@ -511,19 +511,15 @@ public static class DefinitionChanges
         }
 
         private void About(Node node, string vi, string en) =>
-            Say(node.Id, $"{Place(node)}: {vi}.", $"{Place(node, english: true)}: {en}.");
+            Say(node.Id, $"{Place(node).Vi}: {vi}.", $"{Place(node).En}: {en}.");
 
         private void Say(string? node, string vi, string en) =>
             changes.Add(new DefinitionChange(node, new Text(vi, en)));
 
-        private string Place(Node node, bool english = false) =>
+        private Text Place(Node node) =>
             node.Holds && numbers.TryGetValue(node.Id, out var number)
-                ? english
-                    ? $"Step {number} “{node.Label.En}”"
-                    : $"Bước {number} “{node.Label.Vi}”"
-                : english
-                    ? $"“{node.Label.En}”"
-                    : $"“{node.Label.Vi}”";
+                ? new($"Bước {number} “{node.Label.Vi}”", $"Step {number} “{node.Label.En}”")
+                : new($"“{node.Label.Vi}”", $"“{node.Label.En}”");
 
         /// <summary>Returns "10 thay vì 15 ngày làm việc". If the units differ, both durations are written in full.</summary>
         private Text? Instead(string? was, string? now)
@@ -575,26 +571,30 @@ public static class DefinitionChanges
             : rules.TryAt(rule, on, out var value, province) ? new($"“{value.Vi}”", $"“{value.En}”")
             : new($"“{rule}”");
 
-        private string People(ImmutableArray<Who> who, bool english) =>
-            who.IsEmpty
-                ? english
-                    ? "nobody"
-                    : "chưa chọn ai"
-                : string.Join(
-                    english ? " or " : " hoặc ",
-                    who.Select(otherWho =>
-                            otherWho.Role is { } role
-                                ? $"{roles.NameOf(role, english)} ({PlaceName(otherWho.Of ?? Places.Cell, english)})"
-                            : english ? $"the person of “{otherWho.Person}”"
-                            : $"người ở mục “{otherWho.Person}”"
-                        )
-                        .Distinct()
-                );
+        private Text People(ImmutableArray<Who> who)
+        {
+            if (who.IsEmpty)
+                return new("chưa chọn ai", "nobody");
+            var labels = who.Select(LabelOf).ToArray();
+            return new(
+                string.Join(" hoặc ", labels.Select(label => label.Vi).Distinct()),
+                string.Join(" or ", labels.Select(label => label.En).Distinct())
+            );
+        }
 
-        private static string PlaceName(string of, bool english) =>
+        private Text LabelOf(Who who)
+        {
+            if (who.Role is not { } role)
+                return new($"người ở mục “{who.Person}”", $"the person of “{who.Person}”");
+            var post = roles.LabelOf(role);
+            var place = PlaceName(who.Of ?? Places.Cell);
+            return new($"{post.Vi} ({place.Vi})", $"{post.En} ({place.En})");
+        }
+
+        private static Text PlaceName(string of) =>
             Places.All.FirstOrDefault(place => place.Id == of).Name is { } name
-                ? (english ? name.En : name.Vi).LowerFirst()
-                : of;
+                ? new(name.Vi.LowerFirst(), name.En.LowerFirst())
+                : new(of);
 
         private static string ClassOf(HumanStep step) => step.Class?.ToString() ?? "–";
 
@@ -613,13 +613,14 @@ public static class DefinitionChanges
         private static HashSet<string> Targets(Definition definition, string from, string port) =>
             [.. definition.Lines.Where(line => line.From == from && line.Port == port).Select(line => line.To)];
 
-        private static string Names(Definition definition, HashSet<string> nodes, bool english) =>
-            string.Join(
-                "”, “",
-                nodes
-                    .Order(StringComparer.Ordinal)
-                    .Select(node => english ? definition[node].Label.En : definition[node].Label.Vi)
+        private static Text Names(Definition definition, HashSet<string> nodes)
+        {
+            var labels = nodes.Order(StringComparer.Ordinal).Select(node => definition[node].Label).ToArray();
+            return new(
+                string.Join("”, “", labels.Select(label => label.Vi)),
+                string.Join("”, “", labels.Select(label => label.En))
             );
+        }
 
         private IEnumerable<Node> InOrder() => numbers.Keys.Union(after.Nodes.Keys).Select(id => after[id]);
 

@@ -74,7 +74,7 @@ public sealed class ReminderWords(Roles roles, Definition? definition = null)
     private Text Post(string role, string place)
     {
         var level = Places.All.FirstOrDefault(known => known.Id == place).Name ?? FieldName(place) ?? new(place);
-        return new($"{roles.NameOf(role)} ({level.Vi})", $"{roles.NameOf(role, english: true)} ({level.En})");
+        return new($"{roles.NameOf(role)} ({level.Vi})", $"{roles.LabelOf(role).En} ({level.En})");
     }
 
     private Text WithFieldNames(Text note)

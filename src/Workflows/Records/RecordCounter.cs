@@ -111,7 +111,7 @@ public sealed class RecordCounter(
         return Holders(committees.SelectMany(id => ofCommittee[id])) with
         {
             Whole = committees.Length,
-            Missing = [.. without.Select(id => new Text(directory.NameOf(id), directory.NameOf(id, english: true)))],
+            Missing = [.. without.Select(id => directory.LabelOf(id))],
         };
     }
 

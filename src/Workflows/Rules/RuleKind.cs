@@ -113,11 +113,11 @@ internal sealed class RuleKind : OwnKind
         var en =
             read.Word(En) is { } english && english != before?.En ? english
             : before is not null && read.Word(Vi) == before.Vi
-                ? RuleSentence.Follow(before.En, before.Content, holds, english: true) ?? vi!
+                ? RuleSentence.Follow(before.En, before.Content, holds, Language.English) ?? vi!
             : vi!;
         var briefEn =
             before?.ShortEn is { } shortEn && read.Word(Brief) == before.ShortVi
-                ? RuleSentence.Follow(shortEn, before.Content, holds, english: true)
+                ? RuleSentence.Follow(shortEn, before.Content, holds, Language.English)
                 : null;
         return new(new OwnRule(holds, vi!, en, read.Word(Note), brief, briefEn).ToJson(), []);
 
@@ -126,7 +126,7 @@ internal sealed class RuleKind : OwnKind
         {
             if (before is null || words is null || read.Word(field) != words)
                 return read.Word(field);
-            if (RuleSentence.Follow(words, before.Content, holds, english: false) is { } followed)
+            if (RuleSentence.Follow(words, before.Content, holds, Language.Vietnamese) is { } followed)
                 return followed;
             errors.Add(
                 new(

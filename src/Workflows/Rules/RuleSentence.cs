@@ -9,11 +9,11 @@ namespace Procedures.Rules;
 internal static class RuleSentence
 {
     /// <summary>The sentence with the new value in place of the old one; null: it must be written anew.</summary>
-    public static string? Follow(string sentence, RuleContent before, RuleContent now, bool english)
+    public static string? Follow(string sentence, RuleContent before, RuleContent now, Language language)
     {
         if (before.Equals(now) || !SaysItself(now))
             return sentence;
-        foreach (var (old, fresh) in Pairs(before, now, english))
+        foreach (var (old, fresh) in Pairs(before, now, language))
         {
             var found = Regex.Matches(
                 sentence,
@@ -33,10 +33,10 @@ internal static class RuleSentence
         content is ThresholdRule or DurationRule or CountRule or FlagRule or ExtensionRule or CapRule;
 
     /// <summary>Returns the ways in which the old and new values may be written in the sentence, longest first.</summary>
-    private static IEnumerable<(string Old, string New)> Pairs(RuleContent before, RuleContent now, bool english)
+    private static IEnumerable<(string Old, string New)> Pairs(RuleContent before, RuleContent now, Language language)
     {
         if (before is not FlagRule && RuleValue.InShort(before) is { } old && RuleValue.InShort(now) is { } fresh)
-            yield return english ? (old.En, fresh.En) : (old.Vi, fresh.Vi);
+            yield return (old.In(language), fresh.In(language));
         switch (before, now)
         {
             case (ThresholdRule { Threshold: var a }, ThresholdRule { Threshold: var b }) when a.Strict == b.Strict:
@@ -46,7 +46,7 @@ internal static class RuleSentence
                 yield return ($"{a.Part}/{a.Whole}", $"{b.Part}/{b.Whole}");
                 break;
             case (ExtensionRule a, ExtensionRule b) when (a.Times, a.By) == (b.Times, b.By):
-                yield return english ? (a.AtMost.En, b.AtMost.En) : (a.AtMost.Vi, b.AtMost.Vi);
+                yield return (language.Say(a.AtMost.Vi, a.AtMost.En), language.Say(b.AtMost.Vi, b.AtMost.En));
                 break;
             case (DurationRule { Duration: var a }, DurationRule { Duration: var b })
                 when a.Unit == b.Unit && a.Amount < 0 == b.Amount < 0:

@@ -103,7 +103,6 @@ public sealed class DemoChoices(
     public async Task<IReadOnlyList<DemoAccountView>> AccountsAsync(Language language)
     {
         var directory = referenceData.Current.Directory;
-        var english = language == Language.English;
         var list = new List<DemoAccountView>();
         foreach (var account in await accounts.DemoAsync())
             if (directory.PostsOf(account.Person, clock.Today).FirstOrDefault() is { } post)
@@ -112,10 +111,10 @@ public sealed class DemoChoices(
                         account.UserName,
                         account.Name,
                         post.Role,
-                        directory.Roles.NameOf(post.Role, english),
+                        directory.Roles.LabelOf(post.Role).In(language),
                         new OrganisationReference(
                             post.Organisation.Value,
-                            directory.NameOf(post.Organisation, english),
+                            directory.LabelOf(post.Organisation).In(language),
                             directory.TypeAt(post.Organisation, clock.Today)
                         )
                     )

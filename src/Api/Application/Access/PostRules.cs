@@ -32,13 +32,13 @@ internal static class PostRules
             return At(
                 "role",
                 $"{OrganisationTypes.NameOf(type)} không có chức danh {directory.Roles.NameOf(post.Role).ToLowerInvariant()}.",
-                $"There is no {directory.Roles.NameOf(post.Role, true).ToLowerInvariant()} at a {OrganisationTypes.NameOf(type, true).ToLowerInvariant()}."
+                $"There is no {directory.Roles.LabelOf(post.Role).En.ToLowerInvariant()} at a {OrganisationTypes.LabelOf(type).En.ToLowerInvariant()}."
             );
         if (MemberStates.HasLeft(state) && MemberStates.ToldAs(state, SanctionsTold.Nothing) is var visibleState)
             return new(
                 "not-a-member",
                 $"{MemberStates.NameOf(visibleState)}: không giao chức danh được.",
-                $"{MemberStates.NameOf(visibleState, true)}: no post can be given."
+                $"{MemberStates.LabelOf(visibleState).En}: no post can be given."
             );
         return directory
             .AllPostsOf(post.Person)

@@ -22,7 +22,6 @@ public sealed class VacancyQueries(ReferenceDataCache referenceData, CaseClock c
     {
         var current = referenceData.Current;
         var tree = current.Directory;
-        var english = language == Language.English;
         var vacant = cache.GetOrCreate(new Counted(current.Version, clock.Today), entry =>
         {
             entry.SlidingExpiration = TimeSpan.FromHours(1);
@@ -31,13 +30,13 @@ public sealed class VacancyQueries(ReferenceDataCache referenceData, CaseClock c
         return [.. vacant.Select(ViewOf)];
 
         string NameOf((string Role, bool IsAbove) post) =>
-            tree.Roles.NameOf(post.Role, english) + (post.IsAbove ? Above.In(language) : "");
+            tree.Roles.LabelOf(post.Role).In(language) + (post.IsAbove ? Above.In(language) : "");
 
         VacancyView ViewOf(VacantPost post)
         {
-            var names = post.Without.Take(MostExamples).Select(place => tree.NameOf(place, english));
+            var names = post.Without.Take(MostExamples).Select(place => tree.LabelOf(place).In(language));
             return new(
-                Post: tree.Roles.NameOf(post.Role, english),
+                Post: tree.Roles.LabelOf(post.Role).In(language),
                 Without: post.Without.Length,
                 Needed: post.Needed,
                 Examples: string.Join(", ", post.Without.Length > MostExamples ? names.Append("…") : names),

@@ -33,7 +33,7 @@ internal static class UnitChoices
             .ToArray();
         var marks = Marks
             .Where(mark => units.Any(unit => UnitFilter.IsMarked(unit, mark, context.Organisations, context.Today)))
-            .Select(mark => new OptionView(mark, OrganisationFlags.NameOf(mark, context.English)))
+            .Select(mark => new OptionView(mark, OrganisationFlags.LabelOf(mark).In(context.Language)))
             .ToArray();
         var choices = new List<ChoiceView>();
         if (kinds.Length > 1)

@@ -133,7 +133,7 @@ internal static class CaseViews
     private static string NameOf(CaseState @case, ViewContext context) =>
         @case.Name.Length > 0 || @case.Subject.Kind != Procedures.Running.Subject.OrganisationKind
             ? context.CaseName(@case.Name, @case.Subject.Organisation ?? @case.Organisation)
-            : context.Organisations.NameOf(@case.Subject.Organisation ?? @case.Organisation, context.English);
+            : context.OrganisationName(@case.Subject.Organisation ?? @case.Organisation);
 
     public static CaseReference Reference(CaseState @case, Definition definition, ViewContext context) =>
         new(
@@ -190,7 +190,7 @@ internal static class CaseViews
             paper.Number,
             paper.Date,
             context.English
-                ? context.Organisations.NameOf(paper.Issuer, true)
+                ? context.Organisations.LabelOf(paper.Issuer).En
                 : CommitteeNames.Of(context.Organisations.NameOf(paper.Issuer)),
             paper.Step,
             paper.LapsedOn is not null,

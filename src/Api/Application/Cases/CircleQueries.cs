@@ -142,8 +142,8 @@ public sealed class CircleQueries(
                 _ => row.Name,
             },
             row.Person is not null && context.Organisations.Roles.IsKnown(row.Role)
-                    ? $"{context.Role(row.Role)}, {context.Organisations.NameOf(row.Organisation, context.English)}"
-                : row.Person is null ? context.Organisations.NameOf(row.Organisation, context.English)
+                    ? $"{context.Role(row.Role)}, {context.OrganisationName(row.Organisation)}"
+                : row.Person is null ? context.OrganisationName(row.Organisation)
                 : null,
             row.As,
             Words(row, @case, context),

@@ -46,7 +46,7 @@ internal static class History
     /// <summary>A confirmer holds no post. The entry has the case's organisation, to which that person need not belong.</summary>
     private static string Post(string role, OrganisationId? organisation, ViewContext context) =>
         organisation is { } at && !Roles.IsConfirmer(role)
-            ? $"{context.Role(role)}, {context.Organisations.NameOf(at, context.English)}"
+            ? $"{context.Role(role)}, {context.OrganisationName(at)}"
             : context.Role(role);
 
     /// <summary>Orders the lines of an entry: first what the person did, then its consequences.</summary>

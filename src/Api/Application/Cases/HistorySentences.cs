@@ -360,8 +360,8 @@ internal sealed class HistorySentences(
             ),
             CaseMigrated migrated => Line(
                 "case-migrated",
-                $"Chuyển hồ sơ sang phiên bản {migrated.ToVersion} của quy trình.{Replaced(migrated, english: false)}",
-                $"Carried the case over to version {migrated.ToVersion} of the procedure.{Replaced(migrated, english: true)}",
+                $"Chuyển hồ sơ sang phiên bản {migrated.ToVersion} của quy trình.{Replaced(migrated)}",
+                $"Carried the case over to version {migrated.ToVersion} of the procedure.{Replaced(migrated)}",
                 migrated.Reason
             ),
             MigrationUndone undone => Line(
@@ -446,7 +446,7 @@ internal sealed class HistorySentences(
             _ => null,
         };
 
-    private string Replaced(CaseMigrated migrated, bool english)
+    private string Replaced(CaseMigrated migrated)
     {
         if (migrated.Mapping.IsEmpty)
             return "";
@@ -455,12 +455,10 @@ internal sealed class HistorySentences(
             ", ",
             migrated.Mapping.Select(pair => $"“{Name(before, pair.Key)}” → “{Name(definition, pair.Value)}”")
         );
-        return english ? $" Steps replaced: {pairs}." : $" Bước thay thế: {pairs}.";
+        return context.Say($" Bước thay thế: {pairs}.", $" Steps replaced: {pairs}.");
 
         string Name(Definition? of, string step) =>
-            of?.Nodes.GetValueOrDefault(step) is { } node
-                ? node.Label.In(english ? Language.English : Language.Vietnamese)
-                : step;
+            of?.Nodes.GetValueOrDefault(step) is { } node ? context.Say(node.Label) : step;
     }
 
     private HistoryLineView Line(string kind, string vi, string en, string? note = null, string? step = null) =>
@@ -736,7 +734,7 @@ internal sealed class HistorySentences(
     private string Name(string of) =>
         definition.Spans.FirstOrDefault(span => span.Id == of) is { } span ? context.Say(span.Name) : Step(of);
 
-    private string Organisation(OrganisationId id) => context.Organisations.NameOf(id, context.English);
+    private string Organisation(OrganisationId id) => context.OrganisationName(id);
 
     private string People(ImmutableArray<Assignee> people) =>
         string.Join(", ", people.Select(assignee => $"{assignee.Name} ({context.RoleWithin(assignee.Role)})"));

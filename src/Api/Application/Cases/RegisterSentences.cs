@@ -28,8 +28,8 @@ internal static class RegisterSentences
             ?? context.Say("tổ chức mới", "the new organisation");
         var from = effect.From.Print();
         string Post(string? role, string? body) =>
-            role is not null ? context.Organisations.Roles.NameOf(role, context.English).ToLowerInvariant()
-            : body is not null ? context.Organisations.Bodies.NameOf(body, context.English).ToLowerInvariant()
+            role is not null ? context.Organisations.Roles.LabelOf(role).In(context.Language).ToLowerInvariant()
+            : body is not null ? context.Organisations.Bodies.LabelOf(body).In(context.Language).ToLowerInvariant()
             : context.Say("mọi chức danh", "all posts");
         static string Names(SeatsSet seats, string nobody) =>
             seats.Rows.IsDefaultOrEmpty ? nobody : string.Join(", ", seats.Rows.Select(seat => seat.Name));
@@ -49,7 +49,7 @@ internal static class RegisterSentences
             ),
             SeatsSet e => new(
                 $"{context.Organisations.Bodies.NameOf(e.Body)} {at} từ {from}: {Names(e, "không còn ai")}.",
-                $"{context.Organisations.Bodies.NameOf(e.Body, true)} of {at} from {from}: {Names(e, "nobody any more")}."
+                $"{context.Organisations.Bodies.LabelOf(e.Body).En} of {at} from {from}: {Names(e, "nobody any more")}."
             ),
             OrganisationFounded e => new($"Thành lập {e.Name} từ {from}.", $"{e.Name} is founded on {from}."),
             OrganisationDissolved => new($"{at} kết thúc hoạt động từ {from}.", $"{at} ends on {from}."),
@@ -81,7 +81,7 @@ internal static class RegisterSentences
     private static Text Said(RegisterEffect effect, ViewContext context)
     {
         string Day(DateOnly day) => day.Print();
-        string Cell(OrganisationId cell) => context.Organisations.NameOf(cell, context.English);
+        string Cell(OrganisationId cell) => context.OrganisationName(cell);
         return effect switch
         {
             PersonBecameApplicant e => new(
@@ -131,7 +131,7 @@ internal static class RegisterSentences
             ),
             MembershipEnded e => new(
                 $"Danh sách: {MemberStates.NameOf(e.State)} từ {Day(e.From)}.",
-                $"Register: {MemberStates.NameOf(e.State, english: true)} from {Day(e.From)}."
+                $"Register: {MemberStates.LabelOf(e.State).En} from {Day(e.From)}."
             ),
             Marked e => new(
                 $"Danh sách: {MemberMark.Find(e.Mark)?.Name.Vi.ToLowerInvariant()} từ {Day(e.From)}{(e.Until is { } last ? $" đến {Day(last)}" : "")}.",

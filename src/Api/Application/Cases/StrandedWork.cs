@@ -18,7 +18,7 @@ public sealed class StrandedWork(StrandedWorkStore store, Views views)
         var context = views.Context(viewer, language);
         return (await store.HoldersAsync(Most)).ConvertAll(holder =>
         {
-            var organisation = context.Organisations.NameOf(holder.Organisation, context.English);
+            var organisation = context.OrganisationName(holder.Organisation);
             return new StrandedHolderView(
                 holder.Person.Value,
                 holder.Name,

@@ -130,7 +130,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
             if (size > 0)
                 notes.Add(context.Say($"{size} đảng viên", $"{size} members"));
         }
-        var name = directory.NameOf(id, context.English);
+        var name = directory.LabelOf(id).In(context.Language);
         return new Choice(id.Value, id, name, OrganisationSearch.ParentsOf(id, context), string.Join(" · ", notes));
     }
 
@@ -140,7 +140,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
         if (member.BirthDate is { Year: var year })
             notes.Add(context.Say($"Sinh năm {year}", $"Born {year}"));
         if (member.State != MemberStates.Official)
-            notes.Add(MemberStates.NameOf(member.State, context.English));
+            notes.Add(MemberStates.LabelOf(member.State).In(context.Language));
         notes.AddRange(
             context.Organisations.PostsOf(member.Person, context.Today).Select(post => context.Role(post.Role))
         );

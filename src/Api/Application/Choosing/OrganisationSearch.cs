@@ -52,7 +52,7 @@ internal static class OrganisationSearch
         if (id == directory.Root)
             return "";
         var above = Above(id, directory, context.Today).DefaultIfEmpty(directory.Root);
-        return string.Join(", ", above.Select(parent => directory.NameOf(parent, context.English)));
+        return string.Join(", ", above.Select(parent => directory.LabelOf(parent).In(context.Language)));
     }
 
     /// <summary>The viewer's own organisations and all below them.</summary>
@@ -84,7 +84,7 @@ internal static class OrganisationSearch
         return new(id, directory.Get(id).Code, own, [.. own, .. Above(id, directory, day).SelectMany(WordsOf)]);
 
         string[] WordsOf(OrganisationId unit) =>
-            WordsOfName.Get(directory, day, $"{directory.NameOf(unit)} {directory.NameOf(unit, english: true)}");
+            WordsOfName.Get(directory, day, $"{directory.NameOf(unit)} {directory.LabelOf(unit).En}");
     }
 
     /// <param name="AllWords">its own, and those of the names above it</param>

@@ -61,5 +61,5 @@ public sealed class DemoSeats(AccountStore accounts, ReferenceDataCache referenc
         item.Together is { } row ? $"/work/sheets/{row.Key}" : $"/work-items/{new WorkItemKey(state.Id, item.Id)}";
 
     private string PostWords(string role, Language language) =>
-        referenceData.Current.Directory.Roles.NameOfHolder(role, language == Language.English).ToLowerInvariant();
+        referenceData.Current.Directory.Roles.LabelOfHolder(role).In(language).ToLowerInvariant();
 }

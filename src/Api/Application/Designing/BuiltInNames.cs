@@ -19,13 +19,13 @@ public sealed record BuiltInNames(
     {
         ["state"] =
         [
-            .. Words(MemberStates.All, MemberStates.NameOf),
+            .. Words(MemberStates.All, MemberStates.LabelOf),
             new(RegisterRecord.UnderReview, new("Đang xem xét lại", "Under review")),
             new(RegisterRecord.Annulled, new("Đã hủy bỏ", "Annulled")),
             new(RegisterRecord.Returned, new("Đã trả lại", "Returned")),
         ],
         ["mark"] = [.. MemberMark.All.Select(mark => new WordView(mark.Id, mark.Name))],
-        ["flags"] = Words(OrganisationFlags.All, OrganisationFlags.NameOf),
+        ["flags"] = Words(OrganisationFlags.All, OrganisationFlags.LabelOf),
         ["area"] = Words(OrganisationAreas.All),
         ["kind"] = Words(OrganisationKinds.All),
         ["object"] = Words(RatingQuery.Objects),
@@ -77,6 +77,6 @@ public sealed record BuiltInNames(
     private static WordView[] Words(IEnumerable<(string Id, Text Name)> named) =>
         [.. named.Select(entry => new WordView(entry.Id, entry.Name))];
 
-    private static WordView[] Words(IEnumerable<string> ids, Func<string, bool, string> nameOf) =>
-        [.. ids.Select(id => new WordView(id, new(nameOf(id, false), nameOf(id, true))))];
+    private static WordView[] Words(IEnumerable<string> ids, Func<string, Text> labelOf) =>
+        [.. ids.Select(id => new WordView(id, labelOf(id)))];
 }

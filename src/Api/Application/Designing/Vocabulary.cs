@@ -71,12 +71,7 @@ public sealed record Vocabulary(
     [.. Topic.All.Select(topic => new WordView(topic.Id, topic.Name))];
 
     public ImmutableArray<WordView> Types { get; } =
-    [
-        .. OrganisationTypes.All.Select(type => new WordView(
-            type,
-            new(OrganisationTypes.NameOf(type), OrganisationTypes.NameOf(type, english: true))
-        )),
-    ];
+    [.. OrganisationTypes.All.Select(type => new WordView(type, OrganisationTypes.LabelOf(type)))];
 
     public BuiltInNames? BuiltIn { get; init; }
 

@@ -12,7 +12,7 @@ internal static class ListWords
             ? new OrganisationId(id)
             : context.Viewer.Posts.MinBy(post => post.Path.Length)?.Organisation;
         return organisation is { } at && context.Organisations.Find(at) is not null
-            ? new(context.Organisations.NameOf(at), context.Organisations.NameOf(at, true))
+            ? context.Organisations.LabelOf(at)
             : null;
     }
 

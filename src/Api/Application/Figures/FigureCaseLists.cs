@@ -80,7 +80,7 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
         var (number, name) =
             row.Case is { } of && names.TryGetValue(of, out var found)
                 ? ((string?)found.Number, NameOf(found, context))
-                : (null, context.Organisations.NameOf(row.Organisation, context.English));
+                : (null, context.OrganisationName(row.Organisation));
         return new(
             null,
             name,

@@ -237,7 +237,7 @@ public sealed class FigureLists(
                         .Select(village =>
                             Row(cell, context) with
                             {
-                                Name = village.Name ?? context.Organisations.NameOf(cell, context.English),
+                                Name = village.Name ?? context.OrganisationName(cell),
                                 Place = context.OrganisationWords(cell),
                                 Said = village.Head,
                             }
@@ -264,7 +264,7 @@ public sealed class FigureLists(
     private static FigureRowView Row(OrganisationId id, ViewContext context) =>
         new(
             null,
-            context.Organisations.NameOf(id, context.English),
+            context.OrganisationName(id),
             context.Organisation(id),
             string.Join(", ", context.NamesAbove(id)),
             null

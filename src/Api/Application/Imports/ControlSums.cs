@@ -76,7 +76,7 @@ internal static class ControlSums
                 wrong
                     .Take(Named)
                     .Select(unit =>
-                        $"{directory.NameOf(unit.Id, true)}: {unit.Members} in the file, {counted.GetValueOrDefault(unit.Id)} in the register"
+                        $"{directory.LabelOf(unit.Id).En}: {unit.Members} in the file, {counted.GetValueOrDefault(unit.Id)} in the register"
                     )
             ) + (more > 0 ? $"; and {more} more." : ".")
         );

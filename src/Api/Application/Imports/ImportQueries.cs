@@ -255,8 +255,8 @@ public sealed class ImportQueries(IDatabase database, ImportStore imports, Impor
                     .Select(change => new ImportChangeView(
                         change.Field,
                         context.Say(ImportWords.Field(change.Field, import.Kind)),
-                        ImportWords.Value(change.Field, change.Old, context.Organisations, context.English),
-                        ImportWords.Value(change.Field, change.New, context.Organisations, context.English)
+                        ImportWords.Value(change.Field, change.Old, context.Organisations, context.Language),
+                        ImportWords.Value(change.Field, change.New, context.Organisations, context.Language)
                     )),
             ],
             line.Remarks.Reason is { } reason ? context.Say(reason) : null,

@@ -49,38 +49,37 @@ internal static class ImportWords
         };
 
     /// <summary>A value as people write it.</summary>
-    public static string? Value(string field, string? value, OrganisationDirectory directory, bool english) =>
+    public static string? Value(string field, string? value, OrganisationDirectory directory, Language language) =>
         (field, value) switch
         {
             (_, null) => null,
-            (Comparison.State, _) => MemberStates.NameOf(value, english),
-            (Comparison.Ethnicity, _) => Ethnicities.NameOf(value, english),
+            (Comparison.State, _) => MemberStates.LabelOf(value).In(language),
+            (Comparison.Ethnicity, _) => Ethnicities.LabelOf(value).In(language),
             (Comparison.Cell or OrganisationMatching.Parent, _)
-                when int.TryParse(value, CultureInfo.InvariantCulture, out var id) => directory.NameOf(
-                new OrganisationId(id),
-                english
-            ),
-            (Comparison.Sex, "male") => english ? "male" : "nam",
-            (Comparison.Sex, "female") => english ? "female" : "nữ",
-            (OrganisationMatching.Type, _) => OrganisationTypes.NameOf(value, english),
-            (OrganisationMatching.Kind, _) => OrganisationKinds.NameOf(value, english),
-            (OrganisationMatching.Area, "urban") => english ? "urban" : "đô thị",
-            (OrganisationMatching.Area, "rural") => english ? "rural" : "nông thôn",
-            (OrganisationMatching.Area, "mountain") => english ? "mountain" : "miền núi",
-            (OrganisationMatching.Flags, _) => string.Join(", ", value.Split(',').Select(flag => Flag(flag, english))),
-            (Comparison.Mark, _) => Mark(value).In(english ? Language.English : Language.Vietnamese),
+                when int.TryParse(value, CultureInfo.InvariantCulture, out var id) => directory
+                .LabelOf(new OrganisationId(id))
+                .In(language),
+            (Comparison.Sex, "male") => language.Say("nam", "male"),
+            (Comparison.Sex, "female") => language.Say("nữ", "female"),
+            (OrganisationMatching.Type, _) => OrganisationTypes.LabelOf(value).In(language),
+            (OrganisationMatching.Kind, _) => OrganisationKinds.LabelOf(value).In(language),
+            (OrganisationMatching.Area, "urban") => language.Say("đô thị", "urban"),
+            (OrganisationMatching.Area, "rural") => language.Say("nông thôn", "rural"),
+            (OrganisationMatching.Area, "mountain") => language.Say("miền núi", "mountain"),
+            (OrganisationMatching.Flags, _) => string.Join(", ", value.Split(',').Select(flag => Flag(flag, language))),
+            (Comparison.Mark, _) => Mark(value).In(language),
             _ => value,
         };
 
-    private static string Flag(string flag, bool english) =>
+    private static string Flag(string flag, Language language) =>
         flag switch
         {
-            OrganisationFlags.EthnicMinority => english ? "ethnic minority" : "đồng bào dân tộc thiểu số",
-            OrganisationFlags.Border => english ? "border" : "biên giới",
-            OrganisationFlags.DelegatedToAdmit => english ? "may admit" : "được ủy quyền kết nạp",
-            OrganisationFlags.NoStandingCommittee => english ? "no standing committee" : "không có ban thường vụ",
-            OrganisationFlags.OnlineMeeting => english ? "may meet online" : "được họp trực tuyến",
-            OrganisationFlags.PartyGroups => english ? "has Party groups" : "có tổ đảng",
+            OrganisationFlags.EthnicMinority => language.Say("đồng bào dân tộc thiểu số", "ethnic minority"),
+            OrganisationFlags.Border => language.Say("biên giới", "border"),
+            OrganisationFlags.DelegatedToAdmit => language.Say("được ủy quyền kết nạp", "may admit"),
+            OrganisationFlags.NoStandingCommittee => language.Say("không có ban thường vụ", "no standing committee"),
+            OrganisationFlags.OnlineMeeting => language.Say("được họp trực tuyến", "may meet online"),
+            OrganisationFlags.PartyGroups => language.Say("có tổ đảng", "has Party groups"),
             _ => flag,
         };
 

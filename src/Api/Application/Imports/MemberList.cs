@@ -61,7 +61,7 @@ public sealed class MemberList(
         var cards = viewer.Posts.Any(post => Keeps(viewer, post));
         return new(
             new TakenList(
-                new(directory.NameOf(of), directory.NameOf(of, true)),
+                directory.LabelOf(of),
                 [
                     .. SampleFiles.Members.Where(column =>
                         column.Title != PersonalId && (cards || column.Title != CardNumber)
@@ -78,7 +78,7 @@ public sealed class MemberList(
                         [
                             new(
                                 $"diện {MemberStates.NameOf(state).ToLowerInvariant()}",
-                                MemberStates.NameOf(state, true).ToLowerInvariant()
+                                MemberStates.LabelOf(state).En.ToLowerInvariant()
                             ),
                         ],
                     .. filter.Searched,

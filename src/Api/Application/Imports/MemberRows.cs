@@ -258,7 +258,7 @@ internal sealed class MemberRows(
                     $"post/{post.Id}",
                     new(
                         $"Đồng chí {was.Name} còn là {directory.Roles.NameOf(post.Role).LowerFirst()} {directory.NameOf(post.Organisation).LowerFirst()}; kết thúc chức danh?",
-                        $"{was.Name} still is {directory.Roles.NameOf(post.Role, true).LowerFirst()} of {directory.NameOf(post.Organisation, true)}. End the post?"
+                        $"{was.Name} still is {directory.Roles.LabelOf(post.Role).En.LowerFirst()} of {directory.LabelOf(post.Organisation).En}. End the post?"
                     ),
                     [new("keep", new("Vẫn giữ", "Keep it")), new("end", new("Kết thúc", "End it"))]
                 ));
@@ -329,7 +329,7 @@ internal sealed class MemberRows(
             ? register[person].Known.Record is var record && SameWords.Are(record.Name, listed.Name)
                 ? new(
                     $"Có phải cùng một người, chuyển từ {directory.NameOf(record.Cell).LowerFirst()}?",
-                    $"Is it the same person, moved from {directory.NameOf(record.Cell, true)}?"
+                    $"Is it the same person, moved from {directory.LabelOf(record.Cell).En}?"
                 )
                 : new(
                     $"Có phải cùng một người, trong sổ là “{record.Name}”?",
@@ -356,9 +356,9 @@ internal sealed class MemberRows(
         return above is { } up && up != directory.Root
             ? new(
                 $"{directory.NameOf(cell)}, {directory.NameOf(up)}",
-                $"{directory.NameOf(cell, true)}, {directory.NameOf(up, true)}"
+                $"{directory.LabelOf(cell).En}, {directory.LabelOf(up).En}"
             )
-            : new(directory.NameOf(cell), directory.NameOf(cell, true));
+            : directory.LabelOf(cell);
     }
 
     private static bool Chooses(string? chosen, ListedMember listed) =>

@@ -119,10 +119,7 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
         if (Exists)
             return null;
         return Tree.Get(Unit).Successor is { } successor
-            ? Context.Say(
-                $"Đã sáp nhập vào {Tree.NameOf(successor)}",
-                $"Merged into {Tree.NameOf(successor, english: true)}"
-            )
+            ? Context.Say($"Đã sáp nhập vào {Tree.NameOf(successor)}", $"Merged into {Tree.LabelOf(successor).En}")
             : Context.Say("Không còn hoạt động", "No longer active");
     }
 

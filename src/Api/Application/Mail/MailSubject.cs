@@ -32,7 +32,7 @@ internal sealed record MailSubject(
 
     public string ProcedureName => Definition?.Name.In(Language) ?? Case.Procedure;
 
-    public string Organisation => Register.Directory.NameOf(Case.Organisation, Language == Language.English);
+    public string Organisation => Register.Directory.LabelOf(Case.Organisation).In(Language);
 
     public string NameOf(string stepOrSpan) =>
         Definition is null ? stepOrSpan
@@ -81,7 +81,7 @@ internal sealed record MailSubject(
     {
         var names =
             from holder in HoldersOf(item)
-            let post = Register.Directory.Roles.NameOfHolder(holder.Role, Language == Language.English)
+            let post = Register.Directory.Roles.LabelOfHolder(holder.Role).In(Language)
             select $"{holder.Name} ({post.ToLowerInvariant()})";
         return string.Join(", ", names);
     }

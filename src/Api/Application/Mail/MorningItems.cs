@@ -129,8 +129,7 @@ internal sealed record MorningItems(
         return name.StartsWith(organisation, StringComparison.Ordinal) ? name : Joined(", ", name, organisation);
     }
 
-    private string OrganisationOf(CaseSummary head) =>
-        Register.Directory.NameOf(head.Organisation, Language == Language.English);
+    private string OrganisationOf(CaseSummary head) => Register.Directory.LabelOf(head.Organisation).In(Language);
 
     private string? NewsOf(MorningTask task) =>
         task.News switch

@@ -117,7 +117,7 @@ internal sealed class DigestWords(ReferenceData referenceData, DateOnly today, L
                     NameOf(line.Of, @case),
                     CaseNames.In(language, @case.SubjectName, @case.Organisation, referenceData.Directory),
                     @case.Number,
-                    referenceData.Directory.NameOf(@case.Organisation, language == Language.English),
+                    referenceData.Directory.LabelOf(@case.Organisation).In(language),
                 }.Where(word => word.Length > 0)
             );
 

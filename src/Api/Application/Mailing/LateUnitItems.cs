@@ -7,8 +7,6 @@ namespace Procedures.Api.Application.Mailing;
 /// <summary>The lines of a morning email about overdue work in the units below its reader.</summary>
 internal sealed class LateUnitItems(MorningItems morning)
 {
-    private readonly bool english = morning.Language == Language.English;
-
     public MailItem Of(MorningUnit unit)
     {
         var tasks = Say($"{unit.Late} việc", unit.Late == 1 ? "1 task" : $"{unit.Late} tasks");
@@ -18,7 +16,7 @@ internal sealed class LateUnitItems(MorningItems morning)
             WhereHeld = unit.WhereHeld,
             HeldAbove = unit.HeldAbove,
         };
-        var place = list.PlaceName(morning.Register.Directory.NameOf(unit.Unit, english));
+        var place = list.PlaceName(morning.Register.Directory.LabelOf(unit.Unit).In(morning.Language));
         return new(
             Lead: $"{place.In(morning.Language)}: {tasks}",
             Text: unit is { Holders: [var most, ..], Held: { } count }
@@ -35,8 +33,10 @@ internal sealed class LateUnitItems(MorningItems morning)
         var directory = morning.Register.Directory;
         var post = directory.PostsOf(person, morning.Day).FirstOrDefault();
         var name = directory.NameOf(person) ?? Say("một đồng chí", "somebody");
-        return post is null ? name : $"{name}, {directory.Roles.NameOf(post.Role, english).ToLowerInvariant()}";
+        return post is null
+            ? name
+            : $"{name}, {directory.Roles.LabelOf(post.Role).In(morning.Language).ToLowerInvariant()}";
     }
 
-    private string Say(string vi, string en) => english ? en : vi;
+    private string Say(string vi, string en) => morning.Language.Say(vi, en);
 }

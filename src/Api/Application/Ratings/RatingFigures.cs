@@ -71,7 +71,7 @@ public sealed class RatingFigures(RatingStore reads, Views views)
             by,
             context.Organisation(top),
             grades,
-            View(total, context.Organisations.NameOf(top, context.English), false, grades, context),
+            View(total, context.OrganisationName(top), false, grades, context),
             [
                 .. rows.Select(row =>
                         View(
@@ -233,11 +233,11 @@ public sealed class RatingFigures(RatingStore reads, Views views)
     private static string NameOf(string by, string key, ViewContext context) =>
         by switch
         {
-            ByUnit => int.TryParse(key, out var id) ? context.Organisations.NameOf(new(id), context.English) : key,
-            ByLevel => OrganisationTypes.NameOf(key, context.English),
+            ByUnit => int.TryParse(key, out var id) ? context.OrganisationName(new(id)) : key,
+            ByLevel => OrganisationTypes.LabelOf(key).In(context.Language),
             _ when key.Length == 0 => context.Say("Chưa ghi", "Not noted"),
-            ByKind => OrganisationKinds.NameOf(key, context.English),
-            _ => OrganisationAreas.NameOf(key, context.English),
+            ByKind => OrganisationKinds.LabelOf(key).In(context.Language),
+            _ => OrganisationAreas.LabelOf(key).In(context.Language),
         };
 
     private static string PathOf(string key, ViewContext context) =>

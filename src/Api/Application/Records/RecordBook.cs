@@ -120,12 +120,11 @@ internal sealed class RecordBook(RecordScope scope, string id, RecordRule kind, 
     private string NameOf(OrganisationId organisation)
     {
         var directory = scope.Register.Directory;
-        var english = scope.Language == Language.English;
-        var name = directory.NameOf(organisation, english);
+        var name = directory.LabelOf(organisation).In(scope.Language);
         if (organisation == scope.Unit || directory.Find(organisation) is null)
             return name;
         return directory.ParentAt(organisation, scope.Today) is { } parent && parent != scope.Unit
-            ? $"{name}, {directory.NameOf(parent, english)}"
+            ? $"{name}, {directory.LabelOf(parent).In(scope.Language)}"
             : name;
     }
 

@@ -64,11 +64,7 @@ public sealed class RecordQueries(
         var view = book.View();
         return new(
             view,
-            new(
-                query.Unit,
-                directory.NameOf(scope.Unit, language == Language.English),
-                directory.TypeAt(scope.Unit, viewer.Today)
-            ),
+            new(query.Unit, directory.LabelOf(scope.Unit).In(language), directory.TypeAt(scope.Unit, viewer.Today)),
             FormPeriods.IdOf(scope.Period),
             [.. book.Columns()],
             [.. page.Select(kept => book.RowOf(kept, names))],

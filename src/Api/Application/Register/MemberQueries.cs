@@ -109,9 +109,9 @@ public sealed class MemberQueries(
                         row.RecordedAt.Day,
                         restricted.Contains(row.Cause) ? ""
                             : RegisterRows.ActOf(row.Cause) is { } act && byHand.TryGetValue(act, out var words) ? words
-                            : Cause(row.Cause, about.Items, context.English),
-                        MemberStates.NameOf(MemberStates.ToldAs(row.Record.State, visibility), context.English),
-                        context.Organisations.NameOf(row.Cell, context.English)
+                            : Cause(row.Cause, about.Items, context.Language),
+                        MemberStates.LabelOf(MemberStates.ToldAs(row.Record.State, visibility)).In(context.Language),
+                        context.OrganisationName(row.Cell)
                     ))
                     // rows that differ only in what the page does not show, such as the helper
                     .Distinct(),
@@ -129,20 +129,16 @@ public sealed class MemberQueries(
         history.GroupBy(row => (row.ValidFrom, row.RecordedAt)).Select(written => written.Last());
 
     /// <summary>Where a row comes from, in words; a case that the viewer may not see is not named.</summary>
-    private static string Cause(string cause, IEnumerable<CaseRowView> cases, bool english)
+    private static string Cause(string cause, IEnumerable<CaseRowView> cases, Language language)
     {
         if (cause == "import")
-            return english ? "First entry" : "Số liệu ban đầu";
+            return language.Say("Số liệu ban đầu", "First entry");
         if (!cause.Contains('/', StringComparison.Ordinal))
             return cause;
         var number = cases.FirstOrDefault(row => cause.StartsWith(row.Id, StringComparison.Ordinal))?.Number;
-        return (english, number) switch
-        {
-            (false, null) => "Theo một hồ sơ",
-            (false, _) => $"Theo hồ sơ {number}",
-            (true, null) => "By a case",
-            (true, _) => $"By case {number}",
-        };
+        return number is null
+            ? language.Say("Theo một hồ sơ", "By a case")
+            : language.Say($"Theo hồ sơ {number}", $"By case {number}");
     }
 
     private static string StateOf(string state, OrganisationId cell, ViewContext context) =>
@@ -155,7 +151,7 @@ public sealed class MemberQueries(
             row.BirthDate,
             null,
             StateOf(row.State, row.Cell, context),
-            MemberStates.NameOf(StateOf(row.State, row.Cell, context), context.English),
+            MemberStates.LabelOf(StateOf(row.State, row.Cell, context)).In(context.Language),
             context.Organisation(row.Cell),
             row.JoinDate,
             null,
@@ -179,7 +175,7 @@ public sealed class MemberQueries(
             record.BirthDate,
             record.Sex,
             StateOf(record.State, record.Cell, context),
-            MemberStates.NameOf(StateOf(record.State, record.Cell, context), context.English),
+            MemberStates.LabelOf(StateOf(record.State, record.Cell, context)).In(context.Language),
             context.Organisation(record.Cell),
             record.JoinDate,
             record.DecisionDate,

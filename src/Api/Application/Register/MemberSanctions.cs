@@ -77,10 +77,10 @@ public sealed class MemberSanctions(SanctionStore reads, Views views)
         Value At(string value) => Value.At(sanction.Data, value);
         var place =
             At("at").Whole is { } at && context.Organisations.Find(new OrganisationId(at)) is { } organisation
-                ? context.Organisations.NameOf(organisation.Id, context.English)
+                ? context.OrganisationName(organisation.Id)
                 : null;
         var body = At("body").Print() is { Length: > 0 } id
-            ? context.Organisations.Bodies.NameOf(id, context.English)
+            ? context.Organisations.Bodies.LabelOf(id).In(context.Language)
             : null;
         var (state, words) =
             after is not null

@@ -45,7 +45,6 @@ public sealed class CalendarCommands(
         if (unit is { } id && current.Directory.Find(id) is null)
             return null;
         var calendar = unit is { } place ? current.CalendarOf(place, clock.Today) : current.Calendars.Province;
-        var english = language == Language.English;
         var chain = unit is { } own
             ? current
                 .Directory.AncestorsAt(own, clock.Today)
@@ -59,7 +58,7 @@ public sealed class CalendarCommands(
             .Select(row => new CalendarRowView(
                 row.Day,
                 row.Kind == DayKind.Working ? "working" : "off",
-                english && row.En.Length > 0 ? row.En : row.Vi,
+                new Text(row.Vi, row.En).In(language),
                 row.Source,
                 StateOf(row.State),
                 row.Provisional,
@@ -72,22 +71,18 @@ public sealed class CalendarCommands(
             .Select(edit => new CalendarRowView(
                 edit.Day,
                 "removed",
-                current.Calendars.Files.RowOf(edit.Day) is { } was
-                    ? english
-                        ? was.En
-                        : was.Vi
-                    : "",
+                current.Calendars.Files.RowOf(edit.Day) is { } was ? language.Say(was.Vi, was.En) : "",
                 "",
                 "confirmed",
                 false,
-                NameOf(unit, current, english),
+                LabelOf(unit, current).In(language),
                 true
             ));
         var changes = viewer.Administrator ? await store.ChangesAsync(cancel) : [];
         return new CalendarView(
             year,
             organisation,
-            NameOf(unit, current, english),
+            LabelOf(unit, current).In(language),
             calendar.IsProvisional(new DateOnly(year, 1, 1), new DateOnly(year, 1, 1)),
             MayChange(viewer, unit, current),
             [.. rows.Concat(removed).OrderBy(row => row.Day)],
@@ -98,7 +93,7 @@ public sealed class CalendarCommands(
         {
             var edit = chain.Select(at => current.Calendars.EditOf(at, day)).FirstOrDefault(found => found is not null);
             here = edit is not null && edit.Organisation == unit;
-            return edit is null ? "file" : NameOf(edit.Organisation, current, english);
+            return edit is null ? "file" : LabelOf(edit.Organisation, current).In(language);
         }
     }
 
@@ -289,7 +284,7 @@ public sealed class CalendarCommands(
                         move.Case.ToString(),
                         move.CaseNumber,
                         move.SubjectName,
-                        current.Directory.NameOf(move.Organisation, language == Language.English),
+                        current.Directory.LabelOf(move.Organisation).In(language),
                         NameOf(move, current).In(language),
                         move.Statutory,
                         move.From,
@@ -320,8 +315,8 @@ public sealed class CalendarCommands(
     )
     {
         var words = new Text(
-            $"Lịch làm việc: bỏ dòng ngày {day.Print()}{For(organisation, current, false)}",
-            $"Working calendar: the row of {day.Print()} is taken away{For(organisation, current, true)}"
+            $"Lịch làm việc: bỏ dòng ngày {day.Print()}{For(organisation, current).Vi}",
+            $"Working calendar: the row of {day.Print()} is taken away{For(organisation, current).En}"
         );
         if (!MayChange(viewer, organisation, current))
             return (null, words, false, NotYours);
@@ -433,21 +428,22 @@ public sealed class CalendarCommands(
     private static Text WordsOf(CalendarEntry entry, ReferenceData current) =>
         entry.Kind == DayKind.Off
             ? new(
-                $"Lịch làm việc: {entry.Day.Print()} là ngày nghỉ ({entry.Vi}){For(entry.Organisation, current, false)}",
-                $"Working calendar: {entry.Day.Print()} is a day off ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, current, true)}"
+                $"Lịch làm việc: {entry.Day.Print()} là ngày nghỉ ({entry.Vi}){For(entry.Organisation, current).Vi}",
+                $"Working calendar: {entry.Day.Print()} is a day off ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, current).En}"
             )
             : new(
-                $"Lịch làm việc: {entry.Day.Print()} là ngày làm việc ({entry.Vi}){For(entry.Organisation, current, false)}",
-                $"Working calendar: {entry.Day.Print()} is a working day ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, current, true)}"
+                $"Lịch làm việc: {entry.Day.Print()} là ngày làm việc ({entry.Vi}){For(entry.Organisation, current).Vi}",
+                $"Working calendar: {entry.Day.Print()} is a working day ({(entry.En.Length > 0 ? entry.En : entry.Vi)}){For(entry.Organisation, current).En}"
             );
 
-    private static string For(OrganisationId? organisation, ReferenceData current, bool english) =>
-        organisation is { } id ? $", {current.Directory.NameOf(id, english)}" : "";
+    private static Text For(OrganisationId? organisation, ReferenceData current)
+    {
+        var label = LabelOf(organisation, current);
+        return organisation is null ? new("") : new($", {label.Vi}", $", {label.En}");
+    }
 
-    private static string NameOf(OrganisationId? organisation, ReferenceData current, bool english) =>
-        organisation is { } id ? current.Directory.NameOf(id, english)
-        : english ? "The whole province"
-        : "Toàn tỉnh";
+    private static Text LabelOf(OrganisationId? organisation, ReferenceData current) =>
+        organisation is { } id ? current.Directory.LabelOf(id) : new("Toàn tỉnh", "The whole province");
 
     internal bool TakesDaysOf(int year) => year >= clock.Today.Year - 1 && year <= clock.Today.Year + 5;
 

@@ -89,7 +89,7 @@ public sealed class OverridePreviews(
                         reached.Id.ToString(),
                         reached.Number,
                         reached.SubjectName,
-                        current.Directory.NameOf(reached.Organisation, language == Language.English),
+                        current.Directory.LabelOf(reached.Organisation).In(language),
                         NameOf(reached.Procedure),
                         StepOf(reached),
                         known.ChangeFor(reached.Organisation, entry.Key, first, context, then)?.In(language)

@@ -50,7 +50,7 @@ public sealed class SeatQueries(ReferenceDataCache referenceData, ChoiceQueries 
             .BodiesOf(organisation, Directory, viewer.Today)
             .Union(Directory.Bodies.Kinds.Where(body => seats.Contains(body.Id)));
         return new(
-            Directory.NameOf(organisation, language == Language.English),
+            Directory.LabelOf(organisation).In(language),
             SeatRules.TermStart(Directory.Get(organisation)),
             [.. bodies.Select(ViewOf)]
         );

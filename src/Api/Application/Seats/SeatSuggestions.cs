@@ -96,7 +96,7 @@ public sealed class SeatSuggestions(ListedTitleStore lists, Views views)
             .ExceptBy(stored.Select(seat => seat.Person), person => person.Id)
             .Select(person => new SeatView(place.Value, body.Body, person.Id.Value, person.Name, from, To: null));
         return new(
-            $"{directory.Bodies.NameOf(body.Body, context.English)}, {context.OrganisationWords(place)}",
+            $"{directory.Bodies.LabelOf(body.Body).In(context.Language)}, {context.OrganisationWords(place)}",
             context.Organisation(Switchboard.UnitOf(place, directory, context.Today)),
             isEmpty,
             [.. seats]

@@ -23,7 +23,7 @@ public static class SeatWords
     internal static Text Body(OrganisationId organisation, string body, OrganisationDirectory directory) =>
         new(
             $"{directory.Bodies.NameOf(body)}, {directory.NameOf(organisation)}",
-            $"{directory.Bodies.NameOf(body, english: true)}, {directory.NameOf(organisation, english: true)}"
+            $"{directory.Bodies.LabelOf(body).En}, {directory.LabelOf(organisation).En}"
         );
 
     /// <summary>A seat that is removed and given again with other days is one correction.</summary>

@@ -48,7 +48,7 @@ internal sealed class GapFinder(
         let body = directory.Bodies.Find(need.Key.Body)!
         let sentence = new Text(
             $"{body.Vi} {directory.NameOf(place)} chưa có ủy viên. Cần cho: {need.Value.Name.Vi}.",
-            $"{body.Name.En}, {directory.NameOf(place, english: true)}: no members. Needed for: {need.Value.Name.En}."
+            $"{body.Name.En}, {directory.LabelOf(place).En}: no members. Needed for: {need.Value.Name.En}."
         )
         orderby place == directory.Root, place
         select new Gap(GapKind.Body, UnitOf(place), sentence, $"/organisations/{place}/bodies/add?body={body.Id}");
@@ -72,14 +72,14 @@ internal sealed class GapFinder(
             hasNobody ? GapKind.Post : GapKind.PostWithStandIn,
             UnitOf(place),
             new(
-                $"{directory.NameOf(place)} chưa có: {Names(english: false)}. {effect.Vi}",
-                $"{directory.NameOf(place, english: true)} lacks: {Names(english: true)}. {effect.En}"
+                $"{directory.NameOf(place)} chưa có: {Names(Language.Vietnamese)}. {effect.Vi}",
+                $"{directory.LabelOf(place).En} lacks: {Names(Language.English)}. {effect.En}"
             ),
             $"/administration/posts/unit?organisation={place}"
         );
 
-        string Names(bool english) =>
-            string.Join(", ", posts.Select(post => directory.Roles.NameOf(post.Role, english)));
+        string Names(Language language) =>
+            string.Join(", ", posts.Select(post => directory.Roles.LabelOf(post.Role).In(language)));
     }
 
     private IEnumerable<Gap> Accounts(NeededPost[] posts)

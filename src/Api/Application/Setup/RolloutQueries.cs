@@ -44,7 +44,7 @@ public sealed class RolloutQueries(ReferenceDataCache referenceData, FirstDaySto
     internal static string NameOf(OrganisationId unit, OrganisationDirectory directory, Language language) =>
         unit == directory.Root
             ? new Text("Cấp tỉnh", "The province's offices").In(language)
-            : directory.NameOf(unit, language == Language.English);
+            : directory.LabelOf(unit).In(language);
 
     private static RolloutGroupView GroupOf(Topic group, DefinitionBook definitions, Language language)
     {

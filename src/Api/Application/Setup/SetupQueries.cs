@@ -95,7 +95,7 @@ public sealed class SetupQueries(
                         "Tên, mã, nơi ghi trên văn bản; gửi thư thử",
                         "Name, code, place on papers; a trial mail"
                     )
-                    : $"{root.Code} {context.Organisations.NameOf(root.Id, context.English)}",
+                    : $"{root.Code} {context.OrganisationName(root.Id)}",
                 root.Code != "000",
                 "/administration/province",
                 context.Say("Ghi tên, mã tỉnh", "Name the province"),

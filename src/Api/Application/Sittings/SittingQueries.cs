@@ -41,7 +41,7 @@ public sealed class SittingQueries(
 
         return new(
             CaseViews.Reference(sitting.Case, views.Definition(sitting.Case), context),
-            context.Organisations.Bodies.NameOf(seat.Body, context.English),
+            context.Organisations.Bodies.LabelOf(seat.Body).In(context.Language),
             sitting.Day,
             Items: [.. sitting.Items.Select(ViewOf)],
             Restricted: [.. known.SelectMany(state => PlacedIn(state, sitting, context)).OrderBy(item => item.Position)]

@@ -115,6 +115,6 @@ internal sealed class AccessGuard(
     public Text NameOfPost(string role, OrganisationId place) =>
         new(
             $"{Directory.Roles.NameOf(role)}, {Directory.NameOf(place)}",
-            $"{Directory.Roles.NameOf(role, true)}, {Directory.NameOf(place, true)}"
+            $"{Directory.Roles.LabelOf(role).En}, {Directory.LabelOf(place).En}"
         );
 }

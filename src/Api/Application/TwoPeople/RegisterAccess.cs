@@ -52,17 +52,17 @@ internal static class RegisterAccess
             if (now.Successor != was.Successor && now.Successor is { } into)
                 yield return new(
                     $"{now.Name} sáp nhập vào {after.NameOf(into)}",
-                    $"{now.NameEn} merges into {after.NameOf(into, true)}"
+                    $"{now.NameEn} merges into {after.LabelOf(into).En}"
                 );
             if (Differ(was.Parents, now.Parents) && now.Parents[^1].Value is { } parent)
                 yield return new(
                     $"{now.Name} trực thuộc {after.NameOf(parent)}",
-                    $"{now.NameEn} goes below {after.NameOf(parent, true)}"
+                    $"{now.NameEn} goes below {after.LabelOf(parent).En}"
                 );
             if (Differ(was.Types, now.Types) && now.Types[^1].Value is var type)
                 yield return new(
                     $"{now.Name} đổi loại: {OrganisationTypes.NameOf(type)}",
-                    $"{now.NameEn} changes its type: {OrganisationTypes.NameOf(type, true)}"
+                    $"{now.NameEn} changes its type: {OrganisationTypes.LabelOf(type).En}"
                 );
         }
     }

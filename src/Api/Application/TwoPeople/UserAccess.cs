@@ -95,7 +95,7 @@ internal static class UserAccess
         Text Who() =>
             guard.Directory.PostsOf(act.Person, guard.Today).FirstOrDefault() is { } post
                 ? guard.NameOfPost(post.Role, post.Organisation)
-                : new(guard.Directory.NameOf(cell), guard.Directory.NameOf(cell, true));
+                : guard.Directory.LabelOf(cell);
 
         AccessChange? OfEnd(EndPost ended)
         {

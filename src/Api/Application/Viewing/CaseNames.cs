@@ -31,13 +31,13 @@ internal static class CaseNames
         var period = PeriodsEnding(stored).FirstOrDefault(candidate => EndsWith(stored, candidate));
         var subject = period is null ? stored : stored[..^(Separator + period.Name.Vi).Length];
         if (subject == directory.NameOf(organisation))
-            subject = directory.NameOf(organisation, english: true);
+            subject = directory.LabelOf(organisation).En;
         return period is null ? subject : subject + Separator + period.Name.En;
     }
 
     private static string? EnglishBody(string name, OrganisationDirectory directory) =>
         directory.Bodies.All.FirstOrDefault(body => directory.Bodies.NameOf(body) == name) is { } found
-            ? directory.Bodies.NameOf(found, english: true)
+            ? directory.Bodies.LabelOf(found).En
             : null;
 
     private static bool EndsWith(string name, Period period) =>

@@ -37,7 +37,9 @@ public sealed record ViewContext(
 
     public string Say(Text text) => text.In(Language);
 
-    public string Say(string vi, string en) => English ? en : vi;
+    public string Say(string vi, string en) => Language.Say(vi, en);
+
+    public string OrganisationName(OrganisationId id) => Say(Organisations.LabelOf(id));
 
     /// <summary>Whether one of the chosen procedures is in use where the viewer holds a post, or below.</summary>
     public bool Uses(Func<Definition, bool> isChosen) =>
@@ -58,8 +60,8 @@ public sealed record ViewContext(
 
     public OrganisationReference Organisation(OrganisationId id) =>
         Organisations.Find(id) is null
-            ? new(id.Value, Organisations.NameOf(id, English), OrganisationTypes.Cell)
-            : new(id.Value, Organisations.NameOf(id, English), Organisations.TypeAt(id, Today))
+            ? new(id.Value, OrganisationName(id), OrganisationTypes.Cell)
+            : new(id.Value, OrganisationName(id), Organisations.TypeAt(id, Today))
             {
                 Label = string.Join(", ", WithCommune(id)),
             };
@@ -75,8 +77,8 @@ public sealed record ViewContext(
     public string OrganisationWords(OrganisationId id)
     {
         if (Organisations.Find(id) is null)
-            return Organisations.NameOf(id, English);
-        return string.Join(", ", NamesAbove(id).Prepend(Organisations.NameOf(id, English)));
+            return OrganisationName(id);
+        return string.Join(", ", NamesAbove(id).Prepend(OrganisationName(id)));
     }
 
     /// <summary>The parent, and the commune where the viewer needs it. The province is left out.</summary>
@@ -85,10 +87,10 @@ public sealed record ViewContext(
 
     private string[] WithCommune(OrganisationId id)
     {
-        var name = Organisations.NameOf(id, English);
+        var name = OrganisationName(id);
         if (!SeesSeveralCommunes)
             return [name];
-        var commune = Organisations.NameOf(CommuneOf(id), English);
+        var commune = OrganisationName(CommuneOf(id));
         var saysIt = name.EndsWith(commune.Replace("Đảng bộ ", "", StringComparison.Ordinal), StringComparison.Ordinal);
         return saysIt ? [name] : [name, commune];
     }
@@ -100,7 +102,7 @@ public sealed record ViewContext(
     /// <summary>The working days that count for an organisation.</summary>
     public WorkingCalendar CalendarOf(OrganisationId id) => Calendars.Of(id, Organisations, Today);
 
-    public string Role(string role) => Organisations.Roles.NameOfHolder(role, English);
+    public string Role(string role) => Organisations.Roles.LabelOfHolder(role).In(Language);
 
     /// <summary>The role inside a sentence: "bí thư chi bộ".</summary>
     public string RoleWithin(string role) => Role(role).LowerFirst();
@@ -110,7 +112,7 @@ public sealed record ViewContext(
             UserNames.GetValueOrDefault(assignee.Person),
             assignee.Name,
             Role(assignee.Role),
-            Organisations.NameOf(assignee.Organisation, English),
+            OrganisationName(assignee.Organisation),
             assignee.How,
             assignee.Person.Value
         );

@@ -72,9 +72,7 @@ public sealed class HandOver(
             {
                 var posts = context
                     .Organisations.PostsOf(person, viewer.Today)
-                    .Select(post =>
-                        $"{context.Role(post.Role)}, {context.Organisations.NameOf(post.Organisation, context.English)}"
-                    );
+                    .Select(post => $"{context.Role(post.Role)}, {context.OrganisationName(post.Organisation)}");
                 var load = loads.GetValueOrDefault(person);
                 return new ReceiverView(
                     person.Value,

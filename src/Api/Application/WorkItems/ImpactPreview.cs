@@ -21,7 +21,7 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
         {
             var to = context.Organisations.Find(moved.Key) is null
                 ? founded?.Name ?? ""
-                : context.Organisations.NameOf(moved.Key, context.English);
+                : context.OrganisationName(moved.Key);
             sentences.Add(
                 new(
                     $"{Written(moved.Count())} đảng viên về {to} từ {moved.First().From.Print()}.",

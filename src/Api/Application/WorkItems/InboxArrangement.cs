@@ -145,9 +145,7 @@ internal sealed class InboxArrangement
             sheet is { Campaign: not null, On: null } ? sheet with { Sheet = "" } : sheet;
 
         string OrganisationName(OrganisationId id) =>
-            organisations.TryGetValue(id, out var name)
-                ? name
-                : organisations[id] = context.Organisations.NameOf(id, context.English);
+            organisations.TryGetValue(id, out var name) ? name : organisations[id] = context.OrganisationName(id);
 
         string StepName(InboxEntry row) =>
             steps.TryGetValue((row.DefinitionVersion, row.Step), out var name)

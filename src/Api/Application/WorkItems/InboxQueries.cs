@@ -198,7 +198,7 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
 
     private static AssigneeView ViewOf(InboxAssignee assignee, ViewContext context)
     {
-        var organisation = context.Organisations.NameOf(assignee.Organisation, context.English);
+        var organisation = context.OrganisationName(assignee.Organisation);
         return new AssigneeView(
             assignee.UserName,
             assignee.Name,

@@ -38,7 +38,7 @@ internal static class VoteViews
             Needed: vote.Needed,
             Threshold: $"{context.Say(threshold.Vi, threshold.En)} {who}",
             Basis: basis,
-            Body: $"{context.Organisations.Bodies.NameOf(vote.Body, context.English)}, {context.Organisations.NameOf(vote.Organisation, context.English)}",
+            Body: $"{context.Organisations.Bodies.LabelOf(vote.Body).In(context.Language)}, {context.OrganisationName(vote.Organisation)}",
             Words: nobodyCounts
                 ?? context.Say(
                     $"Cần {vote.Needed}/{size} phiếu ({threshold.Vi} {who} – {Source(vote.Threshold, context)})",

@@ -146,7 +146,7 @@ public sealed class OrganisationNames
         directory.ParentAt(organisation, on) is { } above
             ? new Text(
                 $"{directory.NameOf(organisation)}, {directory.NameOf(above)}",
-                $"{directory.NameOf(organisation, true)}, {directory.NameOf(above, true)}"
+                $"{directory.LabelOf(organisation).En}, {directory.LabelOf(above).En}"
             )
-            : new Text(directory.NameOf(organisation), directory.NameOf(organisation, true));
+            : directory.LabelOf(organisation);
 }

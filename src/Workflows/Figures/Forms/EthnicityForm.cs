@@ -35,13 +35,7 @@ public sealed record EthnicityForm()
                 .ThenBy(id => Ethnicities.NameOf(id), StringComparer.Ordinal)
         )
         {
-            yield return new(
-                Of + id,
-                id == Unsaid
-                    ? new("Chưa ghi dân tộc", "Not noted")
-                    : new(Ethnicities.NameOf(id), Ethnicities.NameOf(id, english: true)),
-                1
-            )
+            yield return new(Of + id, id == Unsaid ? new("Chưa ghi dân tộc", "Not noted") : Ethnicities.LabelOf(id), 1)
             {
                 IsRare = true,
             };

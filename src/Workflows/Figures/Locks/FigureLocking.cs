@@ -32,7 +32,7 @@ public static class FigureLocking
                 new(
                     "does-not-report",
                     $"{tree.NameOf(unit)} không lập biểu riêng của kỳ này.",
-                    $"{tree.NameOf(unit, true)} has no forms of its own for this period."
+                    $"{tree.LabelOf(unit).En} has no forms of its own for this period."
                 )
             );
         if (book.IsLocked(unit))
@@ -60,7 +60,7 @@ public static class FigureLocking
                     new(
                         "does-not-add-up",
                         $"{tree.NameOf(organisation)}: {fault.Vi}",
-                        $"{tree.NameOf(organisation, true)}: {fault.En}"
+                        $"{tree.LabelOf(organisation).En}: {fault.En}"
                     )
                 );
         return new(null, [.. open.Append(unit).Select(organisation => (organisation, book.Of(organisation)))]);

@@ -121,7 +121,7 @@ public sealed record Competence(
     internal Text InWords(DateOnly on, OrganisationDirectory organisations) =>
         new(
             $"Ngày {on.Print()} thẩm quyền thuộc {organisations.Bodies.NameOf(DeciderBody).ToLowerInvariant()} {organisations.NameOf(Decider)} ({Basis}).",
-            $"On {on.Print()} the competent body is the {organisations.Bodies.NameOf(DeciderBody, true)} of {organisations.NameOf(Decider, true)} ({Basis})."
+            $"On {on.Print()} the competent body is the {organisations.Bodies.LabelOf(DeciderBody).En} of {organisations.LabelOf(Decider).En} ({Basis})."
         );
 }
 

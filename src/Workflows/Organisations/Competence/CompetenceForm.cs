@@ -443,18 +443,12 @@ internal sealed class CompetenceForm(string matter, OwnCompetence? now, OwnLook 
     /// <summary>The conditions that a row can set on an organisation: its type, or a flag that it has or lacks.</summary>
     private static ImmutableArray<FieldOption> Marks { get; } =
     [
-        .. OrganisationTypes.All.Select(type => new FieldOption(
-            Type + type,
-            new(OrganisationTypes.NameOf(type), OrganisationTypes.NameOf(type, true))
-        )),
+        .. OrganisationTypes.All.Select(type => new FieldOption(Type + type, OrganisationTypes.LabelOf(type))),
         .. OrganisationFlags.All.SelectMany(flag =>
             new[]
             {
-                new FieldOption(With + flag, new(OrganisationFlags.NameOf(flag), OrganisationFlags.NameOf(flag, true))),
-                new FieldOption(
-                    Without + flag,
-                    new(OrganisationFlags.NameWithout(flag), OrganisationFlags.NameWithout(flag, true))
-                ),
+                new FieldOption(With + flag, OrganisationFlags.LabelOf(flag)),
+                new FieldOption(Without + flag, OrganisationFlags.LabelWithout(flag)),
             }
         ),
     ];

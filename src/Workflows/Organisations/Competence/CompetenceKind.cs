@@ -152,7 +152,7 @@ internal sealed class CompetenceKind : OwnKind
             table.Find(key, organisation, on, tree, CompetenceTargets.IsUsual) is { } found
                 ? new(
                     $"{tree.Bodies.NameOf(found.DeciderBody)} {tree.NameOf(found.Decider)}",
-                    $"{tree.Bodies.NameOf(found.DeciderBody, true)} of {tree.NameOf(found.Decider, true)}"
+                    $"{tree.Bodies.LabelOf(found.DeciderBody).En} of {tree.LabelOf(found.Decider).En}"
                 )
                 : new("Không tập thể nào", "Nobody");
     }

@@ -119,7 +119,7 @@ public sealed class CompetenceTable
         {
             { Refused: { } refused } => throw new NotOpenedHere(new(refused.Vi, refused.En)),
             { } row when Read(row, cell, on, directory) is { } found => found,
-            _ => throw new NobodyCompetent(directory.NameOf(cell), directory.NameOf(cell, true), on),
+            _ => throw new NobodyCompetent(directory.NameOf(cell), directory.LabelOf(cell).En, on),
         };
 
     /// <summary>As <see cref="For"/>, null when no row fits.</summary>

@@ -42,86 +42,85 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
     public static IEnumerable<(string Id, Text Name)> Named => Levels.Select(level => (level.Id, level.Name));
 
     /// <summary>The whole sentence.</summary>
-    public Text Of(CompetenceRow row) => new(Of(row, false), Of(row, true));
+    public Text Of(CompetenceRow row) => new(Of(row, Language.Vietnamese), Of(row, Language.English));
 
     public Text GradeName(string id) => grades.FirstOrDefault(grade => grade.Id == id)?.Name ?? new(id);
 
-    private string Of(CompetenceRow row, bool en)
+    private string Of(CompetenceRow row, Language language)
     {
-        var whom = string.Join(en ? " and " : " và ", row.When.Select(condition => For(condition, en)));
+        var whom = string.Join(language.Say(" và ", " and "), row.When.Select(condition => For(condition, language)));
         var since = (row.From, row.To) switch
         {
-            ({ } from, { } to) => en
-                ? $" From {from.Print()} to {to.Print()}."
-                : $" Từ {from.Print()} đến {to.Print()}.",
-            ({ } from, null) => en ? $" Since {from.Print()}." : $" Từ {from.Print()}.",
-            (null, { } to) => en ? $" Until {to.Print()}." : $" Đến {to.Print()}.",
+            ({ } from, { } to) => language.Say(
+                $" Từ {from.Print()} đến {to.Print()}.",
+                $" From {from.Print()} to {to.Print()}."
+            ),
+            ({ } from, null) => language.Say($" Từ {from.Print()}.", $" Since {from.Print()}."),
+            (null, { } to) => language.Say($" Đến {to.Print()}.", $" Until {to.Print()}."),
             _ => "",
         };
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"{Who(row, en)}{(whom.Length == 0 ? "" : en ? $", if {whom}" : $"; khi {whom}")}.{since} {(en ? "Legal basis" : "Căn cứ")}: {row.Basis}."
-        );
+        var conditions = whom.Length == 0 ? "" : language.Say("; khi ", ", if ") + whom;
+        return $"{Who(row, language)}{conditions}.{since} {language.Say("Căn cứ", "Legal basis")}: {row.Basis}.";
     }
 
-    private string Who(CompetenceRow row, bool en)
+    private string Who(CompetenceRow row, Language language)
     {
         if (row.Refused is { } refused)
-            return en ? $"No case is opened (“{refused.En}”)" : $"Không lập hồ sơ (“{refused.Vi}”)";
+            return language.Say($"Không lập hồ sơ (“{refused.Vi}”)", $"No case is opened (“{refused.En}”)");
         if (row.Bodies is { } all)
             return string.Join(
                     "; ",
-                    all.Select(party => $"{Party(party, en)} ({Share(party, en)}) {What(party.May!, en)}")
+                    all.Select(party =>
+                        $"{Party(party, language)} ({Share(party, language)}) {What(party.May!, language)}"
+                    )
                 )
                 .UpperFirst();
-        var decides = $"{Party(row.Decider!, en)} {(en ? "decides" : "quyết định")} ({Share(row.Decider!, en)})";
+        var decides =
+            $"{Party(row.Decider!, language)} {language.Say("quyết định", "decides")} ({Share(row.Decider!, language)})";
         return (
             row.Proposer is { } proposer
-                ? $"{Party(proposer, en)} {(en ? "proposes" : "đề nghị")} ({Share(proposer, en)}), {decides}"
+                ? $"{Party(proposer, language)} {language.Say("đề nghị", "proposes")} ({Share(proposer, language)}), {decides}"
                 : decides
         ).UpperFirst();
     }
 
     /// <summary>"ban thường vụ cấp trên trực tiếp"</summary>
-    private string Party(CompetentParty party, bool en)
+    private string Party(CompetentParty party, Language language)
     {
-        var of = party.Of == Places.Cell ? "" : " " + In(Levels.First(level => level.Id == party.Of).Of, en);
+        var of = party.Of == Places.Cell ? "" : " " + Levels.First(level => level.Id == party.Of).Of.In(language);
         var instead = party.OrElse is { } other
-            ? en
-                ? $", where there is none the {bodies.NameOf(other, true).LowerFirst()}"
-                : $", nơi không có thì {bodies.NameOf(other).LowerFirst()}"
+            ? language.Say(
+                $", nơi không có thì {bodies.NameOf(other).LowerFirst()}",
+                $", where there is none the {bodies.LabelOf(other).En.LowerFirst()}"
+            )
             : "";
-        return $"{(en ? "the " : "")}{bodies.NameOf(party.Body, en).LowerFirst()}{of}{instead}";
+        return $"{language.Say("", "the ")}{bodies.LabelOf(party.Body).In(language).LowerFirst()}{of}{instead}";
     }
 
     /// <summary>"trên 1/2"</summary>
-    private string Share(CompetentParty party, bool en) =>
+    private string Share(CompetentParty party, Language language) =>
         rules.TryAt(party.Rule, on, out var rule)
-            ? rule.Short is { } few
-                ? In(few, en)
-                : en
-                    ? rule.En
-                    : rule.Vi
+            ? rule.Short?.In(language) ?? language.Say(rule.Vi, rule.En)
             : party.Rule;
 
-    private string What(Powers may, bool en) =>
+    private string What(Powers may, Language language) =>
         may.WithAll switch
         {
-            Power.Decide => en ? "decides" : "quyết định",
-            Power.Propose => en ? "proposes" : "đề nghị",
+            Power.Decide => language.Say("quyết định", "decides"),
+            Power.Propose => language.Say("đề nghị", "proposes"),
             null => string.Join(
-                en ? " and " : " và ",
+                language.Say(" và ", " and "),
                 new[]
                 {
-                    (May: Power.Decide, Says: en ? "decides on" : "quyết định"),
-                    (May: Power.Propose, Says: en ? "proposes" : "đề nghị"),
+                    (May: Power.Decide, Says: language.Say("quyết định", "decides on")),
+                    (May: Power.Propose, Says: language.Say("đề nghị", "proposes")),
                 }
                     .Select(entry =>
                         (
                             entry.Says,
                             Grades: grades
                                 .Where(grade => may.Over(grade.Id) == entry.May)
-                                .Select(grade => In(grade.Name, en).LowerFirst())
+                                .Select(grade => grade.Name.In(language).LowerFirst())
                                 .ToArray()
                         )
                     )
@@ -130,13 +129,13 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
             ),
         };
 
-    private string For(CompetenceCondition condition, bool en)
+    private string For(CompetenceCondition condition, Language language)
     {
         if (condition.Target is { } targets)
-            return (en ? "the person concerned is " : "người được xét là ")
+            return language.Say("người được xét là ", "the person concerned is ")
                 + string.Join(
-                    en ? " or " : " hoặc ",
-                    targets.Select(target => In(CompetenceTargets.NameOf(target), en).LowerFirst())
+                    language.Say(" hoặc ", " or "),
+                    targets.Select(target => CompetenceTargets.NameOf(target).In(language).LowerFirst())
                 );
         if (condition.Term is { } term)
             return
@@ -144,25 +143,26 @@ internal sealed class CompetenceWords(Bodies bodies, RuleBook rules, IEnumerable
                     words.Term == term && Value.From(words.Is).IsSameAs(Value.From(condition.Is!.Value))
                 )
                     is { } known
-                ? In(known.Name, en).LowerFirst()
+                ? known.Name.In(language).LowerFirst()
                 : $"{term} = {Value.From(condition.Is!.Value).Print()}";
-        var place = In(Levels.First(level => level.Id == condition.Of).Name, en).LowerFirst();
+        var place = Levels.First(level => level.Id == condition.Of).Name.In(language).LowerFirst();
         return string.Join(
-            en ? " and " : " và ",
+            language.Say(" và ", " and "),
             new[]
             {
                 condition.Type is { } type
-                    ? en
-                        ? $"{place} is a {OrganisationTypes.NameOf(type, true).LowerFirst()}"
-                        : $"{place} là {OrganisationTypes.NameOf(type).LowerFirst()}"
+                    ? language.Say(
+                        $"{place} là {OrganisationTypes.NameOf(type).LowerFirst()}",
+                        $"{place} is a {OrganisationTypes.LabelOf(type).En.LowerFirst()}"
+                    )
                     : null,
-                condition.Flag is { } flag ? $"{place}: {OrganisationFlags.NameOf(flag, en).LowerFirst()}" : null,
+                condition.Flag is { } flag
+                    ? $"{place}: {OrganisationFlags.LabelOf(flag).In(language).LowerFirst()}"
+                    : null,
                 condition.WithoutFlag is { } without
-                    ? $"{place}: {OrganisationFlags.NameWithout(without, en).LowerFirst()}"
+                    ? $"{place}: {OrganisationFlags.LabelWithout(without).In(language).LowerFirst()}"
                     : null,
             }.OfType<string>()
         );
     }
-
-    private static string In(Text text, bool en) => en ? text.En : text.Vi;
 }

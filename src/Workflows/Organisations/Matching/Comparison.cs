@@ -178,8 +178,8 @@ public static class Comparison
             )
         )
             return new(
-                $"Trong sổ là “{MemberStates.OpenNameOf(record.State)}”, tệp ghi “{MemberStates.NameOf(followed.State)}”.",
-                $"The register says “{MemberStates.OpenNameOf(record.State, true)}”, the file “{MemberStates.NameOf(followed.State, true)}”."
+                $"Trong sổ là “{MemberStates.OpenLabelOf(record.State).Vi}”, tệp ghi “{MemberStates.NameOf(followed.State)}”.",
+                $"The register says “{MemberStates.OpenLabelOf(record.State).En}”, the file “{MemberStates.LabelOf(followed.State).En}”."
             );
         if (record.Name != followed.Name)
             return new("Cùng số nhưng tên khác.", "The same number, another name.");

@@ -80,7 +80,7 @@ public static class MemberActs
     {
         var vi = $"{directory.Bodies.NameOf(seat.Body).ToLowerInvariant()}, {directory.NameOf(seat.Organisation)}";
         var en =
-            $"{directory.Bodies.NameOf(seat.Body, true).ToLowerInvariant()}, {directory.NameOf(seat.Organisation, true)}";
+            $"{directory.Bodies.LabelOf(seat.Body).En.ToLowerInvariant()}, {directory.LabelOf(seat.Organisation).En}";
         return seat.To is null
             ? new($"Tiếp tục tham gia {vi}.", $"The seat is held again: {en}.")
             : new($"Thôi tham gia {vi}.", $"The seat ends with it: {en}.");
@@ -214,7 +214,7 @@ public static class MemberActs
             [],
             new(
                 $"{MemberStates.NameOf(record.State)}, {facts.Directory.NameOf(record.Cell)}",
-                $"{MemberStates.NameOf(record.State, true)}, {facts.Directory.NameOf(record.Cell, true)}"
+                $"{MemberStates.LabelOf(record.State).En}, {facts.Directory.LabelOf(record.Cell).En}"
             ),
             []
         );
@@ -225,7 +225,7 @@ public static class MemberActs
         new(
             "person-exists",
             $"Đã có {there.Name}, sinh {there.Born}, ở {facts.Directory.NameOf(there.Cell)}. Mở người này?",
-            $"{there.Name}, born {there.Born}, is in {facts.Directory.NameOf(there.Cell, true)} already. Open this person?"
+            $"{there.Name}, born {there.Born}, is in {facts.Directory.LabelOf(there.Cell).En} already. Open this person?"
         );
 
     private static MemberDecision Edit(EditMember edit, MemberRecord record, MemberFacts facts)
@@ -440,7 +440,7 @@ public static class MemberActs
         [
             .. ended.Select(post => new Text(
                 $"Chức danh {roles.NameOf(post.Role).ToLowerInvariant()} kết thúc theo.",
-                $"The post of {roles.NameOf(post.Role, true).ToLowerInvariant()} ends with it."
+                $"The post of {roles.LabelOf(post.Role).En.ToLowerInvariant()} ends with it."
             )),
         ];
 
@@ -572,8 +572,8 @@ public static class MemberActs
     private static Refusal NotIn(MemberRecord record) =>
         new(
             "wrong-state",
-            $"{record.Name} đang là “{MemberStates.OpenNameOf(record.State)}” nên không ghi được việc này.",
-            $"{record.Name} is “{MemberStates.OpenNameOf(record.State, true)}”; this cannot be noted."
+            $"{record.Name} đang là “{MemberStates.OpenLabelOf(record.State).Vi}” nên không ghi được việc này.",
+            $"{record.Name} is “{MemberStates.OpenLabelOf(record.State).En}”; this cannot be noted."
         );
 
     private static readonly Refusal Unknown = new(

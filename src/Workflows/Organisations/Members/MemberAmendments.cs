@@ -108,7 +108,7 @@ public static class MemberAmendments
             record => record with { State = member.State, ExitDecisionNo = member.ExitDecisionNo }
         );
         var posts = PostsEndedBefore(day, member.Id, at: null, facts);
-        var name = new Text(MemberStates.OpenNameOf(ended.State), MemberStates.OpenNameOf(ended.State, true));
+        var name = MemberStates.OpenLabelOf(ended.State);
         if (rightDay is not { } right)
             return Decided(before, after, Reopened(posts, after, facts), Undone(name, day), facts);
         if (MemberActs.FaultOfEndDay(after, right, facts.Directory) is { } fault)
@@ -218,7 +218,7 @@ public static class MemberAmendments
             .Where(post => post.To is null)
             .Select(post => new Text(
                 $"Giữ lại chức danh {facts.Directory.Roles.NameOf(post.Role).ToLowerInvariant()}.",
-                $"The post of {facts.Directory.Roles.NameOf(post.Role, true).ToLowerInvariant()} is held again."
+                $"The post of {facts.Directory.Roles.LabelOf(post.Role).En.ToLowerInvariant()} is held again."
             ));
         return new(null, rows, posts, detail, [.. heldAgain]);
     }

@@ -167,8 +167,8 @@ public sealed record MemberField(
             ),
             string word => Id switch
             {
-                "state" => new(MemberStates.NameOf(word), MemberStates.NameOf(word, true)),
-                "ethnicity" => new(Ethnicities.NameOf(word), Ethnicities.NameOf(word, true)),
+                "state" => MemberStates.LabelOf(word),
+                "ethnicity" => Ethnicities.LabelOf(word),
                 "sex" => word switch
                 {
                     "male" => new("Nam", "male"),

@@ -22,23 +22,20 @@ public static class MemberStates
     public const string Expelled = "expelled";
     public const string Deceased = "deceased";
 
-    private static readonly FrozenDictionary<string, (string Vi, string En)> Names = new Dictionary<
-        string,
-        (string, string)
-    >
+    private static readonly FrozenDictionary<string, Text> Names = new Dictionary<string, Text>
     {
-        [Sympathiser] = ("Cảm tình Đảng", "Sympathiser"),
-        [Applicant] = ("Người xin vào Đảng", "Applicant"),
-        [Probationary] = ("Đảng viên dự bị", "Probationary member"),
-        [Official] = ("Đảng viên chính thức", "Official member"),
-        [Out] = ("Không còn trong danh sách", "No longer on the list"),
-        [Elsewhere] = ("Đã chuyển đi nơi khác", "Moved out of the province"),
-        [StruckOffProbationary] = ("Đã xóa tên dự bị", "Struck off as probationer"),
-        [AdmissionCancelled] = ("Đã hủy kết nạp", "Admission cancelled"),
-        [StruckOff] = ("Đã xóa tên", "Struck off"),
-        [Left] = ("Đã ra khỏi Đảng", "Left"),
-        [Expelled] = ("Đã khai trừ", "Expelled"),
-        [Deceased] = ("Từ trần", "Deceased"),
+        [Sympathiser] = new("Cảm tình Đảng", "Sympathiser"),
+        [Applicant] = new("Người xin vào Đảng", "Applicant"),
+        [Probationary] = new("Đảng viên dự bị", "Probationary member"),
+        [Official] = new("Đảng viên chính thức", "Official member"),
+        [Out] = new("Không còn trong danh sách", "No longer on the list"),
+        [Elsewhere] = new("Đã chuyển đi nơi khác", "Moved out of the province"),
+        [StruckOffProbationary] = new("Đã xóa tên dự bị", "Struck off as probationer"),
+        [AdmissionCancelled] = new("Đã hủy kết nạp", "Admission cancelled"),
+        [StruckOff] = new("Đã xóa tên", "Struck off"),
+        [Left] = new("Đã ra khỏi Đảng", "Left"),
+        [Expelled] = new("Đã khai trừ", "Expelled"),
+        [Deceased] = new("Từ trần", "Deceased"),
     }.ToFrozenDictionary();
 
     public static IEnumerable<string> All =>
@@ -59,12 +56,9 @@ public static class MemberStates
 
     public static bool IsKnown(string state) => Names.ContainsKey(state);
 
-    public static string NameOf(string state, bool english = false) =>
-        Names.TryGetValue(state, out var name)
-            ? english
-                ? name.En
-                : name.Vi
-            : state;
+    public static Text LabelOf(string state) => Names.GetValueOrDefault(state) ?? new(state, state);
+
+    public static string NameOf(string state, bool english = false) => english ? LabelOf(state).En : LabelOf(state).Vi;
 
     /// <summary>
     /// Returns the state to show to a reader. A reader who may see no sanctions sees an expelled person only as no longer on a list.
@@ -73,8 +67,7 @@ public static class MemberStates
         state == Expelled && told == SanctionsTold.Nothing ? Out : state;
 
     /// <summary>Returns a name of the state that any reader may see, for use in refusals.</summary>
-    internal static string OpenNameOf(string state, bool english = false) =>
-        NameOf(ToldAs(state, SanctionsTold.Nothing), english);
+    internal static Text OpenLabelOf(string state) => LabelOf(ToldAs(state, SanctionsTold.Nothing));
 
     /// <summary>Members who are counted in their cell's headcount.</summary>
     public static bool IsMember(string state) => state is Probationary or Official;

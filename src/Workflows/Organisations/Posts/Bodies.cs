@@ -22,11 +22,13 @@ public sealed class Bodies
     public const string InspectionCommission = "inspection-commission";
 
     private readonly FrozenDictionary<string, BodyKind> known;
+    private readonly FrozenDictionary<string, Text> labels;
 
     internal Bodies(ImmutableArray<BodyKind> kinds)
     {
         Kinds = kinds;
         known = kinds.ToFrozenDictionary(kind => kind.Id);
+        labels = kinds.ToFrozenDictionary(kind => kind.Id, kind => new Text(kind.Vi, kind.Name.En));
         All = [.. kinds.Select(kind => kind.Id)];
         Drawn = [.. kinds.Where(kind => kind.Drawn).Select(kind => kind.Id)];
     }
@@ -54,10 +56,7 @@ public sealed class Bodies
     public bool IsCommittee(string body) => Find(body) is { Committee: true };
 
     /// <summary>The name shown; an unknown body shows as its id.</summary>
-    public string NameOf(string body, bool english = false) =>
-        Find(body) is { } kind
-            ? english
-                ? kind.Name.En
-                : kind.Vi
-            : body;
+    public Text LabelOf(string body) => labels.GetValueOrDefault(body) ?? new(body, body);
+
+    public string NameOf(string body, bool english = false) => english ? LabelOf(body).En : LabelOf(body).Vi;
 }

@@ -31,31 +31,21 @@ internal sealed class BodiesKind : OwnKind
     public override Text Words(string key, JsonElement content, OwnLook look)
     {
         var body = PostBook.Read<BodyKind>(content);
-        return new(Of(body, false), Of(body, true));
+        return new(Of(body, Language.Vietnamese), Of(body, Language.English));
     }
 
-    private static string Of(BodyKind body, bool en) =>
+    private static string Of(BodyKind body, Language language) =>
         string.Join(
             " ",
             new[]
             {
-                $"{(en ? body.Name.En : body.Name.Vi)}.",
-                body.Retired
-                    ? en
-                        ? "Not used any more."
-                        : "Thôi dùng."
-                    : null,
-                $"{(en ? "At" : "Có ở")}: {string.Join(", ", body.At.Select(type => OrganisationTypes.NameOf(type, en).ToLowerInvariant()))}.",
+                $"{body.Name.In(language)}.",
+                body.Retired ? language.Say("Thôi dùng.", "Not used any more.") : null,
+                $"{language.Say("Có ở", "At")}: {string.Join(", ", body.At.Select(type => OrganisationTypes.LabelOf(type).In(language).ToLowerInvariant()))}.",
                 body.Committee
-                    ? en
-                        ? "Its members belong to the committee."
-                        : "Thành viên là cấp ủy viên."
+                    ? language.Say("Thành viên là cấp ủy viên.", "Its members belong to the committee.")
                     : null,
-                body.Drawn
-                    ? en
-                        ? "Procedures may let it vote."
-                        : "Quy trình chọn được để biểu quyết."
-                    : null,
+                body.Drawn ? language.Say("Quy trình chọn được để biểu quyết.", "Procedures may let it vote.") : null,
             }.OfType<string>()
         );
 

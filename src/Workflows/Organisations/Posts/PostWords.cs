@@ -43,35 +43,24 @@ public static class PostWords
         };
 
     /// <summary>Describes a post: where it exists, who steps in, and its holder's duties and rights.</summary>
-    public static Text Of(PostKind post, Roles roles) => new(Of(post, roles, false), Of(post, roles, true));
+    public static Text Of(PostKind post, Roles roles) =>
+        new(Of(post, roles, Language.Vietnamese), Of(post, roles, Language.English));
 
-    private static string Of(PostKind post, Roles roles, bool en)
+    private static string Of(PostKind post, Roles roles, Language language)
     {
         string?[] said =
         [
-            en ? post.Name.En : post.Name.Vi,
-            post.Retired
-                ? en
-                    ? "Not given any more"
-                    : "Thôi dùng, không giao mới"
-                : null,
+            post.Name.In(language),
+            post.Retired ? language.Say("Thôi dùng, không giao mới", "Not given any more") : null,
             post.At.IsEmpty
-                ? en
-                    ? "Named by a case"
-                    : "Do hồ sơ nêu tên"
-                : $"{(en ? "At" : "Có ở")}: {string.Join(", ", post.At.Select(type => OrganisationTypes.NameOf(type, en).LowerFirst()))}",
-            post.Does is { } does
-                ? en
-                    ? does.En
-                    : does.Vi
-                : null,
+                ? language.Say("Do hồ sơ nêu tên", "Named by a case")
+                : $"{language.Say("Có ở", "At")}: {string.Join(", ", post.At.Select(type => OrganisationTypes.LabelOf(type).In(language).LowerFirst()))}",
+            post.Does is { } does ? does.In(language) : null,
             post.StandIns.IsEmpty
                 ? null
-                : $"{(en ? "Steps in when nobody is there" : "Làm thay khi vắng")}: {string.Join(", ", post.StandIns.Select(role => roles.NameOf(role, en).LowerFirst()))}",
-            post.At.IsEmpty ? null
-            : en ? Reads.En
-            : Reads.Vi,
-            .. post.May.Select(right => en ? Of(right).En : Of(right).Vi),
+                : $"{language.Say("Làm thay khi vắng", "Steps in when nobody is there")}: {string.Join(", ", post.StandIns.Select(role => roles.LabelOf(role).In(language).LowerFirst()))}",
+            post.At.IsEmpty ? null : Reads.In(language),
+            .. post.May.Select(right => Of(right).In(language)),
         ];
         return string.Join(" ", said.OfType<string>().Select(entry => entry.TrimEnd('.') + "."));
     }

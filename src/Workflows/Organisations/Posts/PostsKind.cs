@@ -210,12 +210,7 @@ internal sealed class PostsKind : OwnKind
     );
 
     internal static ImmutableArray<FieldOption> Types { get; } =
-    [
-        .. OrganisationTypes.All.Select(type => new FieldOption(
-            type,
-            new(OrganisationTypes.NameOf(type), OrganisationTypes.NameOf(type, true))
-        )),
-    ];
+    [.. OrganisationTypes.All.Select(type => new FieldOption(type, OrganisationTypes.LabelOf(type)))];
 
     private static string WordOf(PostRight right) => JsonSerializer.SerializeToElement(right).GetString()!;
 

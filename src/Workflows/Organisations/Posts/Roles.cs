@@ -37,11 +37,13 @@ public sealed class Roles
     private const string StandInPrefix = "for:";
 
     private readonly FrozenDictionary<string, PostKind> known;
+    private readonly FrozenDictionary<string, Text> labels;
 
     internal Roles(ImmutableArray<PostKind> kinds)
     {
         Kinds = kinds;
         known = kinds.ToFrozenDictionary(kind => kind.Id);
+        labels = kinds.ToFrozenDictionary(kind => kind.Id, kind => new Text(kind.Vi, kind.Name.En));
         All = [.. kinds.Select(kind => kind.Id)];
         Leading = [.. kinds.Where(kind => kind.May.Contains(PostRight.Lead)).Select(kind => kind.Id)];
     }
@@ -91,12 +93,9 @@ public sealed class Roles
         role is OrganisationOfficer or OrganisationHead or ProvincialOrganisationOfficer or ProvincialOrganisationHead;
 
     /// <summary>The name shown; an unknown role shows as its id.</summary>
-    public string NameOf(string role, bool english = false) =>
-        Find(role) is { } kind
-            ? english
-                ? kind.Name.En
-                : kind.Vi
-            : role;
+    public Text LabelOf(string role) => labels.GetValueOrDefault(role) ?? new(role, role);
+
+    public string NameOf(string role, bool english = false) => english ? LabelOf(role).En : LabelOf(role).Vi;
 
     /// <summary>The role of somebody who does the work of a post that he no longer holds: "for:clerk".</summary>
     internal static string StandInFor(string post) => StandInPrefix + post;
@@ -106,14 +105,15 @@ public sealed class Roles
         role.StartsWith(StandInPrefix, StringComparison.Ordinal) ? role[StandInPrefix.Length..] : role;
 
     /// <summary>Returns the title of a work item's holder: the name of the post, or "Member" if a field of the case names the person.</summary>
-    public string NameOfHolder(string role, bool english = false)
+    public Text LabelOfHolder(string role)
     {
-        var post = PostOf(role);
-        if (IsKnown(post))
-            return NameOf(post, english);
-        var title = role == Confirmer ? new Text("Người xác nhận", "Confirmer") : new Text("Đảng viên", "Member");
-        return english ? title.En : title.Vi;
+        if (labels.TryGetValue(PostOf(role), out var label))
+            return label;
+        return role == Confirmer ? new("Người xác nhận", "Confirmer") : new("Đảng viên", "Member");
     }
+
+    public string NameOfHolder(string role, bool english = false) =>
+        english ? LabelOfHolder(role).En : LabelOfHolder(role).Vi;
 
     /// <summary>Who steps in at the same organisation, in order; empty for an unknown role, whose work then goes to the organisation officer.</summary>
     public ImmutableArray<string> ChainOf(string role) => Find(role)?.StandIns ?? [];

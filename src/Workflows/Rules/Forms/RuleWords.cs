@@ -153,9 +153,9 @@ internal static class RuleWords
             ["head"] => new("Người đứng đầu nơi xử lý", "The head of who handles it"),
             [var role, var place] => new(
                 $"{roles.NameOf(role)} – {Place(place).Vi}",
-                $"{roles.NameOf(role, true)} – {Place(place).En}"
+                $"{roles.LabelOf(role).En} – {Place(place).En}"
             ),
-            [var role, ..] => new(roles.NameOf(role), roles.NameOf(role, true)),
+            [var role, ..] => roles.LabelOf(role),
             [] => new(who),
         };
 

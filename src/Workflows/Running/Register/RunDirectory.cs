@@ -70,7 +70,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                         other.Number,
                         new Text(
                             $"{other.Number} – {other.Name} ({run.Facts.Organisations.NameOf(other.Organisation)})",
-                            $"{other.Number} – {other.Name} ({run.Facts.Organisations.NameOf(other.Organisation, true)})"
+                            $"{other.Number} – {other.Name} ({run.Facts.Organisations.LabelOf(other.Organisation).En})"
                         )
                     )),
             ],
@@ -167,12 +167,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
         [run.State.Organisation, .. run.Facts.Organisations.AncestorsAt(run.State.Organisation, Day)];
 
     private ImmutableArray<FieldOption> Organisations(IEnumerable<OrganisationId> ids) =>
-        [
-            .. ids.Select(id => new FieldOption(
-                id.ToString(),
-                new Text(run.Facts.Organisations.NameOf(id), run.Facts.Organisations.NameOf(id, true))
-            )),
-        ];
+        [.. ids.Select(id => new FieldOption(id.ToString(), run.Facts.Organisations.LabelOf(id)))];
 
     private ImmutableArray<FieldOption> CommitteeMembers()
     {

@@ -29,8 +29,7 @@ internal sealed record EmptyBody(Seat Seat, Text Sentence)
             ? new("quản trị viên", "An administrator")
             : new($"đồng chí {names} hoặc quản trị viên", $"{names} or an administrator");
         var vi = $"{directory.Bodies.NameOf(seat.Body)} {directory.NameOf(seat.Organisation)}";
-        var en =
-            $"{directory.Bodies.NameOf(seat.Body, english: true)}, {directory.NameOf(seat.Organisation, english: true)}";
+        var en = $"{directory.Bodies.LabelOf(seat.Body).En}, {directory.LabelOf(seat.Organisation).En}";
         return new(
             seat,
             new(

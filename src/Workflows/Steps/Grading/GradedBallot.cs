@@ -306,7 +306,7 @@ internal sealed class GradedBallot
 
     private Text Body =>
         context.Facts.Organisations.Bodies is var bodies && context.Seat(step.Body).Body is var body
-            ? new(bodies.NameOf(body), bodies.NameOf(body, true))
+            ? bodies.LabelOf(body)
             : new("");
 
     /// <summary>Why nobody can mark a grade; null: it may be marked.</summary>

@@ -339,7 +339,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         var (at, body) = Of is Places.Decider or Places.Proposer
             ? context.Seat(new VotingBody(Of, null))
             : new Seat(context.Place(Of) ?? context.Case.Organisation, "");
-        var name = new Text(directory.NameOf(at), directory.NameOf(at, true));
+        var name = directory.LabelOf(at);
         var heard = HeardIn(context);
         if (OrganisationTypes.IsCell(directory.TypeAt(at, context.On)) && body is "" or Bodies.CellMeeting)
             return new(
@@ -360,7 +360,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                 ? name
                 : new(
                     $"{directory.Bodies.NameOf(body).ToLowerInvariant()} {name.Vi}",
-                    $"the {directory.Bodies.NameOf(body, true).ToLowerInvariant()} of {name.En}"
+                    $"the {directory.Bodies.LabelOf(body).En.ToLowerInvariant()} of {name.En}"
                 ),
             [.. members.Select(seat => new OfferedRow(seat.Name, null, seat.Person))]
         );

@@ -270,7 +270,7 @@ internal static class MeetingForm
                         ? new($"Đồng chí {stranger} không có trong danh sách.", $"{stranger} is not on the list.")
                         : new(
                             $"Đồng chí {stranger} không thuộc {context.Facts.Organisations.NameOf(place)} vào ngày họp.",
-                            $"{stranger} was not in {context.Facts.Organisations.NameOf(place, true)} on that day."
+                            $"{stranger} was not in {context.Facts.Organisations.LabelOf(place).En} on that day."
                         )
                 );
                 continue;

@@ -162,7 +162,7 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dr
     }
 
     private static string NameOf(Position post, ViewContext context) =>
-        $"{post.Name} ({context.Role(post.Role)}, {context.Organisations.NameOf(post.Organisation, context.English)})";
+        $"{post.Name} ({context.Role(post.Role)}, {context.OrganisationName(post.Organisation)})";
 
     /// <summary>Goes by posts alone, nearest first. So it does not tell who knows a restricted case.</summary>
     private static IEnumerable<Position> OfficialsWho(Func<PersonId, bool> may, FoundCase found, ViewContext context)

@@ -177,6 +177,7 @@ public sealed class Rehearsals(
             return new("tổ chức mẫu", "the built-in sample");
         var tree = referenceData.Current.Directory;
         var cell = new OrganisationId(unit);
-        return new(tree.NameOf(cell), tree.NameOf(cell, english: true));
+        var label = tree.LabelOf(cell);
+        return new(label.Vi, label.En);
     }
 }

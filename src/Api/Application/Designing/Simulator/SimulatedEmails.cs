@@ -70,7 +70,6 @@ internal sealed class SimulatedEmails(
         var tree = province.Organisations;
         if (tree.PostsOf(to.Person, province.Today).FirstOrDefault() is not { } post)
             return to.Name;
-        var english = language == Language.English;
-        return $"{to.Name} ({tree.Roles.NameOf(post.Role, english)}, {tree.NameOf(post.Organisation, english)})";
+        return $"{to.Name} ({tree.Roles.LabelOf(post.Role).In(language)}, {tree.LabelOf(post.Organisation).In(language)})";
     }
 }

@@ -263,7 +263,7 @@ public sealed class SimulationViews(
             context.Say(paper.Drawn.Name),
             Number: "",
             paper.Date,
-            context.Organisations.NameOf(paper.Issuer, context.English),
+            context.OrganisationName(paper.Issuer),
             paper.Step,
             paper.LapsedOn is not null,
             html
@@ -282,7 +282,7 @@ public sealed class SimulationViews(
                 : paper.Code,
             paper.Number,
             paper.Date,
-            context.Organisations.NameOf(paper.Issuer, context.English),
+            context.OrganisationName(paper.Issuer),
             paper.Step,
             paper.Lapsed,
             html

@@ -120,7 +120,7 @@ public sealed class FormQueries(
                 && !seesSanctions
                 && (number.N ?? 0) < least
                 && (other.N ?? 0) < least
-                    ? new(MemberStates.NameOf(MemberStates.Out), MemberStates.NameOf(MemberStates.Out, true))
+                    ? MemberStates.LabelOf(MemberStates.Out)
                     : row.Name;
             return new(
                 row.Figure,

@@ -3,35 +3,27 @@ namespace Procedures.Api.Application.Figures.Statistics;
 /// <summary>Days and shares in words, the same on the drawing and in the table beside it.</summary>
 public static class StatisticsWords
 {
-    private static CultureInfo Culture(bool english) => CultureInfo.GetCultureInfo(english ? "en-GB" : "vi-VN");
+    private static CultureInfo Culture(Language language) => CultureInfo.GetCultureInfo(language.Say("vi-VN", "en-GB"));
 
-    public static string Number(decimal number, bool english) => number.ToString("0.#", Culture(english));
+    public static string Number(decimal number, Language language) => number.ToString("0.#", Culture(language));
 
-    public static string Days(decimal days, bool english) =>
-        days == 0
-            ? english
-                ? "the same day"
-                : "trong ngày"
-            : english
-                ? $"{Number(days, english)} working {(days == 1 ? "day" : "days")}"
-                : $"{Number(days, english)} ngày làm việc";
+    public static string Days(decimal days, Language language)
+    {
+        if (days == 0)
+            return language.Say("trong ngày", "the same day");
+        var unit = language.Say("ngày làm việc", days == 1 ? "working day" : "working days");
+        return $"{Number(days, language)} {unit}";
+    }
 
-    public static string Share(decimal share, bool english) => $"{(share * 100).ToString("0.#", Culture(english))} %";
+    public static string Share(decimal share, Language language) =>
+        $"{(share * 100).ToString("0.#", Culture(language))} %";
 
-    public static string Late(decimal share, bool english) =>
-        share == 0
-            ? english
-                ? "never late"
-                : "không trễ"
-            : english
-                ? $"{Share(share, english)} late"
-                : $"{Share(share, english)} trễ";
+    public static string Late(decimal share, Language language) =>
+        share == 0 ? language.Say("không trễ", "never late") : Share(share, language) + language.Say(" trễ", " late");
 
-    public static string Times(StepTimeView step, bool english) =>
-        (english ? $"{step.Done} done" : $"{step.Done} lần")
-        + (
-            step.Open == 0 ? ""
-            : english ? $", {step.Open} open"
-            : $", {step.Open} đang mở"
-        );
+    public static string Times(StepTimeView step, Language language)
+    {
+        var done = $"{step.Done} {language.Say("lần", "done")}";
+        return step.Open == 0 ? done : $"{done}, {step.Open} {language.Say("đang mở", "open")}";
+    }
 }

@@ -223,10 +223,10 @@ public sealed class StepStatistics(
                     context.Say(node.Label)
                 );
             var days = step.MedianWorkingDays is { } median
-                ? StatisticsWords.Days(median, context.English)
+                ? StatisticsWords.Days(median, context.Language)
                 : context.Say("chưa xong lần nào", "none is done");
             var line =
-                $"{StatisticsWords.Times(step, context.English)} · {StatisticsWords.Late(step.LateShare, context.English)}";
+                $"{StatisticsWords.Times(step, context.Language)} · {StatisticsWords.Late(step.LateShare, context.Language)}";
             return new(
                 step.LateShare >= Often ? "often"
                     : step.LateShare >= Sometimes ? "sometimes"

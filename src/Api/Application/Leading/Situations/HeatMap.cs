@@ -36,7 +36,7 @@ internal sealed partial class HeatMap
     private TileView[] NewTiles() =>
         [
             .. from unit in units
-            let name = Context.Organisations.NameOf(unit.Id, Context.English)
+            let name = Context.OrganisationName(unit.Id)
             let label = KindOfUnit().Replace(Context.Organisations.NameOf(unit.Id), "")
             select new TileView(unit.Id.Value, name, label, unit.Signal),
         ];

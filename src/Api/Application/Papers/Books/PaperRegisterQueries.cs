@@ -268,7 +268,7 @@ public sealed class PaperRegisterQueries(
         new(
             id.Value,
             language == Language.English
-                ? referenceData.Current.Directory.NameOf(id, english: true)
+                ? referenceData.Current.Directory.LabelOf(id).En
                 : CommitteeNames.Of(referenceData.Current.Directory.NameOf(id))
         );
 

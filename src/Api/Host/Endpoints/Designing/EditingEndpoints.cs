@@ -112,7 +112,7 @@ internal static class EditingEndpoints
                 [
                     .. page.Select(id => new UnitView(
                         id.Value,
-                        directory.NameOf(id, context.English),
+                        directory.LabelOf(id).In(context.Language),
                         context.OrganisationWords(id),
                         directory.TypeAt(id, context.Today)
                     )),
@@ -160,8 +160,8 @@ internal static class EditingEndpoints
             : cells.Select(cell => PlaceAt(of ?? Places.Cell, cell)).Count(at => at is not { } there || !Held(there));
         return TypedResults.Ok(
             new PostsView(
-                new PlaceView(shown.Value, directory.NameOf(shown, context.English)),
-                place is { } here ? new PlaceView(here.Value, directory.NameOf(here, context.English)) : null,
+                new PlaceView(shown.Value, directory.LabelOf(shown).In(context.Language)),
+                place is { } here ? new PlaceView(here.Value, directory.LabelOf(here).In(context.Language)) : null,
                 place is { } where
                     ?
                     [

@@ -7,7 +7,6 @@ internal static class BallotWords
 {
     public static string Of(BallotView ballot, Language language)
     {
-        var english = language == Language.English;
         return JsonSerializer.Serialize(
             new
             {
@@ -17,18 +16,18 @@ internal static class BallotWords
                 {
                     id = grade.Id,
                     label = ballot.IsMixed && !grade.Decides
-                        ? $"{grade.Short}{(english ? ", proposed" : ", đề nghị cấp trên")}"
+                        ? $"{grade.Short}{language.Say(", đề nghị cấp trên", ", proposed")}"
                         : grade.Short,
                     needed = grade.Needed,
                     sum = grade.Sum,
                 }),
                 words = new
                 {
-                    empty = english ? "not entered" : "chưa nhập",
-                    sum = english ? "adds up to {sum}, must be {valid}" : "Cộng được {sum}, phải bằng {valid}",
-                    added = english ? "added up {sum}" : "cộng dồn {sum}",
-                    none = english ? $"No {ballot.One} reached" : $"Không {ballot.One} nào đạt",
-                    few = english ? "No quorum" : "Không đủ điều kiện họp",
+                    empty = language.Say("chưa nhập", "not entered"),
+                    sum = language.Say("Cộng được {sum}, phải bằng {valid}", "adds up to {sum}, must be {valid}"),
+                    added = language.Say("cộng dồn {sum}", "added up {sum}"),
+                    none = language.Say($"Không {ballot.One} nào đạt", $"No {ballot.One} reached"),
+                    few = language.Say("Không đủ điều kiện họp", "No quorum"),
                 },
             },
             JsonSerializerOptions.Web

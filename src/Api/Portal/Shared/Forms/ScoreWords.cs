@@ -14,19 +14,16 @@ internal static class ScoreWords
     {
         if (scores.Sum is not { } sum || scores.Bands.FirstOrDefault(band => band.Id == scores.Ceiling) is not { } best)
             return "";
-        var english = language == Language.English;
         var better = scores.Bands.TakeWhile(band => band.Id != best.Id).LastOrDefault();
-        var why = better is null
-            ? ""
-            : $", {(english ? "because" : "vì")} {better.Barred ?? (english ? $"the points are {Written.Points(sum)}" : $"tổng điểm là {Written.Points(sum)}")}";
-        return Best(scores, english)
+        var points = language.Say("tổng điểm là ", "the points are ") + Written.Points(sum);
+        var why = better is null ? "" : $", {language.Say("vì", "because")} {better.Barred ?? points}";
+        return Best(scores, language)
                 .Replace("{sum}", Written.Points(sum), StringComparison.Ordinal)
                 .Replace("{best}", best.Label, StringComparison.Ordinal) + why;
     }
 
     public static string Of(ScoresView scores, string path, Language language)
     {
-        var english = language == Language.English;
         return JsonSerializer.Serialize(
             new
             {
@@ -44,22 +41,18 @@ internal static class ScoreWords
                             : field
                     )
                     : null,
-                found = Best(scores, english),
-                why = english ? ", because {why}" : ", vì {why}",
-                few = english ? "the points are {sum}" : "tổng điểm là {sum}",
+                found = Best(scores, language),
+                why = language.Say(", vì {why}", ", because {why}"),
+                few = language.Say("tổng điểm là {sum}", "the points are {sum}"),
             },
             JsonSerializerOptions.Web
         );
     }
 
-    private static string Best(ScoresView scores, bool english) =>
-        (scores.By == "total", english) switch
-        {
-            (true, true) => "At best {best}",
-            (true, false) => "Cao nhất được xếp {best}",
-            (false, true) => "{sum} points · at best {best}",
-            (false, false) => "{sum} điểm · cao nhất được xếp {best}",
-        };
+    private static string Best(ScoresView scores, Language language) =>
+        scores.By == "total"
+            ? language.Say("Cao nhất được xếp {best}", "At best {best}")
+            : language.Say("{sum} điểm · cao nhất được xếp {best}", "{sum} points · at best {best}");
 
     /// <summary>Returns what was typed for a line, from either the posted or the stored form of the value.</summary>
     public static string Typed(JsonElement? value, ScoreLineView line)

@@ -19,7 +19,7 @@ internal sealed class FrameQueries(Views views)
             .Distinct()
             .ToArray();
         return new FrameView(
-            highest ?? context.Organisations.NameOf(context.Organisations.Root, language == Language.English),
+            highest ?? context.Organisations.LabelOf(context.Organisations.Root).In(language),
             viewer.Name,
             posts,
             ViewerMenu.Of(context)

@@ -3,7 +3,7 @@ namespace Procedures.Api.Portal.Shared.Frame;
 /// <summary>An entry of the menu. It is shown only if the viewer can use its page.</summary>
 public sealed record MenuEntry(string Address, string Icon, string Vi, string En)
 {
-    public string Words(bool english) => english ? En : Vi;
+    public string Words(Language language) => language.Say(Vi, En);
 
     public string? AriaCurrent(MenuEntry? current) => this == current ? "page" : null;
 

@@ -8,7 +8,6 @@ internal static class QuotaWords
     public static string Of(SheetQuota quota, Language language)
     {
         var drawn = quota.Drawn;
-        var english = language == Language.English;
         var best = quota.Grade.Label.LowerFirst();
         var lower = quota.Lower.Label;
         return JsonSerializer.Serialize(
@@ -28,10 +27,11 @@ internal static class QuotaWords
                     row.Group,
                     Grade = row.TakesNoPlace && row.Grade == drawn.Grade ? quota.Lower.Id : row.Grade,
                 }),
-                and = english ? " and " : " và ",
-                words = english
-                    ? $"Group {{name}}: {{count}} of {{allowed}} places at {best} ({{base}} at {lower.LowerFirst()} or better)"
-                    : $"Nhóm {{name}}: {{count}}/{{allowed}} chỉ tiêu {best} ({{base}} đồng chí từ {lower} trở lên)",
+                and = language.Say(" và ", " and "),
+                words = language.Say(
+                    $"Nhóm {{name}}: {{count}}/{{allowed}} chỉ tiêu {best} ({{base}} đồng chí từ {lower} trở lên)",
+                    $"Group {{name}}: {{count}} of {{allowed}} places at {best} ({{base}} at {lower.LowerFirst()} or better)"
+                ),
             },
             JsonSerializerOptions.Web
         );
