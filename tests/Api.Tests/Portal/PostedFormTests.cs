@@ -2,6 +2,7 @@ using System.Text.Json;
 using Microsoft.Extensions.Primitives;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Steps;
 
 namespace Procedures.Api.Tests.Portal;
 
@@ -12,12 +13,12 @@ public sealed class PostedFormTests
     {
         var data = PostedForm.Read(
             [
-                Field("name", "text"),
-                Field("on", "date"),
-                Field("oath", "yesNo"),
-                Field("helper", "member"),
-                Field("kinds", "multiChoice"),
-                Field("count", "number"),
+                Field("name", FieldType.Text),
+                Field("on", FieldType.Date),
+                Field("oath", FieldType.YesNo),
+                Field("helper", FieldType.Member),
+                Field("kinds", FieldType.MultiChoice),
+                Field("count", FieldType.Number),
             ],
             Post(
                 ("f.name", " Nguyễn Văn Mẫu "),
@@ -51,7 +52,7 @@ public sealed class PostedFormTests
     public void Rows_keep_their_places_and_what_cannot_be_read_stays_as_it_was_typed()
     {
         var data = PostedForm.Read(
-            [Field("sponsors", "repeat", Field("member", "member"), Field("since", "date"))],
+            [Field("sponsors", FieldType.Repeat, Field("member", FieldType.Member), Field("since", FieldType.Date))],
             Post(("rows.sponsors", "2"), ("f.sponsors[1].member", "ai đó"), ("f.sponsors[1].since", "31/02/2026"))
         );
         var rows = data.GetProperty("sponsors");
@@ -65,7 +66,7 @@ public sealed class PostedFormTests
     public void What_the_form_does_not_ask_for_is_not_read()
     {
         var data = PostedForm.Read(
-            [Field("name", "text"), Field("number", "text") with { ReadOnly = true }],
+            [Field("name", FieldType.Text), Field("number", FieldType.Text) with { ReadOnly = true }],
             Post(("f.name", ""), ("f.number", "01"), ("f.admin", "true"))
         );
         data.EnumerateObject().ShouldBeEmpty();
@@ -98,7 +99,7 @@ public sealed class PostedFormTests
         FormEdits.LeaveOut(data, "sponsors", 9).GetRawText().ShouldBe(data.GetRawText());
     }
 
-    private static FieldView Field(string id, string type, params FieldView[] inside) =>
+    private static FieldView Field(string id, FieldType type, params FieldView[] inside) =>
         new()
         {
             Id = id,

@@ -12,6 +12,7 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Tests.Records;
 
@@ -80,7 +81,7 @@ internal sealed class OfferedFields(AHost host)
             null => refusal!.Errors.IsEmpty ? refusal.Sentence.En : null,
             { Help: { Colleagues: [], Others: [] } help } => $"nobody is named. {help.Why}",
             { Way: FixWay.Reopen or FixWay.ProposeReopening }
-                when field is { Type: "text" or "longText", Value: not null }
+                when field is { Type: FieldType.Text or FieldType.LongText, Value: not null }
                     && !Copied.Contains($"{step}.{field.Id}") => "a text costs a reopening",
             _ => null,
         };
@@ -92,14 +93,15 @@ internal sealed class OfferedFields(AHost host)
         var otherOption = field.Options?.FirstOrDefault(option => option.Id != value)?.Id;
         return field.Type switch
         {
-            "text" or "longText" => $"{value} 2".Trim(),
-            "number" => decimal.TryParse(value, CultureInfo.InvariantCulture, out var number) && number > 1
+            FieldType.Text or FieldType.LongText => $"{value} 2".Trim(),
+            FieldType.Number => decimal.TryParse(value, CultureInfo.InvariantCulture, out var number) && number > 1
                 ? number - 1
                 : 2,
-            "date" when DateOnly.TryParse(value, CultureInfo.InvariantCulture, out var day) => $"{day.AddDays(-1):O}",
-            "yesNo" => field.Value?.ValueKind != JsonValueKind.True,
-            "choice" => otherOption,
-            "member" when int.TryParse(otherOption, out var member) => member,
+            FieldType.Date when DateOnly.TryParse(value, CultureInfo.InvariantCulture, out var day) =>
+                $"{day.AddDays(-1):O}",
+            FieldType.YesNo => field.Value?.ValueKind != JsonValueKind.True,
+            FieldType.Choice => otherOption,
+            FieldType.Member when int.TryParse(otherOption, out var member) => member,
             _ => null,
         };
     }

@@ -4,24 +4,25 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Application.WorkItems.RowFiles;
+using Procedures.Steps;
 
 namespace Procedures.Api.Tests.RowFiles;
 
 public sealed class RowImportTests
 {
-    private static readonly FieldView List = Column("rows", "repeat", "Danh sách") with
+    private static readonly FieldView List = Column("rows", FieldType.Repeat, "Danh sách") with
     {
         Fields =
         [
-            Column("code", "text", "Mã"),
-            Column("born", "date", "Ngày sinh"),
-            Column("points", "number", "Điểm"),
-            Column("absent", "yesNo", "Vắng"),
-            Column("priority", "multiChoice", "Ưu tiên") with
+            Column("code", FieldType.Text, "Mã"),
+            Column("born", FieldType.Date, "Ngày sinh"),
+            Column("points", FieldType.Number, "Điểm"),
+            Column("absent", FieldType.YesNo, "Vắng"),
+            Column("priority", FieldType.MultiChoice, "Ưu tiên") with
             {
                 Options = [new("7,5", "7,5"), new("5", "5")],
             },
-            Column("member", "member", "Người chấm") with
+            Column("member", FieldType.Member, "Người chấm") with
             {
                 Options = [new("1", "Lê Hà"), new("2", "Lê Hạ"), new("3", "Đỗ An")],
             },
@@ -33,7 +34,7 @@ public sealed class RowImportTests
         Fields = [List.Fields[0] with { ReadOnly = true, Unique = true }, .. List.Fields.Skip(1)],
     };
 
-    private static FieldView Column(string id, string type, string label) =>
+    private static FieldView Column(string id, FieldType type, string label) =>
         new()
         {
             Id = id,
@@ -126,7 +127,7 @@ public sealed class RowImportTests
     public async Task A_mark_is_not_filed_under_another_name(string rows, string? refusal)
     {
         const string Present = """[{ "code": "A", "name": "Lý Văn An" }, { "code": "B", "name": "Siu Thị Bình" }]""";
-        var name = Column("name", "text", "Họ và tên") with { ReadOnly = true };
+        var name = Column("name", FieldType.Text, "Họ và tên") with { ReadOnly = true };
         var named = Carried with { Fields = [.. Carried.Fields!, name] };
 
         var read = await ReadAsync("Mã;Họ và tên;Điểm\n" + rows, named, Present);

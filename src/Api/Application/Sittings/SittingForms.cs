@@ -124,7 +124,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             context
         );
         var own = work.Form.Fields.Where(field =>
-            field is { ReadOnly: false, Private: false, Type: not "file" }
+            field is { ReadOnly: false, Private: false, Type: not FieldType.File }
             && !SittingFields.OfAllItems.Contains(field.Id)
         );
         return item with

@@ -63,7 +63,7 @@ internal static class AgendaLines
                 field is { Required: true, Shown: true, ReadOnly: false, Value: null } && !IsSaid(work, field)
             )
             .ToArray();
-        var asks = left is [{ Type: "text" or "longText" or "number" } only] ? only : null;
+        var asks = left is [{ Type: FieldType.Text or FieldType.LongText or FieldType.Number } only] ? only : null;
         var papers = Lacking(work);
         // a meeting must not show what only a circle may know
         FieldView[] known = work.IsRestricted
@@ -71,14 +71,21 @@ internal static class AgendaLines
             :
             [
                 .. work.Form.Fields.Where(field =>
-                    field is { ReadOnly: true, Shown: true, Private: false, Type: not "file", ValueWords.Length: > 0 }
+                    field
+                        is {
+                            ReadOnly: true,
+                            Shown: true,
+                            Private: false,
+                            Type: not FieldType.File,
+                            ValueWords.Length: > 0
+                        }
                 ),
             ];
         // a line about the cell itself is named by its topic, because the cell's own name would add nothing
         var about =
             work.Case.Subject is { Kind: Subject.OrganisationKind, About: null } own
             && own.Id == work.Case.Organisation.Id
-                ? known.FirstOrDefault(field => field is { Type: "text", ValueWords.Length: <= MostInName })
+                ? known.FirstOrDefault(field => field is { Type: FieldType.Text, ValueWords.Length: <= MostInName })
                 : null;
         return new AgendaLineView(
             work.Id,
@@ -99,7 +106,7 @@ internal static class AgendaLines
             [
                 .. known
                     .Where(field => field != about)
-                    .Select(field => new ToTellView(field.Label, field.ValueWords!, field.Type == "longText")),
+                    .Select(field => new ToTellView(field.Label, field.ValueWords!, field.Type == FieldType.LongText)),
             ],
         };
     }

@@ -372,7 +372,9 @@ public sealed class BulkCompletionQueries(
                 && open.All(item => item.Form.Fields.Any(same => same.Id == field.Id && same.Shown))
             )
             .ToArray();
-        bool IsOwn(FieldView field) => field.Type is "text" or "number" or "member" or "organisation" && !IsSame(field);
+        bool IsOwn(FieldView field) =>
+            field.Type is FieldType.Text or FieldType.Number or FieldType.Member or FieldType.Organisation
+            && !IsSame(field);
         bool IsSame(FieldView field) =>
             open.Length > 1 && Values(field) is [not null, ..] values && values.Distinct().Count() == 1;
         string?[] Values(FieldView field) =>
@@ -385,7 +387,7 @@ public sealed class BulkCompletionQueries(
                     : null,
             };
 
-        FieldView[] usable = [.. fields.Where(field => field.Type is not ("repeat" or "file"))];
+        FieldView[] usable = [.. fields.Where(field => field.Type is not (FieldType.Repeat or FieldType.File))];
         FieldView[] own = [.. usable.Where(IsOwn)];
         // a final outcome is confirmed case by case, and a return needs its own reason, so neither is offered
         OutcomeView[] outcomes =
@@ -400,7 +402,7 @@ public sealed class BulkCompletionQueries(
             first.StandsAlone
             || first.Sheet?.Part is not null
             || own.Length > MostColumns
-            || fields.Any(field => field.Required && field.Type is "repeat" or "file")
+            || fields.Any(field => field.Required && field.Type is FieldType.Repeat or FieldType.File)
             || (first.Outcomes.Count > 0 && outcomes.Length == 0);
         var trouble =
             alone && open.Length > 0

@@ -217,7 +217,7 @@ internal static class DrawnSheet
 
     /// <summary>Whether the field takes rows or files, which do not fit in a line.</summary>
     private static bool IsWide(FieldView field) =>
-        field.Type == "file" || field is { Type: "repeat", Ballot: null, IsShortList: false };
+        field.Type == FieldType.File || field is { Type: FieldType.Repeat, Ballot: null, IsShortList: false };
 
     /// <summary>Returns a row's columns: those that the drawing names, and those that the step's kind asks of each case.</summary>
     private static IEnumerable<string> ColumnsOf(WorkItemView item) =>

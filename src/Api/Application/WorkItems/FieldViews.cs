@@ -94,7 +94,7 @@ internal static class FieldViews
         return new FieldView
         {
             Id = field.Id,
-            Type = FieldKind.IdOf(field.Type),
+            Type = field.Type,
             Label = context.Say(field.Label),
             Required = field.Required || field.RequiredWhen is not null && sources.Demanded(field),
             MayBeDemanded = field.RequiredWhen is not null || sources.MayBeDemanded(sources.Path + field.Id),

@@ -13,7 +13,7 @@ internal static class MeasuredFields
 {
     public static FieldView Of(FieldView field, Offer offer, ViewContext context) =>
         offer.Scores.TryGetValue(field.Id, out var scores) ? field with { Scores = Scores(scores, context) }
-        : field is { Id: GradedFields.Votes, Type: "repeat" } && offer.Sheet?.Ballot is { } ballot
+        : field is { Id: GradedFields.Votes, Type: FieldType.Repeat } && offer.Sheet?.Ballot is { } ballot
             ? field with
             {
                 Ballot = WithUsualGrade(Ballot(ballot, context), ballot.Proposed),

@@ -45,7 +45,7 @@ public sealed record SheetQuota(
             .FirstOrDefault(otherBallot => otherBallot is not null);
         // if there is no vote, the grade is chosen in a field
         var field = first.Form.Fields.FirstOrDefault(otherField =>
-            otherField.Type == "choice" && otherField.Options?.Any(option => option.Id == drawn.Grade) == true
+            otherField.Type == FieldType.Choice && otherField.Options?.Any(option => option.Id == drawn.Grade) == true
         );
         OptionView[] grades = ballot is not null
             ? [.. ballot.Grades.Select(grade => new OptionView(grade.Id, grade.Short))]

@@ -194,7 +194,8 @@ public sealed record FieldView
     public required string Id { get; init; }
 
     /// <summary>text, longText, number, date, choice, multiChoice, yesNo, member, organisation, file, scores or repeat.</summary>
-    public required string Type { get; init; }
+    [JsonConverter(typeof(FieldTypeJson))]
+    public required FieldType Type { get; init; }
     public required string Label { get; init; }
     public required bool Required { get; init; }
 
@@ -250,7 +251,9 @@ public sealed record FieldView
 
     /// <summary>A repeat with one choice in each row, such as a list of names. It fits where a table does not.</summary>
     [JsonIgnore]
-    public bool IsShortList => Type == "repeat" && Fields is [{ Type: "member" or "choice" or "organisation" }];
+    public bool IsShortList =>
+        Type == FieldType.Repeat
+        && Fields is [{ Type: FieldType.Member or FieldType.Choice or FieldType.Organisation }];
 
     /// <summary>For a column: no two rows have the same value.</summary>
     [JsonIgnore]

@@ -5,6 +5,7 @@ using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.WorkItems.Inbox;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Campaigns;
 
@@ -87,7 +88,8 @@ internal static class TypedCases
 
         bool IsMarked(BulkLineView line) =>
             sheet.Own.Any(field =>
-                field.Type == "yesNo" && form[FieldPath.Name(SheetForm.Path(line, field.Id))].LastOrDefault() == "true"
+                field.Type == FieldType.YesNo
+                && form[FieldPath.Name(SheetForm.Path(line, field.Id))].LastOrDefault() == "true"
             );
     }
 }

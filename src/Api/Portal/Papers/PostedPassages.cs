@@ -1,5 +1,6 @@
 using Procedures.Api.Application.WorkItems;
 using Procedures.Papers;
+using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Papers;
 
@@ -51,7 +52,7 @@ internal static class PostedPassages
             .Select(id => (id, Typed(form, Field + id)));
 
     public static bool TakesBlank(FieldView field) =>
-        field is { Type: "text" or "longText", Shown: true, ReadOnly: false, OnlyWith: null };
+        field is { Type: FieldType.Text or FieldType.LongText, Shown: true, ReadOnly: false, OnlyWith: null };
 
     private static IEnumerable<string> NamesAfter(string prefix, IFormCollection form) =>
         form

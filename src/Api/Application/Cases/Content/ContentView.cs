@@ -1,4 +1,6 @@
+using System.Text.Json.Serialization;
 using Procedures.Api.Application.Viewing;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases.Content;
 
@@ -58,7 +60,7 @@ public sealed record ContentRoundView(
 /// <param name="Type">as in forms: text, longText, date …</param>
 public sealed record ContentFieldView(
     string Id,
-    string Type,
+    [property: JsonConverter(typeof(FieldTypeJson))] FieldType Type,
     string Label,
     ContentValueView? Value,
     IReadOnlyList<string> Columns,

@@ -183,7 +183,14 @@ internal sealed class ContentViews(
             context.Say("Ý kiến", "Opinion"),
         ];
         if (rows.Length > 0)
-            yield return new("answers", "repeat", context.Say("Từng ý kiến", "Each answer"), null, columns, rows);
+            yield return new(
+                "answers",
+                FieldType.Repeat,
+                context.Say("Từng ý kiến", "Each answer"),
+                null,
+                columns,
+                rows
+            );
 
         static ContentValueView Cell(string? text) => new(text ?? "", null, []);
     }
@@ -203,12 +210,11 @@ internal sealed class ContentViews(
     {
         var last = step.Last;
         var earlier = step.Rounds.Reverse().Skip(1);
-        var type = FieldKind.IdOf(field.Type);
         var label = context.Say(context.Worded(field, @case, last.Drawn).Label);
         if (field.Type != FieldType.Repeat)
         {
             var value = Describe(field, last.Data, last, earlier.Select(round => words.Of(field, round.Data, round)));
-            return value.IsNothing ? null : new ContentFieldView(field.Id, type, label, value, [], []);
+            return value.IsNothing ? null : new ContentFieldView(field.Id, field.Type, label, value, [], []);
         }
         if (field.Private && !PrivateFields.MaySee(context.Viewer.Person, last.Entry.Person, @case))
             return null;
@@ -221,7 +227,7 @@ internal sealed class ContentViews(
             ? null
             : new ContentFieldView(
                 field.Id,
-                type,
+                field.Type,
                 label,
                 null,
                 [.. filled.Select(column => context.Say(field.Fields[column].Label))],
@@ -326,7 +332,7 @@ internal sealed class ContentViews(
             .. days.Where(day => day.Day is not null && opening?.Last.At(day.Id) is null)
                 .Select(day => new ContentFieldView(
                     day.Id,
-                    "date",
+                    FieldType.Date,
                     day.Label,
                     new ContentValueView(day.Day!.Value.Print(), null, []),
                     [],

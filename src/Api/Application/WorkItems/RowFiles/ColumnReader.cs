@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Definitions;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems.RowFiles;
 
@@ -24,11 +25,11 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
             return null;
         return column.Type switch
         {
-            "date" when DayOf(cell) is { } day => Written.Iso(day),
-            "yesNo" when Yes.Contains(CellText.Key(text)) => true,
-            "yesNo" when No.Contains(CellText.Key(text)) => false,
-            "choice" or "member" or "organisation" => Chosen(text),
-            "multiChoice" => Several(text),
+            FieldType.Date when DayOf(cell) is { } day => Written.Iso(day),
+            FieldType.YesNo when Yes.Contains(CellText.Key(text)) => true,
+            FieldType.YesNo when No.Contains(CellText.Key(text)) => false,
+            FieldType.Choice or FieldType.Member or FieldType.Organisation => Chosen(text),
+            FieldType.MultiChoice => Several(text),
             _ => text,
         };
     }
@@ -38,7 +39,7 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
     private string TextOf(Cell cell) =>
         cell.Kind switch
         {
-            CellKind.Number when column.Type is "text" or "longText" => NumberCells.Text(cell),
+            CellKind.Number when column.Type is FieldType.Text or FieldType.LongText => NumberCells.Text(cell),
             CellKind.Number => NumberCells.Amount(cell),
             CellKind.Day => DayOf(cell) is { } day ? day.Print() : $"{cell.Text}?",
             CellKind.Text or CellKind.Error or CellKind.Empty => cell.Text.TrimStart('\''),

@@ -44,7 +44,7 @@ public sealed class RowExport(CaseStore cases, TakenLists lists)
         var taken = new TakenList(new(found.State.Number), header, cells.ToAsyncEnumerable())
         {
             Title = new(repeat.Label),
-            IsOfPeople = repeat.Private || columns.Any(column => column.Private || column.Type == "member"),
+            IsOfPeople = repeat.Private || columns.Any(column => column.Private || column.Type == FieldType.Member),
         };
         return await lists.WriteAsync(
             viewer,
@@ -61,9 +61,9 @@ public sealed class RowExport(CaseStore cases, TakenLists lists)
     {
         if (FieldViews.At(row, column.Id) is not { } cell)
             return default;
-        if (column.Type == "number" && FormReader.NumberOf(cell) is { } number)
+        if (column.Type == FieldType.Number && FormReader.NumberOf(cell) is { } number)
             return (decimal?)number;
-        if (column.Type == "date" && Value.From(cell).Day is { } day)
+        if (column.Type == FieldType.Date && Value.From(cell).Day is { } day)
             return (DateOnly?)day;
         return CellWords.Of(column, cell, language);
     }

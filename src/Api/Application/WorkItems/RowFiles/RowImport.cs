@@ -73,7 +73,7 @@ public static class RowImport
     private static IEnumerable<FieldView> NameColumns(FieldView repeat) =>
         repeat.KeyColumn is { } key
             ? repeat.Fields!.Where(column =>
-                column is { ReadOnly: true, IsComputed: false, Type: "text" } && column != key
+                column is { ReadOnly: true, IsComputed: false, Type: FieldType.Text } && column != key
             )
             : [];
 
@@ -103,14 +103,14 @@ public static class RowImport
 
     private static Text? ReadColumn(FieldView column, Cell[] cells, JsonObject[] rows, DateOnly today)
     {
-        var monthFirst = column.Type == "date" ? DayCells.FindMonthFirst(cells, today) : -1;
+        var monthFirst = column.Type == FieldType.Date ? DayCells.FindMonthFirst(cells, today) : -1;
         if (monthFirst >= 0)
             return new(
                 $"Dòng {rows[monthFirst][FileRow]} của tệp ghi tháng trước ngày: {cells[monthFirst].Text}. Đề nghị ghi cả cột “{column.Label}” theo ngày/tháng/năm.",
                 $"Row {rows[monthFirst][FileRow]} of the file has the month first: {cells[monthFirst].Text}. Write all of “{column.Label}” as day/month/year."
             );
         var reader = new ColumnReader(column, today);
-        var longest = column.Type == "text" ? FormReader.TextLength : FormReader.LongTextLength;
+        var longest = column.Type == FieldType.Text ? FormReader.TextLength : FormReader.LongTextLength;
         foreach (var (row, cell) in rows.Zip(cells))
         {
             if (cell.Text.Length > longest)

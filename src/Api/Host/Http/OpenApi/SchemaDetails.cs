@@ -6,6 +6,7 @@ using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 using Procedures.Api.Storage.WorkItems;
+using Procedures.Steps;
 
 namespace Procedures.Api.Host.Http.OpenApi;
 
@@ -48,6 +49,7 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
         }
         foreach (var (name, schema) in SelfWritten)
             schemas[name] = schema;
+        schemas.Remove(nameof(FieldType));
         return Task.CompletedTask;
     }
 
@@ -64,6 +66,9 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
             // "null or any value" would match null twice, which oneOf forbids
             if (property.PropertyType == typeof(JsonElement?))
                 value = schema.Properties[property.Name] = new OpenApiSchemaReference(nameof(JsonElement));
+            // a plain string, so that a new type of field does not break generated clients
+            if (property.PropertyType == typeof(FieldType))
+                value = schema.Properties[property.Name] = new OpenApiSchema { Type = JsonSchemaType.String };
             var isRequired = isSent ? MustBeSent(property) : IsAlwaysWritten(property);
             if (isRequired)
                 schema.Required.Add(property.Name);

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.WorkItems;
+using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
@@ -11,7 +12,7 @@ internal static class FieldLabels
     public static string Of(FieldView field, Language language) =>
         field switch
         {
-            { Required: true } or { ReadOnly: true } or { Type: "yesNo" } => field.Label,
+            { Required: true } or { ReadOnly: true } or { Type: FieldType.YesNo } => field.Label,
             { MayBeDemanded: true } or { IsExpected: true } => field.Label,
             _ => $"{field.Label} {new Text("(không bắt buộc)", "(optional)").In(language)}",
         };

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.WorkItems;
+using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
@@ -46,7 +47,7 @@ internal static class FormLayout
             && shown.All(entry => entry is { Place: FieldPlace.Folded, Field.MayBeDemanded: false })
         )
             return shown;
-        return shown.Where(entry => entry is { Place: FieldPlace.Folded, Field.Type: "repeat" }).Take(1);
+        return shown.Where(entry => entry is { Place: FieldPlace.Folded, Field.Type: FieldType.Repeat }).Take(1);
     }
 
     public static FieldPlace PlaceOf(FieldView field, FormErrors errors)
@@ -69,12 +70,16 @@ internal static class FormLayout
     }
 
     private static bool FitsInLine(FieldView field) =>
-        field is { ValueWords.Length: > 0, Type: not ("longText" or "repeat" or "scores" or "file") };
+        field
+            is {
+                ValueWords.Length: > 0,
+                Type: not (FieldType.LongText or FieldType.Repeat or FieldType.Scores or FieldType.File)
+            };
 
     /// <summary>A required choice with one option is no question.</summary>
     private static FieldView WithOnlyOption(FieldView field)
     {
-        if (field is not { Type: "choice", Required: true, Options: [var only] })
+        if (field is not { Type: FieldType.Choice, Required: true, Options: [var only] })
             return field;
         var value = JsonSerializer.SerializeToElement(only.Id);
         var isOpen = field.Value is null || JsonWords.AreSame(field.Value, value);

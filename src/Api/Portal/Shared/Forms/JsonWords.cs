@@ -1,4 +1,5 @@
 using Procedures.Api.Application.WorkItems;
+using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
@@ -17,7 +18,7 @@ public static class JsonWords
 
     /// <summary>A number gets a decimal comma: the form would read 7.125 as thousands.</summary>
     public static string Typed(FieldView field, JsonElement value) =>
-        field.Type == "number" && value.ValueKind == JsonValueKind.Number
+        field.Type == FieldType.Number && value.ValueKind == JsonValueKind.Number
             ? Plain(value).Replace('.', ',')
             : Plain(value);
 

@@ -31,12 +31,12 @@ public static class PostedForm
         var name = FieldPath.Name(path);
         if (field.Ballot is { } ballot)
             return ReadParts(ballot.Grades.Select(grade => grade.Id), form, path);
-        if (field.Type == "repeat")
+        if (field.Type == FieldType.Repeat)
             return ReadRows(field, form, path);
         if (field.Scores is { By: not "total" } scores)
             return ReadParts(scores.Lines.Select(line => line.Id), form, path);
         var typed = form[name];
-        if (field.Type is "multiChoice" or "file")
+        if (field.Type is FieldType.MultiChoice or FieldType.File)
         {
             var chosen = typed
                 .Where(word => !string.IsNullOrWhiteSpace(word))
@@ -45,14 +45,15 @@ public static class PostedForm
             return chosen.Length > 0 ? new JsonArray(chosen) : null;
         }
         // a checkbox is preceded by a hidden input with "no", so the last value counts
-        var text = (field.Type == "yesNo" ? typed.LastOrDefault() ?? "" : typed.ToString()).Trim();
+        var text = (field.Type == FieldType.YesNo ? typed.LastOrDefault() ?? "" : typed.ToString()).Trim();
         if (text.Length == 0)
             return null;
         return field.Type switch
         {
-            "yesNo" when text is "true" or "false" => JsonValue.Create(text == "true"),
-            "date" when ParseDate(text) is { } day => JsonValue.Create(Written.Iso(day)),
-            "member" or "organisation" when int.TryParse(text, CultureInfo.InvariantCulture, out var id) =>
+            FieldType.YesNo when text is "true" or "false" => JsonValue.Create(text == "true"),
+            FieldType.Date when ParseDate(text) is { } day => JsonValue.Create(Written.Iso(day)),
+            FieldType.Member
+            or FieldType.Organisation when int.TryParse(text, CultureInfo.InvariantCulture, out var id) =>
                 JsonValue.Create(id),
             _ => JsonValue.Create(text.ReplaceLineEndings("\n")),
         };

@@ -2,6 +2,7 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Application.WorkItems.RowFiles;
 using Procedures.Api.Storage.History;
+using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
@@ -41,8 +42,8 @@ internal sealed class RowUploads(CaseClock clock)
             column.ReadOnly
             || column.Type switch
             {
-                "file" or "repeat" or "scores" => false,
-                "member" or "organisation" => column.Options is { Count: > 0 },
+                FieldType.File or FieldType.Repeat or FieldType.Scores => false,
+                FieldType.Member or FieldType.Organisation => column.Options is { Count: > 0 },
                 _ => true,
             }
         );

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
@@ -41,5 +42,5 @@ internal static class TypedWords
 
     private static string Plain(FieldView field, string text) =>
         field.Options?.FirstOrDefault(option => option.Id == text)?.Label
-        ?? (field.Type == "date" && PostedForm.ParseDate(text) is { } day ? day.Print() : text);
+        ?? (field.Type == FieldType.Date && PostedForm.ParseDate(text) is { } day ? day.Print() : text);
 }

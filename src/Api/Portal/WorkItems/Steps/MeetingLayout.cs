@@ -22,7 +22,8 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
     /// <summary>The first required choice with only a few options, such as how long the meeting took.</summary>
     public FieldView? Quick =>
         Fields.FirstOrDefault(input =>
-            input is { Type: "choice", Required: true, Shown: true, OnlyWith: null, Options.Count: > 1 and <= 4 }
+            input
+                is { Type: FieldType.Choice, Required: true, Shown: true, OnlyWith: null, Options.Count: > 1 and <= 4 }
         );
 
     private IEnumerable<FieldView> Plain =>
@@ -35,7 +36,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
         );
 
     private FieldView? MainText =>
-        Plain.FirstOrDefault(input => input is { Type: "longText", Id: not MeetingFields.Dissent });
+        Plain.FirstOrDefault(input => input is { Type: FieldType.LongText, Id: not MeetingFields.Dissent });
 
     public FieldView? Motions => Fields.FirstOrDefault(input => input is { Id: MeetingFields.Motions, Shown: true });
 
@@ -50,7 +51,7 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
     /// <summary>Rows that are there already and only have to be ticked off.</summary>
     private bool IsTicked(FieldView field) =>
         field.Id == MeetingFields.Lines && item.Lines.Any(line => !line.IsAlone)
-        || field is { Type: "repeat", Value: { ValueKind: JsonValueKind.Array } rows }
+        || field is { Type: FieldType.Repeat, Value: { ValueKind: JsonValueKind.Array } rows }
             && rows.GetArrayLength() > 0
             && rows.EnumerateArray().All(row => JsonWords.Property(row, field.Fields![0].Id) is not null)
             && field.Fields?.Any(column => column.Id == MeetingFields.Done) == true;
@@ -58,13 +59,13 @@ internal sealed class MeetingLayout(WorkItemView item, FormErrors errors)
     /// <summary>Fields that must be written or corrected are shown open, and so are attached files. The others are folded.</summary>
     private bool IsOpen(FieldView field) =>
         field == MainText
-        || field is { Required: true, Value: null } or { Type: "file", Value: not null }
+        || field is { Required: true, Value: null } or { Type: FieldType.File, Value: not null }
         || HasError(field);
 
     /// <summary>Optional extras of a meeting, each folded under its own name: a proposal, tasks for the next month.</summary>
     private bool IsAdded(FieldView field) =>
         !IsOpen(field)
-        && field is { Required: false, Type: "longText" or "repeat" or "file" }
+        && field is { Required: false, Type: FieldType.LongText or FieldType.Repeat or FieldType.File }
         && field.Id is not (MeetingFields.Lines or MeetingFields.Dissent)
         && field.Fields?.Any(column => column.Id == MeetingFields.Done) != true;
 
