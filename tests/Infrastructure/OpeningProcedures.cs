@@ -1,5 +1,5 @@
 using Procedures.Api.Storage.Designing;
-using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Tests;
 
@@ -13,7 +13,6 @@ internal static class OpeningProcedures
     {
         var firstDays = services.GetRequiredService<FirstDayStore>();
         var published = services.GetRequiredService<DefinitionStore>().Published.Select(drawing => drawing.Id);
-        foreach (var procedure in published.Except(procedures))
-            await firstDays.SetAsync(procedure, null);
+        await firstDays.SetAsync(published.Except(procedures), null);
     }
 }

@@ -25,7 +25,6 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Search;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Api.Storage.Setup;
 using Procedures.Api.Storage.Signing;
 using Procedures.Api.Storage.Sittings;
 using Procedures.Api.Storage.Systems;

@@ -1,9 +1,11 @@
 using System.Reflection;
 using NetArchTest.Rules;
 using Procedures.Api.Application;
+using Procedures.Api.Application.Setup;
 using Procedures.Api.Portal;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema;
 using Quartz;
@@ -71,6 +73,15 @@ public sealed class LayerTests
         users.Where(user => user.Contains(".Endpoints.") || user.Contains(".Elsa.")).ShouldBeEmpty();
         // jobs and operators' commands do use stores
         users.ShouldNotBeEmpty();
+    }
+
+    [Fact]
+    public void Only_the_rollout_commands_use_the_store_of_first_days()
+    {
+        var users = UsersOf([typeof(FirstDayStore).FullName!], ApplicationLayer);
+
+        users.ShouldNotBeEmpty();
+        users.ShouldAllBe(user => user.Contains(nameof(RolloutCommands)));
     }
 
     [Fact]

@@ -17,7 +17,6 @@ public sealed partial class SizeTests
     /// <summary>This list may only get shorter.</summary>
     private static readonly string[] WithMoreServices =
     [
-        "DailyOpenings",
         "ImportCommands",
         "PaperRegisterQueries",
         "PublishingWork",

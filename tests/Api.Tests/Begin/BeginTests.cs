@@ -1,6 +1,6 @@
 using System.Net;
 using Procedures.Api.Host.Operation;
-using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;
@@ -85,8 +85,10 @@ public sealed class BeginTests(AnOffice shared)
         (await http.PostAsJsonAsync("/api/begin/first-days/recognition", new { day }).JsonAsync())
             .Text("firstDay")
             .ShouldBe(day);
-        (await office.Services.GetRequiredService<FirstDayStore>().AllAsync())["recognition"]
-            .ShouldBe(SampleRegister.Today.AddDays(1));
+        office
+            .Services.GetRequiredService<ReferenceDataCache>()
+            .Current.FirstDays["recognition"]
+            .Day.ShouldBe(SampleRegister.Today.AddDays(1));
     }
 
     [Fact]
@@ -109,7 +111,7 @@ public sealed class BeginTests(AnOffice shared)
         (await OpensAsync("")).ShouldBe(3);
 
         await http.PostAsJsonAsync(Address, new { }).JsonAsync();
-        (await shared.Services.GetRequiredService<FirstDayStore>().RolloutsAsync()).ShouldBeEmpty();
+        shared.Services.GetRequiredService<ReferenceDataCache>().Current.FirstDays.ShouldBeEmpty();
     }
 
     private sealed class Office(IReadOnlyDictionary<string, string?>? settings = null) : AnOffice

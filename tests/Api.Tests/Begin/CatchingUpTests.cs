@@ -6,7 +6,6 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Setup;
 using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;

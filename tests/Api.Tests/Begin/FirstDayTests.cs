@@ -4,7 +4,6 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Setup;
 using Procedures.Api.Tests.Timers;
 
 namespace Procedures.Api.Tests.Begin;
@@ -34,7 +33,7 @@ public sealed class FirstDayTests
     {
         await using var host = await StartAsync();
         (await host.MoveToAsync("2027-03-01T08:00")).Opened.ShouldBe(0);
-        (await host.Get<FirstDayStore>().AllAsync()).ShouldBeEmpty();
+        host.Get<ReferenceDataCache>().Current.FirstDays.ShouldBeEmpty();
     }
 
     [Fact]
@@ -86,7 +85,7 @@ public sealed class FirstDayTests
         params string[] pilots
     )
     {
-        var commands = ActivatorUtilities.CreateInstance<FirstDayCommands>(host.Get<IServiceProvider>());
+        var commands = ActivatorUtilities.CreateInstance<RolloutCommands>(host.Get<IServiceProvider>());
         var viewer = Viewer.Of(
             SampleRegister.Administrator,
             SampleRegister.AdministratorId,
@@ -96,7 +95,8 @@ public sealed class FirstDayTests
             host.Clock.Today
         );
         var choice = new FirstDayChoice(fromNextPeriod, [.. pilots.Select(code => SampleRegister.At(code).Value)]);
-        (await commands.SetAsync(ActingUser.Of(viewer), procedure, day, choice)).ShouldBeNull();
+        (await commands.SetFirstDayAsync(ActingUser.Of(viewer), procedure, day, choice)).ShouldBeNull();
+        host.Get<ReferenceDataCache>().Current.FirstDays[procedure].Day.ShouldBe(day);
     }
 
     private static async Task<List<(OrganisationId Cell, string Period)>> OpenedAsync(TimersHost host, string procedure)

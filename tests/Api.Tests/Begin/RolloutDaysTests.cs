@@ -6,7 +6,6 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Setup;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -25,7 +24,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
     {
         await using var host = await NewInstallationAsync();
         var queries = Create<RolloutQueries>(host);
-        (await queries.BoardAsync(apart: [], Language.English)).IsNew.ShouldBeTrue();
+        queries.Board(apart: [], Language.English).IsNew.ShouldBeTrue();
 
         await ChangeAsync(host, InCommune("joining", RolloutStates.On) with { RestOff = true });
         await host.MoveToAsync("2026-04-15T08:00");
@@ -41,7 +40,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
         working.Except(concerned).ShouldBeEmpty();
         (await ReadAsync(host, "select distinct procedure from cases", row => row.Text(0))).ShouldBe(["recognition"]);
         (await ReadAsync(host, Suggested, row => row.Organisation(0))).ShouldBeEmpty();
-        (await queries.BoardAsync(apart: [], Language.English)).IsNew.ShouldBeFalse();
+        queries.Board(apart: [], Language.English).IsNew.ShouldBeFalse();
     }
 
     [Fact]
@@ -103,7 +102,7 @@ public sealed class RolloutDaysTests(PostgresServer server)
     {
         await using var host = await NewInstallationAsync();
         var pilot = DemoProvince.CommuneWithoutStandingCommittee;
-        var earlier = new Rollout(host.Clock.Today) { Pilots = [pilot] };
+        var earlier = new FirstDay(host.Clock.Today) { Pilots = [pilot] };
         await host.Get<IDatabase>().WriteAsync(FirstDayStore.Setting("thematic-meeting", earlier));
 
         await ChangeAsync(host, InCommune("meetings", RolloutStates.On) with { FromNextPeriod = false });

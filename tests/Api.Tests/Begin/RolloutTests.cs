@@ -4,7 +4,6 @@ using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Setup;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Ways;
@@ -116,9 +115,7 @@ public sealed class RolloutTests(AHost host) : IClassFixture<AHost>, IAsyncLifet
         columns.Select(column => StateOf(column, "meetings")).ShouldBe(["on", "off", "on"]);
         columns[1].Items("units").Select(unit => unit.GetInt32()).ShouldBe([Commune]);
         columns.Select(column => column.GetProperty("laterUnits").GetBoolean()).ShouldBe([false, false, true]);
-        var meetings = (await host.Factory.Services.GetRequiredService<FirstDayStore>().RolloutsAsync())[
-            "cell-meeting"
-        ];
+        var meetings = Reference.FirstDays["cell-meeting"];
         meetings.Opens(DemoProvince.MainCell, period: null, Reference.Directory, Today).ShouldBeFalse();
         meetings.Opens(DemoProvince.CellOfEight, period: null, Reference.Directory, Today).ShouldBeTrue();
     }

@@ -4,7 +4,7 @@ using Procedures.Api.Host.Http;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Papers;
-using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;
@@ -92,8 +92,9 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
                 )
             ).ShouldBe(0, "one row says that a period has its case");
             // what opened by itself goes on
-            (await host.Factory.Services.GetRequiredService<FirstDayStore>().AllAsync())["recognition"]
-                .ShouldBeLessThanOrEqualTo(host.Factory.Services.GetRequiredService<CaseClock>().Today);
+            host.Factory.Services.GetRequiredService<ReferenceDataCache>()
+                .Current.FirstDays["recognition"]
+                .Day.ShouldBeLessThanOrEqualTo(host.Factory.Services.GetRequiredService<CaseClock>().Today);
             await PapersAreFrozenAsync(host, papers);
             if (PrintedWords.AreKept(format))
                 await host.ShouldPrintAsAsync(format);

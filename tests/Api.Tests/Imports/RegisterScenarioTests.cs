@@ -2,8 +2,8 @@ using Procedures.Api.Application.Occasions;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Api.Storage.Setup;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 

@@ -2,7 +2,7 @@ using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
 using DocumentFormat.OpenXml.Wordprocessing;
-using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Portal;
@@ -38,7 +38,7 @@ public sealed class SituationTests(LivedInHost host) : IClassFixture<LivedInHost
     public async Task A_unit_in_which_a_duty_has_not_begun_is_not_judged_by_it()
     {
         var firstDays = host.Get<FirstDayStore>();
-        var firstDay = (await firstDays.AllAsync())["cell-meeting"];
+        var firstDay = host.Get<ReferenceDataCache>().Current.FirstDays["cell-meeting"].Day;
         await firstDays.SetAsync("cell-meeting", null);
 
         var page = await Visitor.AtAsync(host, Leader, "/units/1/below");

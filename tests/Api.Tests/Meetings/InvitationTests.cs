@@ -2,7 +2,7 @@ using Ical.Net;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Users;
 using Procedures.Api.Tests.Timers;
 using Procedures.Running;

@@ -8,7 +8,6 @@ using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Api.Storage.Setup;
 using Procedures.Api.Storage.Timers;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Faults;

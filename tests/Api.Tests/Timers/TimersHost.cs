@@ -27,7 +27,6 @@ using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Api.Storage.Setup;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -283,8 +282,8 @@ internal sealed class TimersHost : IAsyncDisposable
         await definitions.ImportAsync(SmallProcedures.DailyJson, publish: true);
         await definitions.ImportAsync(SmallProcedures.DueJson, publish: true);
         // the shipped meetings would open for every cell beside whatever a test looks at
-        foreach (var procedure in definitions.Published.Where(one => one.Start.Openings.IsEmpty))
-            await Get<FirstDayStore>().SetAsync(procedure.Id, Clock.Today);
+        var withoutOpenings = definitions.Published.Where(procedure => procedure.Start.Openings.IsEmpty);
+        await Get<FirstDayStore>().SetAsync(withoutOpenings.Select(procedure => procedure.Id), Clock.Today);
     }
 
     private static JsonElement Json(object data) => JsonSerializer.SerializeToElement(data);

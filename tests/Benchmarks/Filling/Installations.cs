@@ -5,8 +5,8 @@ using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Search;
-using Procedures.Api.Storage.Setup;
 using Procedures.Benchmarks.Running;
 
 namespace Procedures.Benchmarks.Filling;
@@ -137,9 +137,10 @@ internal sealed class Installations(Databases databases)
 
     private static async Task OpenCasesOfTodayAsync(Host host, string? postponed)
     {
-        foreach (var procedure in host.Register.Definitions.Published)
-            await host.Get<FirstDayStore>()
-                .SetAsync(procedure.Id, host.Clock.Today.AddYears(procedure.Id == postponed ? 1 : 0));
+        var published = host.Register.Definitions.Published.Select(procedure => procedure.Id);
+        await host.Get<FirstDayStore>().SetAsync(published, host.Clock.Today);
+        if (postponed is not null)
+            await host.Get<FirstDayStore>().SetAsync(postponed, host.Clock.Today.AddYears(1));
         await host.Store.WriteAsync([new Statement("delete from schedules").With()]);
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
     }

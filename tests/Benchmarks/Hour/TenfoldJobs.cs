@@ -7,7 +7,7 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Rules;
 using Procedures.Benchmarks.Filling;
 using Procedures.Organisations;
 using Procedures.Tests;

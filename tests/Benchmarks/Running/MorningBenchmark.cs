@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Procedures.Api.Application.Occasions;
-using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Rules;
 using Procedures.Benchmarks.Approval;
 
 namespace Procedures.Benchmarks.Running;

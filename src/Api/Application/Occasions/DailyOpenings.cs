@@ -2,7 +2,6 @@ using System.Runtime.CompilerServices;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Setup;
 using Procedures.Api.Storage.Timers;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -15,7 +14,7 @@ namespace Procedures.Api.Application.Occasions;
 /// Opens the cases that the register calls for, every morning at six. For each procedure with a daily start, it opens a case for every
 /// member who meets the condition and whose day has come. It does so once per member and per the values that the procedure names. This
 /// includes imported members and those whose day passed while the host was down. <see cref="PeriodOpenings"/> opens recurring cases.
-/// Nothing is opened before a procedure's first day (<see cref="FirstDayStore"/>), if it has none, or where it is not in use.
+/// Nothing is opened before a procedure's first day (<see cref="ProcedureUse.FirstDayOf"/>), if it has none, or where it is not in use.
 /// </summary>
 public sealed class DailyOpenings(
     IDatabase database,
@@ -23,7 +22,6 @@ public sealed class DailyOpenings(
     ReferenceDataCache referenceData,
     DueWorkStore reads,
     ScheduleStore schedules,
-    FirstDayStore firstDays,
     PeriodOpenings periods,
     Suggesting suggesting,
     ILogger<DailyOpenings> log
@@ -47,17 +45,16 @@ public sealed class DailyOpenings(
         if (due > now)
             return 0;
         var current = await referenceData.RefreshAsync(cancel);
-        var rollouts = await firstDays.RolloutsAsync(cancel);
         var opened = 0;
         foreach (var definition in current.Definitions.Published.Where(definition => definition.Start.OpensByItself))
         {
-            var rollout = WhereInUse(rollouts.GetValueOrDefault(definition.Id), definition, current, now.Day);
-            if (rollout is null || rollout.EarliestDay() > now.Day)
+            var firstDay = current.InUse.FirstDayOf(definition.Id, now.Day);
+            if (firstDay is null || firstDay.EarliestDay() > now.Day)
                 continue;
             if (definition.Start.Daily is { } daily)
-                opened += await OpenAsync(definition, daily, rollout, current, now.Day, cancel);
+                opened += await OpenAsync(definition, daily, firstDay, current, now.Day, cancel);
             if (definition.Start.Openings.Any(opening => opening.Suggest is null))
-                opened += await OpenPeriodsAsync(definition, rollout, now, cancel);
+                opened += await OpenPeriodsAsync(definition, firstDay, now, cancel);
         }
         if (LooksForSuggestions(now.Day, goal))
             await SuggestAsync(current, now, cancel);
@@ -72,10 +69,6 @@ public sealed class DailyOpenings(
             await schedules.AddAsync(Schedule, next, cancel);
         return opened;
     }
-
-    /// <summary>A first day opens nothing in a unit where the procedure is off. Returns null if no unit is left.</summary>
-    internal static Rollout? WhereInUse(Rollout? rollout, Definition definition, ReferenceData current, DateOnly day) =>
-        rollout?.Without(current.InUse.UnitsWithout(definition.Id, day), current.Directory, day);
 
     /// <summary>
     /// Finding suggestions reads the whole register, and nobody sees them while the clock is being moved. So a clock that is more than a
@@ -93,22 +86,22 @@ public sealed class DailyOpenings(
     }
 
     /// <summary>Counts the cases that a procedure would open on the morning of a day, with the register as it is now.</summary>
-    /// <param name="rollout">null: the whole province begins on that day</param>
+    /// <param name="firstDay">null: the whole province begins on that day</param>
     public async Task<int> ForecastAsync(
         Definition definition,
         DateOnly day,
-        Rollout? rollout = null,
+        FirstDay? firstDay = null,
         CancellationToken cancel = default
     )
     {
-        rollout ??= new Rollout(day);
+        firstDay ??= new FirstDay(day);
         var count = definition.Start.Openings.All(opening => opening.Suggest is not null)
             ? 0
-            : await periods.CountAsync(definition, rollout, day, cancel);
+            : await periods.CountAsync(definition, firstDay, day, cancel);
         if (definition.Start.Daily is not { } daily)
             return count;
         var current = await referenceData.RefreshAsync(cancel);
-        await foreach (var _ in DueAsync(definition, daily, rollout, current, day, cancel))
+        await foreach (var _ in DueAsync(definition, daily, firstDay, current, day, cancel))
             count++;
         return count;
     }
@@ -116,14 +109,14 @@ public sealed class DailyOpenings(
     /// <summary>Opens the recurring cases of a procedure. A rule without a value for today stops only this procedure.</summary>
     private async Task<int> OpenPeriodsAsync(
         Definition definition,
-        Rollout rollout,
+        FirstDay firstDay,
         Instant now,
         CancellationToken cancel
     )
     {
         try
         {
-            return await periods.RunAsync(definition, rollout, now, cancel);
+            return await periods.RunAsync(definition, firstDay, now, cancel);
         }
         catch (RuleFaultException fault)
         {
@@ -135,7 +128,7 @@ public sealed class DailyOpenings(
     private async IAsyncEnumerable<MemberRecord> DueAsync(
         Definition definition,
         DailyStart daily,
-        Rollout rollout,
+        FirstDay firstDay,
         ReferenceData current,
         DateOnly today,
         [EnumeratorCancellation] CancellationToken cancel
@@ -145,7 +138,7 @@ public sealed class DailyOpenings(
             var record in reads.MembersWithoutOpenCaseAsync(definition.Id, StateAskedBy(daily.Members), today, cancel)
         )
         {
-            var takesPart = rollout.Opens(record.Cell, period: null, current.Directory, today);
+            var takesPart = firstDay.Opens(record.Cell, period: null, current.Directory, today);
             if (takesPart && await IsDueAsync(definition, daily, record, current, today, cancel))
                 yield return record;
         }
@@ -154,7 +147,7 @@ public sealed class DailyOpenings(
     private async Task<int> OpenAsync(
         Definition definition,
         DailyStart daily,
-        Rollout rollout,
+        FirstDay firstDay,
         ReferenceData current,
         DateOnly today,
         CancellationToken cancel
@@ -162,7 +155,7 @@ public sealed class DailyOpenings(
     {
         var opened = 0;
         var block = new List<OpenCase>(Block);
-        await foreach (var record in DueAsync(definition, daily, rollout, current, today, cancel))
+        await foreach (var record in DueAsync(definition, daily, firstDay, current, today, cancel))
         {
             block.Add(
                 new OpenCase(CaseIds.New(), record.Cell, SubjectValues.Of(record), NothingGiven) { By = Actor.Clock }

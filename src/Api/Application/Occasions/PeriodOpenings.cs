@@ -4,7 +4,6 @@ using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Setup;
 using Procedures.Api.Storage.Timers;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -33,7 +32,7 @@ public sealed class PeriodOpenings(
     /// <returns>how many were opened</returns>
     public async Task<int> RunAsync(
         Definition definition,
-        Rollout rollout,
+        FirstDay firstDay,
         Instant now,
         CancellationToken cancel = default
     )
@@ -41,7 +40,7 @@ public sealed class PeriodOpenings(
         var opened = 0;
         var noted = new Dictionary<FactKey, object?>();
         var block = new List<OpenCase>(Block);
-        await foreach (var due in DueAsync(definition, rollout, now, noted, cancel))
+        await foreach (var due in DueAsync(definition, firstDay, now, noted, cancel))
         {
             block.Add(due);
             if (block.Count < Block)
@@ -55,13 +54,13 @@ public sealed class PeriodOpenings(
     /// <summary>Counts the cases that it would open on the morning of a day, with the register as it is now.</summary>
     public async Task<int> CountAsync(
         Definition definition,
-        Rollout rollout,
+        FirstDay firstDay,
         DateOnly day,
         CancellationToken cancel = default
     )
     {
         var count = 0;
-        await foreach (var _ in DueAsync(definition, rollout, Instant.StartOf(day), [], cancel))
+        await foreach (var _ in DueAsync(definition, firstDay, Instant.StartOf(day), [], cancel))
             count++;
         return count;
     }
@@ -69,14 +68,14 @@ public sealed class PeriodOpenings(
     /// <param name="noted">receives the facts read for all organisations, which the caller reuses to open their cases</param>
     private async IAsyncEnumerable<OpenCase> DueAsync(
         Definition definition,
-        Rollout rollout,
+        FirstDay firstDay,
         Instant now,
         Dictionary<FactKey, object?> noted,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
-        var since = rollout.EarliestDay();
+        var since = firstDay.EarliestDay();
         var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
         if (Own(definition).Any(opening => opening.OfOrganisations))
         {
@@ -132,7 +131,7 @@ public sealed class PeriodOpenings(
             Func<string, bool> had
         )
         {
-            bool Opens(Period? period) => rollout.Opens(organisation, period, current.Directory, now.Day);
+            bool Opens(Period? period) => firstDay.Opens(organisation, period, current.Directory, now.Day);
             if (!Opens(period: null))
                 return [];
             while (true)

@@ -87,13 +87,13 @@ public sealed record RolloutChange(
             );
         if (Day is not { } day || day > today.AddYears(MostYearsAhead))
         {
-            var example = Shared.Dates.Print(today.AddDays(1));
+            var example = Dates.Print(today.AddDays(1));
             return Refusal.At(
                 "day",
                 "invalid",
                 new($"Đề nghị nhập ngày bắt đầu, ví dụ {example}.", $"Give the first day, e.g. {example}.")
             );
         }
-        return day < today ? FirstDayCommands.PastDay : null;
+        return day < today ? RolloutCommands.PastDay : null;
     }
 }

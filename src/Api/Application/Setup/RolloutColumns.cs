@@ -1,5 +1,4 @@
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Setup;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Setup;
@@ -8,7 +7,6 @@ namespace Procedures.Api.Application.Setup;
 internal sealed class RolloutColumns(
     ReferenceData current,
     RolloutGroupView[] groups,
-    IReadOnlyDictionary<string, Rollout> firstDays,
     DateOnly today,
     Language language
 )
@@ -43,8 +41,7 @@ internal sealed class RolloutColumns(
             return new(group.Id, RolloutStates.Off, From: null, LacksFirstDay: false);
         var opening = group.Procedures.Where(procedure => procedure is { OpensByItself: true, AwaitsOrder: false });
         var lacksFirstDay = opening.Any(procedure =>
-            firstDays.GetValueOrDefault(procedure.Id)?.Opens(unit, period: null, current.Directory, set.From ?? today)
-            != true
+            !current.InUse.FirstDayHasCome(procedure.Id, unit, set.From ?? today)
         );
         return new(group.Id, set.From is null ? RolloutStates.On : RolloutStates.From, set.From, lacksFirstDay);
     }

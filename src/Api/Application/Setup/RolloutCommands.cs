@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -11,13 +11,28 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Setup;
 
 /// <summary>
-/// Changes the switchboard. No change lets anybody read more, so it needs no second person. A restricted procedure still needs its order
-/// (<see cref="SwitchCommands"/>).
+/// Changes the switchboard and the first days. No change lets anybody read more, so it needs no second person. A restricted procedure
+/// still needs its order (<see cref="SwitchCommands"/>).
 /// </summary>
 public sealed class RolloutCommands(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>The name of the act in the audit log.</summary>
     public const string Act = "rollout-changed";
+
+    internal static readonly Refusal PastDay = Refusal.At(
+        "day",
+        "invalid",
+        new("Ngày này đã qua. Đề nghị chọn từ hôm nay trở đi.", "This day is past. Choose today or later.")
+    );
+
+    private static readonly Refusal UnknownPilot = Refusal.At(
+        "pilots",
+        "invalid",
+        new(
+            "Có tổ chức thí điểm không có trong sổ vào ngày áp dụng. Đề nghị chọn lại.",
+            "A pilot organisation is not in the register on the first day. Choose again."
+        )
+    );
 
     /// <summary>A change that changes nothing is accepted, and writes nothing.</summary>
     public async Task<Refusal?> ChangeAsync(ActingUser by, RolloutChange change)
@@ -34,6 +49,62 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
         return null;
     }
 
+    /// <summary>Sets the first day of one procedure, and leaves the switchboard as it is.</summary>
+    /// <param name="day">null: it opens nothing by itself any more</param>
+    public async Task<Refusal?> SetFirstDayAsync(ActingUser by, string procedure, DateOnly? day, FirstDayChoice choice)
+    {
+        if (!by.Administrator)
+            return Refusal.NotAllowed;
+        var current = await referenceData.RefreshAsync();
+        if (current.Definitions.Latest(procedure) is not { Start.OpensByItself: true } definition)
+            return Refusals.NotFound;
+        if (day < clock.Today)
+            return PastDay;
+        FirstDay? firstDay = null;
+        if (day is { } first)
+        {
+            firstDay = choice.ToFirstDay(procedure, first, current, clock.Today);
+            if (firstDay.Pilots.Any(pilot => current.Directory.Find(pilot)?.Exists(first) != true))
+                return UnknownPilot;
+        }
+        await database.RunAsync(
+            async session =>
+            {
+                var number = await AuditLog.NextAsync(session);
+                await session.CommitAsync([
+                    .. FirstDayStore.Setting(procedure, firstDay),
+                    ReferenceDataCache.Invalidating(),
+                    AuditLog.Adding(
+                        number,
+                        clock.Now,
+                        by.Person,
+                        by.Name,
+                        "first-day-set",
+                        new(First: day, Other: definition.Name.Vi, Detail: DetailOf(firstDay))
+                    ),
+                ]);
+                return number;
+            },
+            alone: true
+        );
+        await referenceData.RefreshAsync();
+        return null;
+    }
+
+    /// <summary>What the audit log keeps beside the day; null: nothing was chosen.</summary>
+    private string? DetailOf(FirstDay? firstDay)
+    {
+        var parts = new List<string>();
+        if (firstDay is { FromNextPeriod: true })
+            parts.Add("từ kỳ tiếp theo");
+        if (firstDay is { Pilots.Count: > 0 })
+        {
+            var names = firstDay.Pilots.Select(pilot => referenceData.Current.Directory.NameOf(pilot));
+            parts.Add($"thí điểm tại {string.Join(", ", names)}");
+        }
+        return parts.Count == 0 ? null : string.Join("; ", parts);
+    }
+
     /// <returns>whether anything was written</returns>
     private static async Task<bool> WriteAsync(
         ITransaction session,
@@ -43,17 +114,18 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
         Instant now
     )
     {
-        // Another administrator may be changing the switchboard. Wait for him, and then read it.
+        // Another administrator may be changing the switchboard. Wait for them, and then read it.
         await AuditLog.NextAsync(session, entries: 0);
         var board = Switchboard.Untouched;
-        var firstDays = new Dictionary<string, Rollout>();
+        var firstDays = new Dictionary<string, FirstDay>();
         var suggested = new List<SuggestionPlace>();
         await session.ReadAsync(
             Switchboard.Reading(found => board = found),
             FirstDayStore.Reading(firstDays),
             SuggestionStore.ReadingPlaces(suggested.Add)
         );
-        var plan = new RolloutPlan(change, current with { Switchboard = board }, firstDays, now.Day);
+        var before = current with { Switchboard = board, FirstDays = firstDays.ToImmutableDictionary() };
+        var plan = new RolloutPlan(change, before, now.Day);
         if (plan.Moves.Count == 0)
             return false;
 
@@ -63,7 +135,7 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
         var entries = plan.Moves.Select(move => EntryOf(move, current.Directory, now.Day));
         await session.CommitAsync([
             after.Board.Storing(),
-            .. plan.FirstDays.SelectMany(changed => FirstDayStore.Setting(changed.Key, changed.Value)),
+            .. plan.ChangedFirstDays.SelectMany(changed => FirstDayStore.Setting(changed.Key, changed.Value)),
             .. SuggestionStore.Dropping(withdrawn),
             .. entries.Select(
                 (entry, index) => AuditLog.Adding(firstNumber + index, now, by.Person, by.Name, Act, entry)

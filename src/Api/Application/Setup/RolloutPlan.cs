@@ -1,5 +1,4 @@
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Setup;
 using Procedures.Definitions;
 using Procedures.Organisations;
 
@@ -12,28 +11,23 @@ internal sealed record GroupMove(Topic Group, OrganisationId[] Units, bool Later
 internal sealed class RolloutPlan
 {
     private readonly ReferenceData before;
-    private readonly IReadOnlyDictionary<string, Rollout> firstDaysBefore;
     private readonly DateOnly today;
     private readonly bool fromNextPeriod;
     private readonly OrganisationId[] allUnits;
     private readonly List<GroupMove> moves = [];
-    private readonly Dictionary<string, Rollout?> firstDays = [];
-    private readonly Dictionary<string, Rollout> joining = [];
+    private readonly Dictionary<string, FirstDay?> changedFirstDays = [];
+    private readonly Dictionary<string, FirstDay> joining = [];
     private Switchboard board;
+    private ImmutableDictionary<string, FirstDay> firstDays;
 
     /// <param name="change">it has passed its check</param>
-    public RolloutPlan(
-        RolloutChange change,
-        ReferenceData before,
-        IReadOnlyDictionary<string, Rollout> firstDaysBefore,
-        DateOnly today
-    )
+    public RolloutPlan(RolloutChange change, ReferenceData before, DateOnly today)
     {
         this.before = before;
-        this.firstDaysBefore = firstDaysBefore;
         this.today = today;
         fromNextPeriod = change.FromNextPeriod;
         board = before.Switchboard;
+        firstDays = before.FirstDays;
         allUnits = Switchboard.UnitsOn(today, before.Directory);
         foreach (var move in MovesOf(change))
             Make(move);
@@ -43,12 +37,12 @@ internal sealed class RolloutPlan
     public IReadOnlyList<GroupMove> Moves => moves;
 
     /// <summary>The first days that change, by procedure. Null: it opens nothing by itself any more.</summary>
-    public IReadOnlyDictionary<string, Rollout?> FirstDays => firstDays;
+    public IReadOnlyDictionary<string, FirstDay?> ChangedFirstDays => changedFirstDays;
 
     /// <summary>The units in which each procedure begins to open cases.</summary>
-    public IReadOnlyDictionary<string, Rollout> Joining => joining;
+    public IReadOnlyDictionary<string, FirstDay> Joining => joining;
 
-    public ProcedureUse After => new(board, before.Definitions, before.Directory);
+    public ProcedureUse After => new(board, firstDays, before.Definitions, before.Directory);
 
     /// <summary>The groups that have a procedure, in the order in which lists show them.</summary>
     public static IEnumerable<Topic> GroupsOf(DefinitionBook definitions) =>
@@ -92,7 +86,7 @@ internal sealed class RolloutPlan
     /// <returns>whether the procedure's first days have changed</returns>
     private bool MoveFirstDay(Definition drawing, GroupMove move)
     {
-        var old = firstDays.GetValueOrDefault(drawing.Id, firstDaysBefore.GetValueOrDefault(drawing.Id));
+        var old = firstDays.GetValueOrDefault(drawing.Id);
         OrganisationId[] units = [.. move.Units.Where(unit => !GoesOn(unit))];
         if (units.Length == 0)
             return false;
@@ -105,7 +99,8 @@ internal sealed class RolloutPlan
         }
         if (JsonSerializer.Serialize(moved) == JsonSerializer.Serialize(old))
             return false;
-        firstDays[drawing.Id] = moved;
+        changedFirstDays[drawing.Id] = moved;
+        firstDays = moved is null ? firstDays.Remove(drawing.Id) : firstDays.SetItem(drawing.Id, moved);
         return true;
 
         // A unit that already opens these cases keeps its first day, and so keeps the running period.
@@ -115,9 +110,9 @@ internal sealed class RolloutPlan
             && old?.Opens(unit, period: null, before.Directory, today) == true;
     }
 
-    private Rollout FirstDayOf(OrganisationId[] units, GroupMove move)
+    private FirstDay FirstDayOf(OrganisationId[] units, GroupMove move)
     {
-        var firstDay = new Rollout(move.To.From ?? today) { FromNextPeriod = fromNextPeriod };
+        var firstDay = new FirstDay(move.To.From ?? today) { FromNextPeriod = fromNextPeriod };
         // Pilots cannot name later units, and the province as a pilot would mean all units.
         return move.LaterUnits || units.Contains(before.Directory.Root)
             ? firstDay with

@@ -2,7 +2,6 @@ using Procedures.Api.Application.Occasions;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Setup;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -12,7 +11,6 @@ namespace Procedures.Api.Application.Setup;
 /// <summary>Says what a change of the switchboard would do. It writes nothing.</summary>
 public sealed class RolloutPreviews(
     ReferenceDataCache referenceData,
-    FirstDayStore firstDays,
     DailyOpenings openings,
     OpenCaseStore openCases,
     GapQueries gaps,
@@ -25,7 +23,7 @@ public sealed class RolloutPreviews(
         var today = clock.Today;
         if (change.Check(current.Directory, today) is { } refusal)
             return (null, refusal);
-        var plan = new RolloutPlan(change, current, await firstDays.RolloutsAsync(), today);
+        var plan = new RolloutPlan(change, current, today);
         var starts = await StartsAsync(plan, current, today, language);
         var stops = await StopsAsync(plan, current, today);
         return (new(Changes: plan.Moves.Count > 0, starts, stops), null);

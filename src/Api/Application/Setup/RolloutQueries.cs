@@ -1,26 +1,24 @@
 using Procedures.Api.Application.Register;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Setup;
 using Procedures.Definitions;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Setup;
 
 /// <summary>Reads the switchboard. Units whose cells are all alike share a column, so 135 communes need few columns.</summary>
-public sealed class RolloutQueries(ReferenceDataCache referenceData, FirstDayStore firstDays, CaseClock clock)
+public sealed class RolloutQueries(ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <param name="apart">these units get columns of their own, so that they can be changed alone</param>
-    public async Task<RolloutView> BoardAsync(IReadOnlyCollection<int> apart, Language language)
+    public RolloutView Board(IReadOnlyCollection<int> apart, Language language)
     {
         var current = referenceData.Current;
-        var rollouts = await firstDays.RolloutsAsync();
         RolloutGroupView[] groups =
         [
             .. RolloutPlan.GroupsOf(current.Definitions).Select(group => GroupOf(group, current.Definitions, language)),
         ];
-        var columns = new RolloutColumns(current, groups, rollouts, clock.Today, language);
-        return new(IsNew(current, rollouts.Keys), groups, columns.Of(Units(language), apart));
+        var columns = new RolloutColumns(current, groups, clock.Today, language);
+        return new(current.InUse.IsNewInstallation, groups, columns.Of(Units(language), apart));
     }
 
     /// <summary>The province's own offices come first.</summary>
@@ -35,11 +33,6 @@ public sealed class RolloutQueries(ReferenceDataCache referenceData, FirstDaySto
                 .Select(unit => new RolloutUnit(unit.Value, NameOf(unit, directory, language))),
         ];
     }
-
-    /// <summary>Whether nobody has used the switchboard, or has given a first day to a procedure that opens cases by itself.</summary>
-    internal static bool IsNew(ReferenceData current, IEnumerable<string> withFirstDay) =>
-        current.Switchboard.IsUntouched
-        && !withFirstDay.Any(procedure => current.Definitions.Latest(procedure) is { Start.OpensByItself: true });
 
     internal static string NameOf(OrganisationId unit, OrganisationDirectory directory, Language language) =>
         unit == directory.Root

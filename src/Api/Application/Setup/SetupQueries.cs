@@ -5,7 +5,6 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Setup;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Setup;
@@ -33,7 +32,6 @@ public sealed class SetupQueries(
     ReferenceDataCache referenceData,
     MemberStore members,
     AccountSteps accountSteps,
-    FirstDayStore firstDays,
     PaperBookStore books,
     CaseStore cases,
     Views views
@@ -148,7 +146,7 @@ public sealed class SetupQueries(
 
     private async Task<SetupStepView> ProceduresAsync(Viewer viewer, ViewContext context)
     {
-        var isNew = RolloutQueries.IsNew(referenceData.Current, (await firstDays.AllAsync()).Keys);
+        var isNew = referenceData.Current.InUse.IsNewInstallation;
         var hasCases = (await cases.ListAsync(viewer.ForReads(), new CaseFilter(Size: 1))).Items.Length > 0;
         var state = (isNew, hasCases) switch
         {

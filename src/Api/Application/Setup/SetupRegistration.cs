@@ -9,7 +9,7 @@ public static class SetupRegistration
             .AddSingleton<AccountSteps>()
             .AddSingleton<StaffingQueries>()
             .AddSingleton<StaffingCommands>()
-            .AddSingleton<FirstDayCommands>()
+            .AddSingleton<FirstDayQueries>()
             .AddSingleton<SwitchCommands>()
             .AddSingleton<RolloutQueries>()
             .AddSingleton<RolloutPreviews>()

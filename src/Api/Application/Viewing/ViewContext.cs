@@ -27,7 +27,8 @@ public sealed record ViewContext(
     public IReadOnlyDictionary<PersonId, string> Members { get; init; } = FrozenDictionary<PersonId, string>.Empty;
 
     /// <summary>Where each procedure is in use. In a simulation, all are in use everywhere.</summary>
-    public ProcedureUse InUse { get; init; } = new(Switchboard.Untouched, DefinitionBook.Empty, Organisations);
+    public ProcedureUse InUse { get; init; } =
+        new(Switchboard.Untouched, firstDays: [], DefinitionBook.Empty, Organisations);
 
     /// <summary>The province whose own rule values apply.</summary>
     public string? Province { get; init; }

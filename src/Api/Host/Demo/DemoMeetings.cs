@@ -3,7 +3,6 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Setup;
 using Procedures.Organisations;
 using Procedures.Running;
 
@@ -40,7 +39,7 @@ internal sealed class DemoMeetings(
             Console.WriteLine($"  Sinh hoạt chi bộ / cell meetings {day:MM/yyyy}");
             clock.LiveAt(Instant.StartOf(day) + DemoPast.Evening);
             var definition = referenceData.Current.Definitions.Latest(Procedure)!;
-            await openings.RunAsync(definition, new Rollout(day), clock.Now, cancel);
+            await openings.RunAsync(definition, new FirstDay(day), clock.Now, cancel);
             var running = await cases.RunningAsync(Procedure, $"{day:yyyy-MM}");
             foreach (var block in running.Chunk(Block))
                 await RecordAsync(block, day, cancel);

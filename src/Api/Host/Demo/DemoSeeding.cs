@@ -4,7 +4,7 @@ using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Host.Demo;
 
@@ -46,9 +46,9 @@ internal static class DemoSeeding
             return;
         }
         var lives = await past.IsUnfinishedAsync(cancel);
-        var firstDays = services.GetRequiredService<FirstDayStore>();
-        foreach (var procedure in services.GetRequiredService<DefinitionStore>().Published)
-            await firstDays.SetAsync(procedure.Id, lives && !demo.Full ? past.From : clock.FirstDay, cancel);
+        var procedures = services.GetRequiredService<DefinitionStore>().Published.Select(procedure => procedure.Id);
+        var firstDay = lives && !demo.Full ? past.From : clock.FirstDay;
+        await services.GetRequiredService<FirstDayStore>().SetAsync(procedures, firstDay, cancel);
         if (lives || demo.Full)
             await services.GetRequiredService<DemoTargets>().SetAsync(cancel);
         if (lives)

@@ -3,7 +3,6 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Api.Storage.Setup;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Designing;

@@ -6,11 +6,21 @@ namespace Procedures.Api.Storage.Rules;
 
 /// <summary>
 /// Answers whether a procedure is in use at an organisation on a day. Starting a case, openings, suggestions, campaigns, mails, late work,
-/// the menu and the figures all ask here.
+/// the menu, the figures and the leaders' pages all ask here.
 /// </summary>
-public sealed class ProcedureUse(Switchboard board, DefinitionBook definitions, OrganisationDirectory directory)
+public sealed class ProcedureUse(
+    Switchboard board,
+    ImmutableDictionary<string, FirstDay> firstDays,
+    DefinitionBook definitions,
+    OrganisationDirectory directory
+)
 {
     public Switchboard Board => board;
+
+    /// <summary>Whether nobody has used the switchboard, or has given a first day to a procedure that opens cases automatically.</summary>
+    public bool IsNewInstallation =>
+        board.IsUntouched
+        && !firstDays.Keys.Any(procedure => definitions.Latest(procedure) is { Start.OpensByItself: true });
 
     /// <summary>Whether the procedure is in use for the cases of this organisation itself.</summary>
     public bool At(string procedure, OrganisationId organisation, DateOnly day)
@@ -55,6 +65,45 @@ public sealed class ProcedureUse(Switchboard board, DefinitionBook definitions, 
 
     public OrganisationId[] UnitsWithout(string procedure, DateOnly day) =>
         [.. Switchboard.UnitsOn(day, directory).Where(unit => !At(procedure, unit, day))];
+
+    /// <summary>Returns the procedure's first day, limited to the units that use it. Null: it opens cases nowhere.</summary>
+    public FirstDay? FirstDayOf(string procedure, DateOnly day) =>
+        firstDays.GetValueOrDefault(procedure)?.Without(UnitsWithout(procedure, day), directory, day);
+
+    /// <summary>Whether the procedure's first day has come for this organisation itself, whatever the switchboard says.</summary>
+    public bool FirstDayHasCome(string procedure, OrganisationId organisation, DateOnly day) =>
+        firstDays.TryGetValue(procedure, out var firstDay)
+        && firstDay.Opens(organisation, period: null, directory, day);
+
+    /// <summary>
+    /// Whether the procedure is in use at the unit or below it, and waits for no first day. Nobody is judged by a duty that has not begun.
+    /// </summary>
+    public bool HasBegun(string procedure, OrganisationId unit, DateOnly today) =>
+        definitions.Latest(procedure) is { } definition
+        && Within(definition.Topic, unit, today)
+        && (!definition.Start.OpensByItself || FirstDayHasComeWithin(procedure, unit, by: today, today));
+
+    /// <summary>Whether a procedure that feeds the figure has begun.</summary>
+    public bool FeedHasBegun(string feed, OrganisationId unit, DateOnly today) =>
+        definitions.Feeds(feed).Any(feeding => HasBegun(feeding.Procedure, unit, today));
+
+    /// <summary>Whether the system was opening any recurring cases for the unit by a date. Before that, its calendar was on paper.</summary>
+    public bool OpenedRecurringCases(OrganisationId unit, DateOnly by, DateOnly today) =>
+        definitions
+            .Published.Where(IsRecurring)
+            .Any(definition => FirstDayHasComeWithin(definition.Id, unit, by, today));
+
+    /// <summary>Whether the procedure automatically opens cases for each period.</summary>
+    public static bool IsRecurring(Definition definition) =>
+        definition.Start.Openings.Any(opening => opening is { Every: not null, Suggest: null });
+
+    private bool FirstDayHasComeWithin(string procedure, OrganisationId unit, DateOnly by, DateOnly today)
+    {
+        if (!firstDays.TryGetValue(procedure, out var firstDay) || firstDay.EarliestDay() > by)
+            return false;
+        return FirstDayHasCome(procedure, unit, by)
+            || directory.WithinAt(unit, today).Any(below => FirstDayHasCome(procedure, below, by));
+    }
 
     /// <summary>A procedure that is drawn inside another one belongs to that one's group. A retired one stays in its last group.</summary>
     private Definition? DrawingOf(string procedure)

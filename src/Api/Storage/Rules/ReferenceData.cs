@@ -32,7 +32,10 @@ public sealed record ReferenceData(
     /// <summary>Which unit uses which group of procedures. To ask about a procedure, use <see cref="InUse"/>.</summary>
     public Switchboard Switchboard { get; init; } = Switchboard.Untouched;
 
-    public ProcedureUse InUse => new(Switchboard, Definitions, Directory);
+    /// <summary>By procedure. To ask where one opens cases, use <see cref="InUse"/>.</summary>
+    public ImmutableDictionary<string, FirstDay> FirstDays { get; init; } = [];
+
+    public ProcedureUse InUse => new(Switchboard, FirstDays, Definitions, Directory);
 
     /// <summary>The register as it would be with more entries of the office.</summary>
     public ReferenceData With(params IEnumerable<OwnEntry> entries)

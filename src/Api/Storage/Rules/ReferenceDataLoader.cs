@@ -70,6 +70,7 @@ internal static class ReferenceDataLoader
         var definitions = new List<(string VersionId, string Procedure, int Version, bool Published)>();
         var switches = new Dictionary<string, SwitchOrder?>();
         var switchboard = Switchboard.Untouched;
+        var firstDays = new Dictionary<string, FirstDay>();
         var entered = new List<OwnEntry>();
         // The version is read first, so the data is at least as new. The data is read again when the version changes.
         await read([
@@ -112,6 +113,7 @@ internal static class ReferenceDataLoader
             new(Definitions.With(), row => definitions.Add((row.Text(0), row.Text(1), row.Int(2), row.Flag(3)))),
             SwitchStore.All(switches),
             Switchboard.Reading(found => switchboard = found),
+            FirstDayStore.Reading(firstDays),
             OverrideStore.After(known?.Own.Last ?? 0, entered.Add),
         ]);
         var drawings = await DrawingsAsync(
@@ -157,6 +159,7 @@ internal static class ReferenceDataLoader
         {
             Shipped = files.Shipped,
             Switchboard = switchboard,
+            FirstDays = firstDays.ToImmutableDictionary(),
             Own = known?.Own ?? OwnLayer.Empty,
         };
         return entered.Count == 0 ? loaded : loaded.With(entered);

@@ -2,14 +2,13 @@ using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Setup;
 using Procedures.Definitions;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Leading.Duties;
 
 /// <summary>Which duties the units have, and which of them lapsed. It is the same for every viewer.</summary>
-internal sealed record DutyBook(DutyUse Use, LapseBook Lapses);
+internal sealed record DutyBook(ProcedureUse Use, LapseBook Lapses);
 
 /// <summary>A yearly campaign that is due, and that nobody has opened or dismissed.</summary>
 /// <param name="Role">the post to which it is suggested</param>
@@ -17,13 +16,7 @@ internal sealed record DutyBook(DutyUse Use, LapseBook Lapses);
 internal sealed record UnlaunchedDuty(Definition Procedure, Period Year, string? Role, DateOnly? Since);
 
 /// <summary>Reads what units should have done by the calendar.</summary>
-public sealed class DutyBooks(
-    DutyStore store,
-    FirstDayStore firstDays,
-    ProvinceSums sums,
-    ReferenceDataCache referenceData,
-    CaseClock clock
-)
+public sealed class DutyBooks(DutyStore store, ProvinceSums sums, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>For pages. The book of a large province is cached for a minute.</summary>
     internal Task<DutyBook> ShownAsync(OrganisationId top) => sums.ForLeadersOfAsync(top, top, () => ReadAsync(top));
@@ -36,14 +29,13 @@ public sealed class DutyBooks(
         var path = current.Directory.ReachAt(top, today);
         var lapses = await store.LapsesAsync(path, LapseBook.ToRead(current, today, thresholds));
         var closedInBulk = await store.BulkLapsesAsync(path, since: today.AddDays(-thresholds.LapseDays));
-        var use = new DutyUse(await firstDays.RolloutsAsync(), current, today);
-        return new(use, new(lapses, closedInBulk, current, today));
+        return new(current.InUse, new(lapses, closedInBulk, current, today));
     }
 
     /// <summary>The unit's own yearly campaigns. Last year's are among them for as long as any lapsed duty is named.</summary>
     internal async Task<IReadOnlyList<UnlaunchedDuty>> UnlaunchedAsync(
         OrganisationId unit,
-        DutyUse use,
+        ProcedureUse use,
         Thresholds thresholds
     )
     {
@@ -51,7 +43,7 @@ public sealed class DutyBooks(
         var unlaunched = new List<UnlaunchedDuty>();
         foreach (var (procedure, opening) in YearlyCampaignsOf(unit))
         {
-            if (!use.IsInUse(procedure.Id, unit) || !use.KeptCalendar(unit, today))
+            if (!use.HasBegun(procedure.Id, unit, today) || !use.OpenedRecurringCases(unit, by: today, today))
                 continue;
             var (settled, suggestedSince) = await store.SuggestedAsync(procedure.Id, unit);
             var role = opening.Suggest!.To.FirstOrDefault()?.Role;
@@ -59,7 +51,7 @@ public sealed class DutyBooks(
             var lastYear = opening.Every.InCalendar(today.AddYears(-1))!;
 
             // an office that began in the last months of a year may have done that year's campaign on paper
-            var wasInUse = use.KeptCalendar(unit, lastYear.End.AddDays(-thresholds.LapseDays));
+            var wasInUse = use.OpenedRecurringCases(unit, by: lastYear.End.AddDays(-thresholds.LapseDays), today);
             if (wasInUse && today <= lastYear.End.AddDays(thresholds.LapseDays) && !settled.Contains(lastYear.Id))
                 unlaunched.Add(new(procedure, lastYear, role, Since: null));
 

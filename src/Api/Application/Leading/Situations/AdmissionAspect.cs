@@ -1,11 +1,11 @@
-using Procedures.Api.Application.Leading.Duties;
 using Procedures.Api.Storage.Leading;
+using Procedures.Api.Storage.Rules;
 using Procedures.Figures;
 
 namespace Procedures.Api.Application.Leading.Situations;
 
 /// <summary>Admissions against the plan up to today. In the first weeks of a year: how the last one ended.</summary>
-internal sealed class AdmissionAspect(Overview top, DutyUse use) : Aspect(top)
+internal sealed class AdmissionAspect(Overview top, ProcedureUse use) : Aspect(top)
 {
     public override Text Duty => new("kết nạp", "admissions");
 
@@ -43,7 +43,7 @@ internal sealed class AdmissionAspect(Overview top, DutyUse use) : Aspect(top)
 
     public override Judgement Judge(OrganisationId unit)
     {
-        if (!use.Feeds(FigureFeed.Admissions, unit))
+        if (!use.FeedHasBegun(FigureFeed.Admissions, unit, Context.Today))
             return new(Signal.NotInUse);
         var own = Top with { Unit = unit };
         return Judgement.Of(Top.IsYearStart ? own.LastYearSignal : own.PaceSignal, FigureOf(unit).Number);

@@ -1,12 +1,12 @@
-using Procedures.Api.Application.Leading.Duties;
 using Procedures.Api.Storage.Leading;
+using Procedures.Api.Storage.Rules;
 using Procedures.Figures;
 
 namespace Procedures.Api.Application.Leading.Situations;
 
 /// <summary>The work that is late today. Its past is known only from the weekly briefs.</summary>
 /// <param name="monthEnds">the figures of the last brief of each month</param>
-internal sealed class LateAspect(Overview top, DutyUse use, IReadOnlyList<WeekFigures> monthEnds) : Aspect(top)
+internal sealed class LateAspect(Overview top, ProcedureUse use, IReadOnlyList<WeekFigures> monthEnds) : Aspect(top)
 {
     public override Text Duty => new("việc quá hạn", "overdue tasks");
 
@@ -29,7 +29,7 @@ internal sealed class LateAspect(Overview top, DutyUse use, IReadOnlyList<WeekFi
     public override Judgement Judge(OrganisationId unit)
     {
         if (Top.Late.HeldIn(unit) is not { } held)
-            return new(use.UsesAnything(unit) ? Signal.Fine : Signal.NotInUse);
+            return new(use.AnyWithin(unit, Context.Today) ? Signal.Fine : Signal.NotInUse);
         var count = held.Items.Count;
         var signal = Thresholds.OfLate(count, held.Days, Context.CellsIn(unit));
         return new(signal, Gap: count);

@@ -1,12 +1,12 @@
-using Procedures.Api.Application.Leading.Duties;
 using Procedures.Api.Storage.Leading;
+using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Figures;
 
 namespace Procedures.Api.Application.Leading.Situations;
 
 /// <summary>The cells that met in the latest month that is over, or in a later one once it is overdue. A meeting that nobody entered counts as missed.</summary>
-internal sealed class MeetingAspect(Overview top, DutyUse use) : Aspect(top)
+internal sealed class MeetingAspect(Overview top, ProcedureUse use) : Aspect(top)
 {
     public override Text Duty => new("sinh hoạt chi bộ", "cell meetings");
 
@@ -32,7 +32,7 @@ internal sealed class MeetingAspect(Overview top, DutyUse use) : Aspect(top)
 
     public override Judgement Judge(OrganisationId unit)
     {
-        if (!use.Feeds(FigureFeed.RegularMeetings, unit))
+        if (!use.FeedHasBegun(FigureFeed.RegularMeetings, unit, Context.Today))
             return new(Signal.NotInUse);
         var met = InTime(unit, MonthOf(unit));
         return Judgement.Of(Thresholds.OfMeetings(met), met);

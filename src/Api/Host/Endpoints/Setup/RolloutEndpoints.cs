@@ -17,8 +17,8 @@ internal static class RolloutEndpoints
         rollout.MapPost("", Change).Describe("ChangeRollout", "Switch groups of procedures off, on, or on from a day");
     }
 
-    private static async Task<Ok<RolloutView>> Board(Asking asking, RolloutQueries queries) =>
-        TypedResults.Ok(await queries.BoardAsync(apart: [], asking.Language));
+    private static Ok<RolloutView> Board(Asking asking, RolloutQueries queries) =>
+        TypedResults.Ok(queries.Board(apart: [], asking.Language));
 
     private static async Task<Results<Ok<RolloutPreviewView>, ProblemHttpResult>> Preview(
         RolloutChange change,
@@ -38,5 +38,5 @@ internal static class RolloutEndpoints
     ) =>
         await commands.ChangeAsync(ActingUser.Of(asking.Viewer), change) is { } refusal
             ? asking.Refuse(refusal)
-            : await Board(asking, queries);
+            : Board(asking, queries);
 }

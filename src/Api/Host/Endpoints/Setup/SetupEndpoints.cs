@@ -105,12 +105,12 @@ internal static class SetupEndpoints
         bool? fromNextPeriod,
         int[]? pilots,
         Asking asking,
-        FirstDayCommands acts
+        FirstDayQueries queries
     )
     {
         var isChosen = fromNextPeriod is not null || pilots is { Length: > 0 };
         var choice = isChosen ? new FirstDayChoice(fromNextPeriod ?? false, pilots ?? []) : null;
-        return await acts.PreviewAsync(procedure, day, asking.Language, choice) is { } found
+        return await queries.PreviewAsync(procedure, day, asking.Language, choice) is { } found
             ? TypedResults.Ok(found)
             : asking.Refuse(Refusals.NotFound);
     }
@@ -123,12 +123,14 @@ internal static class SetupEndpoints
         string procedure,
         FirstDayRequest request,
         Asking asking,
-        FirstDayCommands acts
+        RolloutCommands commands,
+        FirstDayQueries queries
     )
     {
         var choice = new FirstDayChoice(request.FromNextPeriod, request.Pilots ?? []);
-        return await acts.SetAsync(ActingUser.Of(asking.Viewer), procedure, request.Day, choice) is { } refusal
+        return
+            await commands.SetFirstDayAsync(ActingUser.Of(asking.Viewer), procedure, request.Day, choice) is { } refusal
             ? asking.Refuse(refusal)
-            : TypedResults.Ok((await acts.PreviewAsync(procedure, request.Day, asking.Language))!);
+            : TypedResults.Ok((await queries.PreviewAsync(procedure, request.Day, asking.Language))!);
     }
 }

@@ -1,11 +1,10 @@
-using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Organisations;
 
-namespace Procedures.Api.Storage.Setup;
+namespace Procedures.Api.Storage.Rules;
 
-/// <summary>From when and for whom a procedure opens cases by itself.</summary>
-public sealed record Rollout(DateOnly Day)
+/// <summary>From when and for whom a procedure opens cases automatically. It is stored as JSON.</summary>
+public sealed record FirstDay(DateOnly Day)
 {
     /// <summary>A period that has begun before <see cref="Day"/> gets no case.</summary>
     public bool FromNextPeriod { get; init; }
@@ -17,7 +16,7 @@ public sealed record Rollout(DateOnly Day)
     public IReadOnlyList<OrganisationId> Except { get; init; } = [];
 
     /// <summary>Pilots that had begun before this day was set. They go on as they began.</summary>
-    public IReadOnlyList<Rollout> Earlier { get; init; } = [];
+    public IReadOnlyList<FirstDay> Earlier { get; init; } = [];
 
     public DateOnly EarliestDay() => Earlier.Select(pilot => pilot.Day).Append(Day).Min();
 
@@ -30,13 +29,13 @@ public sealed record Rollout(DateOnly Day)
         return Earlier.Any(pilot => pilot.Opens(organisation, period, directory, today));
     }
 
-    /// <summary>Returns this rollout as the replacement of another. A pilot that has begun and still takes part is not interrupted.</summary>
-    public Rollout After(Rollout? before, OrganisationDirectory directory, DateOnly today)
+    /// <summary>Returns this first day as the replacement of another. A pilot that has begun and still takes part is not interrupted.</summary>
+    public FirstDay After(FirstDay? before, OrganisationDirectory directory, DateOnly today)
     {
         if (before is null)
             return this;
-        var earlier = new List<Rollout>();
-        foreach (var begun in before.Earlier.Append(before).Where(rollout => rollout.Day <= today))
+        var earlier = new List<FirstDay>();
+        foreach (var begun in before.Earlier.Append(before).Where(wave => wave.Day <= today))
         {
             OrganisationId[] staying = [.. begun.Pilots.Where(pilot => Includes(pilot, directory, today))];
             if (staying.Length > 0)
@@ -45,19 +44,19 @@ public sealed record Rollout(DateOnly Day)
         return this with { Earlier = earlier };
     }
 
-    /// <summary>Returns this rollout together with another one, which goes on unchanged.</summary>
-    public Rollout Beside(Rollout? other) => this with { Earlier = [.. other?.Waves() ?? []] };
+    /// <summary>Returns this first day together with another one, which goes on unchanged.</summary>
+    public FirstDay Beside(FirstDay? other) => this with { Earlier = [.. other?.Waves() ?? []] };
 
     /// <summary>Takes units of the <see cref="Switchboard"/> out. Returns null if no unit is left.</summary>
-    public Rollout? Without(OrganisationId[] units, OrganisationDirectory directory, DateOnly today)
+    public FirstDay? Without(OrganisationId[] units, OrganisationDirectory directory, DateOnly today)
     {
-        Rollout[] waves = [.. Waves().Select(wave => wave.WaveWithout(units, directory, today)).OfType<Rollout>()];
+        FirstDay[] waves = [.. Waves().Select(wave => wave.WaveWithout(units, directory, today)).OfType<FirstDay>()];
         return waves is [.. var earlier, var last] ? last with { Earlier = earlier } : null;
     }
 
-    private IEnumerable<Rollout> Waves() => Earlier.Append(this with { Earlier = [] });
+    private IEnumerable<FirstDay> Waves() => Earlier.Append(this with { Earlier = [] });
 
-    private Rollout? WaveWithout(OrganisationId[] units, OrganisationDirectory directory, DateOnly today)
+    private FirstDay? WaveWithout(OrganisationId[] units, OrganisationDirectory directory, DateOnly today)
     {
         if (Pilots.Count == 0 || Pilots.Contains(directory.Root))
         {
