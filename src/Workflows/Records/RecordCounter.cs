@@ -111,7 +111,7 @@ public sealed class RecordCounter(
         return Holders(committees.SelectMany(id => ofCommittee[id])) with
         {
             Whole = committees.Length,
-            Missing = [.. without.Select(id => directory.LabelOf(id))],
+            Missing = [.. without.Select(directory.LabelOf)],
         };
     }
 

@@ -19,7 +19,7 @@ public sealed class CaseNameTests
     {
         var directory = DemoProvince.Small().Directory();
 
-        CaseNames.In(Language.English, stored, DemoProvince.MainCell, directory).ShouldBe(english);
-        CaseNames.In(Language.Vietnamese, stored, DemoProvince.MainCell, directory).ShouldBe(stored);
+        CaseNames.FromStoredName(Language.English, stored, DemoProvince.MainCell, directory).ShouldBe(english);
+        CaseNames.FromStoredName(Language.Vietnamese, stored, DemoProvince.MainCell, directory).ShouldBe(stored);
     }
 }

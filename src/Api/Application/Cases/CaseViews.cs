@@ -132,7 +132,12 @@ internal static class CaseViews
     /// <summary>A case about an organisation that has no name of its own takes the organisation's name.</summary>
     private static string NameOf(CaseState @case, ViewContext context) =>
         @case.Name.Length > 0 || @case.Subject.Kind != Procedures.Running.Subject.OrganisationKind
-            ? context.CaseName(@case.Name, @case.Subject.Organisation ?? @case.Organisation)
+            ? Viewing.CaseNames.In(
+                context.Language,
+                @case,
+                @case.Subject.Organisation ?? @case.Organisation,
+                context.Organisations
+            )
             : context.OrganisationName(@case.Subject.Organisation ?? @case.Organisation);
 
     public static CaseReference Reference(CaseState @case, Definition definition, ViewContext context) =>

@@ -68,7 +68,7 @@ internal sealed class ClosingPlan(IEnumerable<CaseState> states, Func<CaseState,
         return new(
             Id: state.Id.ToString(),
             Number: state.Number,
-            Name: context.CaseName(state.Name, state.Organisation),
+            Name: context.CaseName(state),
             Procedure: context.Say(definition.Name),
             Organisation: context.Organisation(state.Organisation),
             OpenedOn: state.OpenedAt.Day,

@@ -58,7 +58,7 @@ internal sealed record MailSubject(
             && found.Assignees.Any(assignee => assignee.Person == Person);
     }
 
-    public string CaseName => CaseNames.In(Language, Case.Name, Case.Organisation, Register.Directory);
+    public string CaseName => CaseNames.In(Language, Case, Case.Organisation, Register.Directory);
 
     public MailButton Button(int? item) =>
         item is { } id

@@ -24,7 +24,7 @@ internal sealed record MorningItems(
     public Definition? Draft { get; init; }
 
     public string NameOf(CaseSummary head) =>
-        CaseNames.In(Language, head.SubjectName, head.Organisation, Register.Directory);
+        CaseNames.FromStoredName(Language, head.SubjectName, head.Organisation, Register.Directory);
 
     public MailItem OfTask(MorningTask task)
     {

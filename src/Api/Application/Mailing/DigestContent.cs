@@ -115,7 +115,7 @@ internal sealed class DigestWords(ReferenceData referenceData, DateOnly today, L
                 new[]
                 {
                     NameOf(line.Of, @case),
-                    CaseNames.In(language, @case.SubjectName, @case.Organisation, referenceData.Directory),
+                    CaseNames.FromStoredName(language, @case.SubjectName, @case.Organisation, referenceData.Directory),
                     @case.Number,
                     referenceData.Directory.LabelOf(@case.Organisation).In(language),
                 }.Where(word => word.Length > 0)

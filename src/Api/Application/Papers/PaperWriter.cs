@@ -375,7 +375,7 @@ public sealed class PaperWriter(
             if (visit.Found is { } found)
             {
                 Add(words, human.Paths, found);
-                ResultPhrases.Reword(words, human, visit.Outcome, found, RecordedRule);
+                ResultPhrases.Reword(words, human, visit.Outcome, found, RuleFromStoredSentence);
             }
         }
         return words;
@@ -471,7 +471,7 @@ public sealed class PaperWriter(
     private string? Rule(string used) => vietnamese.Rules.Find(used) is { } rule ? WithSource(rule) : null;
 
     /// <summary>A graded ballot and an election record the sentence of their rule, not its id.</summary>
-    private string RecordedRule(string sentence) =>
+    private string RuleFromStoredSentence(string sentence) =>
         vietnamese.Rules.All.FirstOrDefault(rule => rule.Cited.Vi == sentence) is { } known
             ? WithSource(known)
             : sentence;

@@ -83,7 +83,7 @@ public sealed class TextHits(CaseTextStore texts, CaseStore cases, ReferenceData
         var (@case, best, _) = hit;
         var procedure = referenceData.Current.Definitions.Find(@case.DefinitionVersion)!;
         return new(
-            $"{context.Say(procedure.Name)}: {context.CaseName(@case.Name, @case.Organisation)}",
+            $"{context.Say(procedure.Name)}: {context.CaseName(@case)}",
             best.Kind == TextKind.Paper ? $"/cases/{@case.Id}?tab=papers" : $"/cases/{@case.Id}",
             $"{context.Say(best.Label)}: “{Quote(best.Words, words)}”",
             $"{@case.Number} · {context.Organisation(@case.Organisation).Label}"

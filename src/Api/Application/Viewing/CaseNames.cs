@@ -1,5 +1,6 @@
 using Procedures.Definitions;
 using Procedures.Organisations;
+using Procedures.Running;
 
 namespace Procedures.Api.Application.Viewing;
 
@@ -15,9 +16,27 @@ internal static class CaseNames
     private const string Meets = " họp ngày ";
 
     public static string CaseName(this ViewContext context, string stored, OrganisationId organisation) =>
-        In(context.Language, stored, organisation, context.Organisations);
+        FromStoredName(context.Language, stored, organisation, context.Organisations);
+
+    public static string CaseName(this ViewContext context, CaseState @case) =>
+        In(context.Language, @case, @case.Organisation, context.Organisations);
 
     public static string In(
+        Language language,
+        CaseState @case,
+        OrganisationId organisation,
+        OrganisationDirectory directory
+    )
+    {
+        if (@case.Title is { } title)
+            return FromStoredName(language, title, organisation, directory);
+        return language == Language.English
+            ? InEnglish(@case.Subject.Name, @case.Occasion?.Period, directory.LabelOf(organisation))
+            : @case.Name;
+    }
+
+    /// <summary>The fallback for titles and the rows of lists, which hold the name without the id of its period or body.</summary>
+    public static string FromStoredName(
         Language language,
         string stored,
         OrganisationId organisation,
@@ -30,9 +49,14 @@ internal static class CaseNames
             return $"{sits} meets on {day}";
         var period = PeriodsEnding(stored).FirstOrDefault(candidate => EndsWith(stored, candidate));
         var subject = period is null ? stored : stored[..^(Separator + period.Name.Vi).Length];
-        if (subject == directory.NameOf(organisation))
-            subject = directory.LabelOf(organisation).En;
-        return period is null ? subject : subject + Separator + period.Name.En;
+        return InEnglish(subject, period, directory.LabelOf(organisation));
+    }
+
+    /// <summary>If the organisation has been renamed, the case keeps the name that it was opened with.</summary>
+    private static string InEnglish(string subject, Period? period, Text organisation)
+    {
+        var name = subject == organisation.Vi ? organisation.En : subject;
+        return period is null ? name : name + Separator + period.Name.En;
     }
 
     private static string? EnglishBody(string name, OrganisationDirectory directory) =>

@@ -200,9 +200,7 @@ public sealed class BulkCompletionQueries(
         {
             Parts = await readingParts,
             Campaign = rows.Length > 0 ? (await readingCampaign).Values.FirstOrDefault() : null,
-            Organisation = views
-                .Context(viewer, language)
-                .Organisations.NameOf(sheet.Organisation, language == Language.English),
+            Organisation = views.Context(viewer, language).Organisations.LabelOf(sheet.Organisation).In(language),
             Name = NameOf(sheet, rows)?.In(language),
         };
     }

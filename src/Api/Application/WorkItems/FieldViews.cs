@@ -189,7 +189,7 @@ internal static class FieldViews
         public string Member(PersonId member) =>
             LabelOf(member.Value.ToString(CultureInfo.InvariantCulture)) ?? context.NameOf(member);
 
-        public string Organisation(OrganisationId organisation) => context.Organisations.NameOf(organisation, English);
+        public string Organisation(OrganisationId organisation) => context.OrganisationName(organisation);
 
         public string Row(JsonElement row)
         {

@@ -177,7 +177,6 @@ public sealed class Rehearsals(
             return new("tổ chức mẫu", "the built-in sample");
         var tree = referenceData.Current.Directory;
         var cell = new OrganisationId(unit);
-        var label = tree.LabelOf(cell);
-        return new(label.Vi, label.En);
+        return TextView.Of(tree.LabelOf(cell));
     }
 }

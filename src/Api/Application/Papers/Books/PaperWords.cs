@@ -16,7 +16,9 @@ internal static class PaperWords
         BookBegun = "paper-book-begun",
         Scanned = "paper-scan-kept";
 
-    public static Text Of(string act) =>
+    public static Text Of(string act) => Find(act) ?? new(act);
+
+    private static Text? Find(string act) =>
         act switch
         {
             Noted => new("Ghi vào sổ văn bản", "Noted in the register of papers"),
@@ -28,12 +30,12 @@ internal static class PaperWords
             Scanned => new("Lưu bản chụp văn bản", "Kept the scan of a paper"),
             BookClosed => new("Khóa sổ văn bản", "Closed a register of papers"),
             BookBegun => new("Ghi số dùng trước khi có chương trình", "Noted the numbers of before the program"),
-            _ => new(act),
+            _ => null,
         };
 
     /// <summary>Returns the sentence for the audit log; null if the action is not about a register of papers.</summary>
     public static string? Sentence(AuditLogRow row, ViewContext context) =>
-        Of(row.Act) is var what && what.Vi == row.Act
+        Find(row.Act) is not { } what
             ? null
             : $"{context.Say(what)}: {row.OtherName}{(row.Organisation is { } issuer ? $", {context.OrganisationWords(issuer)}" : "")}. {row.Detail}".TrimEnd();
 }
