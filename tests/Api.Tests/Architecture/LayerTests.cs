@@ -96,6 +96,25 @@ public sealed class LayerTests
             jobs.ShouldContain($"Procedures.Api.Timers.{released}Job, Procedures.Api");
     }
 
+    [Fact]
+    public void Only_the_released_name_methods_take_the_language_as_a_flag()
+    {
+        const BindingFlags Any =
+            BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static | BindingFlags.Instance;
+        Assembly[] layers = [typeof(Text).Assembly, StorageLayer, ApplicationLayer, PortalLayer, HostLayer];
+
+        var flags = layers
+            .SelectMany(layer => layer.GetTypes())
+            .SelectMany(type => type.GetMethods(Any))
+            .SelectMany(method => method.GetParameters())
+            .Where(parameter => parameter.ParameterType == typeof(bool) && parameter.Name is "english" or "en");
+
+        flags
+            .Select(flag => flag.Member.Name)
+            .Distinct()
+            .ShouldBe(["NameOf", "NameOfHolder", "NameWithout"], ignoreOrder: true);
+    }
+
     /// <summary>Records, constants and exceptions are values, which every layer may name.</summary>
     private static bool IsService(Type type)
     {
