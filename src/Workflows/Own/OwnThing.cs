@@ -43,7 +43,7 @@ public sealed record OwnThing(
             ? null
             : JsonSerializer.SerializeToElement(new JsonArray([.. Shipped.Select(stretch => Written(stretch))]));
 
-    /// <summary>Checks whether the shipped content has changed since the office entered its override.</summary>
+    /// <summary>Checks whether the shipped content has changed since the office entered its override. English wording does not count.</summary>
     public bool ChangedByBoth(DateOnly today) => Own(today) is { } entry && !Same(entry.Over, ShippedAsJson);
 
     /// <summary>What came with the program when an entry was made.</summary>
@@ -81,7 +81,9 @@ public sealed record OwnThing(
         element.TryGetProperty(name, out var day) ? day.Deserialize<DateOnly?>() : null;
 
     private static bool Same(JsonElement? a, JsonElement? b) =>
-        a is { } element && b is { } other ? JsonElement.DeepEquals(element, other) : a is null && b is null;
+        a is { } element && b is { } other
+            ? JsonNode.DeepEquals(Translations.WithoutEnglish(element), Translations.WithoutEnglish(other))
+            : a is null && b is null;
 
     /// <summary>Everything of a kind, by key.</summary>
     public static IEnumerable<OwnThing> All(OwnKind kind, Shipped shipped, OwnLayer layer)

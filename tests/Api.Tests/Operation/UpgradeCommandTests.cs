@@ -47,6 +47,26 @@ public sealed class UpgradeCommandTests(PostgresServer postgres) : IDisposable
     }
 
     [Fact]
+    public async Task The_changes_leave_out_reworded_English_but_name_reworded_Vietnamese()
+    {
+        await Bash.RunAsync(
+            $"""
+            cp -r '{AppContext.BaseDirectory}/workflows' .
+            cd workflows
+            sed -i -E 's/"(en|shortEn|oneEn|one)": "/&Earlier /g' rules/*.json mails/*.json calendars/*.json templates/*.json
+            sed -i 's/"vi": "/&Cũ /' mails/digest.json
+            """,
+            folder.Path
+        );
+
+        var (code, said) = await InProcess.RunAsync("changes", folder.Path);
+
+        code.ShouldBe(0, said);
+        var changed = said.Split('\n').Where(line => line.Contains("sửa / changed", StringComparison.Ordinal));
+        changed.ShouldHaveSingleItem().ShouldEndWith("changed (1): digest");
+    }
+
+    [Fact]
     public async Task A_folder_without_a_program_is_named()
     {
         var (code, said) = await InProcess.RunAsync("changes", folder.Path);

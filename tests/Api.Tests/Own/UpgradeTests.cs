@@ -73,13 +73,15 @@ public sealed class UpgradeTests : IAsyncDisposable
             Rule(rules, "quorum.cell")["vi"] = "Chi bộ họp khi có ít nhất 2/3 số được tính"
         );
         File.AppendAllText(Path.Combine(Files, "templates", "cell-resolution.html"), "<p>Mẫu ban hành năm 2026.</p>\n");
+        // a new English name alone needs no review
+        Replace("templates/names.json", names => names["vote-minutes"]!["en"] = "Voting record");
         keeper = await StartAsync();
         // posts come inside the program: that the release before had another name for this one is in what the entry remembers
         await office!
             .Factory.Services.GetRequiredService<IStore>()
             .WriteAsync([
                 new Statement(
-                    "update own_entries set over_shipped = replace(over_shipped, 'Clerk', 'Scribe') where kind = 'post'"
+                    """update own_entries set over_shipped = replace(over_shipped, '"vi":"', '"vi":"Cán bộ ') where kind = 'post'"""
                 ).With(),
             ]);
         keeper = await StartAsync();

@@ -1,3 +1,5 @@
+using Procedures.Own;
+
 namespace Procedures.Api.Host.Operation;
 
 /// <summary>The names of the items that differ between two releases, in alphabetical order.</summary>
@@ -16,6 +18,7 @@ internal sealed record Difference(string[] Added, string[] Changed, string[] Rem
 }
 
 /// <summary>Compares the folders "workflows" of two releases. It reads them as plain JSON, so the earlier one may be of any age.</summary>
+/// <remarks>Reworded English counts only in a procedure, because that gets a new version.</remarks>
 internal sealed class ShippedChanges(string earlier, string later)
 {
     public Difference Procedures => Compare(ProceduresIn);
@@ -44,22 +47,31 @@ internal sealed class ShippedChanges(string earlier, string later)
     /// <summary>A file without a list of rules, such as the table of competence, counts as one rule.</summary>
     private static IEnumerable<Item> RulesIn(string file)
     {
+        if (!ReadJson(file).TryGetProperty("rules", out var rules))
+            return [WholeFile(file)];
+        return rules.EnumerateArray().Select(rule => new Item($"{rule.GetProperty("id")}", WithoutEnglish(rule)));
+    }
+
+    private static bool IsJson(string file) => Path.GetExtension(file) == ".json";
+
+    private static Item WholeFile(string file)
+    {
+        var content = IsJson(file) ? WithoutEnglish(ReadJson(file)) : File.ReadAllText(file);
+        return new(Path.GetFileNameWithoutExtension(file), content);
+    }
+
+    private static string WithoutEnglish(JsonElement content) =>
+        JsonSerializer.Serialize(Translations.WithoutEnglish(content));
+
+    private static JsonElement ReadJson(string file)
+    {
         var options = new JsonDocumentOptions
         {
             AllowTrailingCommas = true,
             CommentHandling = JsonCommentHandling.Skip,
         };
-        var content = JsonElement.Parse(File.ReadAllText(file), options);
-        if (!content.TryGetProperty("rules", out var rules))
-            return [WholeFile(file)];
-        return rules
-            .EnumerateArray()
-            .Select(rule => new Item($"{rule.GetProperty("id")}", JsonSerializer.Serialize(rule)));
+        return JsonElement.Parse(File.ReadAllText(file), options);
     }
-
-    private static bool IsJson(string file) => Path.GetExtension(file) == ".json";
-
-    private static Item WholeFile(string file) => new(Path.GetFileNameWithoutExtension(file), File.ReadAllText(file));
 
     private static IEnumerable<string> FilesIn(string workflows, params string[] folders) =>
         folders
