@@ -22,7 +22,7 @@ public sealed class WelcomeJourney(Browser browser)
         await page.ShouldSuitBothWidthsAsync();
         await page.PictureAsync("welcome", height: 900);
         await animation.AddFrameAsync();
-        await OpenAsync("Admission", "Propose to admit");
+        await OpenAsync("Admission", "for admission?");
         await CarryAsync(page, tutorial, animation.AddFrameAsync);
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Admitted");
         await animation.SaveAsync();
@@ -30,9 +30,9 @@ public sealed class WelcomeJourney(Browser browser)
         await PressAsync(page, tutorial["Pick another one"]);
         await OpenAsync("Branch congress", "Elect the committee: Counting", picture: "congress");
         await PressAsync(page, tutorial["Demo"]);
-        await OpenAsync("Quality rating", "The cell reviews and rates", picture: "rating");
+        await OpenAsync("Quality rating", "Hold the cell's review and vote", picture: "rating");
         await PressAsync(page, tutorial["Demo"]);
-        await OpenAsync("Discipline review", "The cell concludes and votes", picture: "discipline");
+        await OpenAsync("Discipline review", "Hold the cell's disciplinary vote", picture: "discipline");
         await CarryAsync(page, tutorial, film: () => Task.CompletedTask);
         await Assertions.Expect(page.Locator(".demo")).ToContainTextAsync("This case is over");
 
