@@ -117,7 +117,7 @@ public sealed class TemplateTests(AnOffice office)
         register
             .Words("morning", NextMonth, Language.English)
             .Say("tasks", ("count", 2))
-            .ShouldBe("2 tasks wait for you");
+            .ShouldBe("2 tasks are waiting for you");
 
         await office
             .Administrator.PostAsJsonAsync("/api/rules/mail/restricted", Entered(new { subject = "{case}" }))
