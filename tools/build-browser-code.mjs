@@ -23,11 +23,11 @@ function sourcesIn(folder) {
 
 /**
  * @param {string} folder of the npm package
- * @param {string} bundle a file that its build writes
+ * @param {string[]} bundles files that its build writes
  * @param {string[]} otherSources outside the folder
  * @returns {void}
  */
-function build(folder, bundle, otherSources = []) {
+function build(folder, bundles, otherSources = []) {
   install(folder, 'production');
 
   const hash = createHash('sha256');
@@ -36,15 +36,16 @@ function build(folder, bundle, otherSources = []) {
   const sources = hash.digest('hex');
 
   const builtFrom = join(folder, 'node_modules/.built-from');
-  if (existsSync(join(wwwroot, bundle)) && textOf(builtFrom) === sources) return;
+  const hasBundles = bundles.every((bundle) => existsSync(join(wwwroot, bundle)));
+  if (hasBundles && textOf(builtFrom) === sources) return;
   npm(folder, 'run build --silent');
   writeFileSync(builtFrom, sources);
 }
 
-const scriptsAndStyles = readdirSync(wwwroot).filter((name) => /\.(js|css)$/.test(name));
-build(designer, 'designer-app/designer.js');
+const scripts = readdirSync(wwwroot).filter((name) => name.endsWith('.js'));
+build(designer, ['designer-app/designer.js']);
 build(
   portal,
-  'portal-app/portal.css',
-  scriptsAndStyles.map((name) => join(wwwroot, name)),
+  ['portal-app/portal.css', 'site.css', 'demo.css'],
+  scripts.map((name) => join(wwwroot, name)),
 );

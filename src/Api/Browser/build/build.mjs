@@ -1,9 +1,10 @@
 // Compiles the portal's scripts and styles for the browsers in package.json.
 import { build, transform } from 'esbuild';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import postcss from 'postcss';
 import presetEnv from 'postcss-preset-env';
 import { browsers, oldestBrowsers } from './browsers.mjs';
+import { joinStyles } from './styles.mjs';
 
 const wwwroot = '../Host/wwwroot';
 const outdir = `${wwwroot}/portal-app`;
@@ -26,8 +27,13 @@ await build({
   charset: 'utf8',
 });
 
+const siteStyles = joinStyles('styles');
+const demoStyles = joinStyles('styles/demo');
+writeFileSync(`${wwwroot}/site.css`, siteStyles);
+writeFileSync(`${wwwroot}/demo.css`, demoStyles);
+
 // Layers become specificity, so files that share layers are compiled together.
-const styles = ['site.css', 'demo.css'].map((file) => readFileSync(`${wwwroot}/${file}`, 'utf8')).join('\n');
+const styles = siteStyles + demoStyles;
 const lowered = await postcss([presetEnv({ browsers, preserve: false })]).process(styles, { from: undefined });
 if (lowered.warnings().length > 0) throw new Error(lowered.warnings().join('\n'));
 const minified = await transform(lowered.css, { loader: 'css', target, minify: true, charset: 'utf8' });
