@@ -163,7 +163,7 @@ public abstract class SessionTests(AccountsHost host)
         await Task.WhenAll(
             Enumerable
                 .Range(1, 20)
-                .Select(number => log.RecordFailureAsync(SignInActs.Failed, account, new("", $"192.0.2.{number}")))
+                .Select(number => log.RecordFailureAsync(SignInWords.Failed, account, new("", $"192.0.2.{number}")))
         );
         await host.ProgramAsync(user);
         await host.TrySignInAsync(user, "wrong");

@@ -1,6 +1,8 @@
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using NetArchTest.Rules;
 using Procedures.Api.Application;
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Setup;
 using Procedures.Api.Portal;
 using Procedures.Api.Storage.Database;
@@ -8,6 +10,7 @@ using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema;
+using Procedures.Organisations;
 using Quartz;
 
 namespace Procedures.Api.Tests.Architecture;
@@ -19,6 +22,14 @@ public sealed class LayerTests
     private static readonly Assembly ApplicationLayer = typeof(ApplicationRegistration).Assembly;
     private static readonly Assembly PortalLayer = typeof(PortalPage).Assembly;
     private static readonly Assembly HostLayer = typeof(Program).Assembly;
+
+    [Fact]
+    public void Every_edit_of_the_register_has_a_sentence_in_the_audit_log() =>
+        typeof(RegisterAct)
+            .Assembly.GetTypes()
+            .Where(type => type.IsSubclassOf(typeof(RegisterAct)) && !type.IsAbstract)
+            .Select(type => ((RegisterAct)RuntimeHelpers.GetUninitializedObject(type)).Name)
+            .ShouldBeSubsetOf(AuditActs.All.Select(act => act.Code));
 
     [Fact]
     public void Only_storage_can_write_SQL()

@@ -98,23 +98,13 @@ public sealed class TakenListTests(AHost host)
         var store = host.Factory.Services.GetRequiredService<IStore>();
         var clock = host.Factory.Services.GetRequiredService<CaseClock>();
         async Task TakenAsync(int person, string name, int people) =>
-            await store.RunAsync(
-                async session =>
-                {
-                    var number = await AuditLog.NextAsync(session);
-                    await session.CommitAsync([
-                        AuditLog.Adding(
-                            number,
-                            clock.Now,
-                            new PersonId(person),
-                            name,
-                            TakenLists.Act,
-                            new(Other: "danh sách đảng viên", People: people)
-                        ),
-                    ]);
-                    return number;
-                },
-                alone: true
+            await AuditLog.CommitAsync(
+                store,
+                clock.Now,
+                new PersonId(person),
+                name,
+                TakenLists.Act,
+                new(Other: "danh sách đảng viên", People: people)
             );
         await TakenAsync(901, "Người tải nhiều", 15_000);
         await TakenAsync(902, "Người tải ít", 20_000);

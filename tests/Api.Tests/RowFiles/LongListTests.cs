@@ -208,9 +208,9 @@ public sealed class LongListTests(WalkedOffice office) : IClassFixture<WalkedOff
         using var saved = await page.PostAsync(page.Find("button[formaction]")!);
 
         (await Workbook.OfAsync(saved, "positions")).Rows.Count.ShouldBe(rows);
-        (await office.CountAsync($"select count(*) from administration_acts where act = '{TakenLists.Act}'")).ShouldBe(
-            rows
-        );
+        (
+            await office.CountAsync($"select count(*) from administration_acts where act = '{TakenLists.Act.Code}'")
+        ).ShouldBe(rows);
     }
 
     [Fact]

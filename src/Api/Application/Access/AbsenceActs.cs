@@ -8,7 +8,7 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
 {
     private const int MostYears = 2;
 
-    public override string Name => "absence-noted";
+    public override string Name => UserAudit.AbsenceNoted.Code;
     public override bool IsOwn => true;
 
     internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
@@ -81,7 +81,7 @@ public sealed record NoteAbsence(PersonId Person, DateOnly From, DateOnly To, Pe
 /// <param name="To">the new last day; a day before the first day cancels the absence</param>
 public sealed record EndAbsence(PersonId Person, DateOnly From, DateOnly To) : UserAct(Person)
 {
-    public override string Name => "absence-ended";
+    public override string Name => UserAudit.AbsenceEnded.Code;
     public override bool IsOwn => true;
 
     internal override ValueTask<Refusal?> DecideAsync(UserDesk desk)

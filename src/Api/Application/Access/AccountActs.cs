@@ -13,7 +13,7 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
         "A user name has 3 to 50 plain letters, figures, dots, hyphens or underscores and begins with a letter."
     );
 
-    public override string Name => "account-created";
+    public override string Name => UserAudit.AccountCreated.Code;
 
     internal override NewPassword MakePassword() => NewPassword.OneTime();
 
@@ -44,7 +44,7 @@ public sealed record CreateAccount(PersonId Person, string? UserName = null) : U
 
 public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Person)
 {
-    public override string Name => "account-disabled";
+    public override string Name => UserAudit.AccountDisabled.Code;
 
     internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
@@ -80,7 +80,7 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
 
 public sealed record EnableAccount(PersonId Person, string Reason) : UserAct(Person)
 {
-    public override string Name => "account-enabled";
+    public override string Name => UserAudit.AccountEnabled.Code;
 
     internal override ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
@@ -102,7 +102,7 @@ public sealed record EnableAccount(PersonId Person, string Reason) : UserAct(Per
 
 public sealed record GiveOneTimePassword(PersonId Person) : UserAct(Person)
 {
-    public override string Name => "one-time-password-given";
+    public override string Name => UserAudit.OneTimePasswordGiven.Code;
 
     internal override NewPassword MakePassword() => NewPassword.OneTime();
 
@@ -113,7 +113,7 @@ public sealed record GiveOneTimePassword(PersonId Person) : UserAct(Person)
 /// <summary>Links the account to the person's id at an identity provider. If issuer and id are both null, unlinks it.</summary>
 public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAct(Person)
 {
-    public override string Name => Sub is null ? "subject-unlinked" : "subject-linked";
+    public override string Name => Sub is null ? UserAudit.SubjectUnlinked.Code : UserAudit.SubjectLinked.Code;
 
     internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
@@ -167,7 +167,7 @@ public sealed record LinkAtSignIn(PersonId Person, string Issuer, string Sub) : 
 
 public sealed record ChangePassword(PersonId Person, string Old, string New) : UserAct(Person)
 {
-    public override string Name => "password-changed";
+    public override string Name => UserAudit.PasswordChanged.Code;
     public override bool IsOwn => true;
 
     internal override NewPassword MakePassword() => new(PasswordHashes.Hash(New), null);
@@ -194,7 +194,7 @@ public sealed record ChangePassword(PersonId Person, string Old, string New) : U
 
 public sealed record SignOutEverywhere(PersonId Person) : UserAct(Person)
 {
-    public override string Name => "signed-out-everywhere";
+    public override string Name => UserAudit.SignedOutEverywhere.Code;
     public override bool IsOwn => true;
 
     internal override ValueTask<Refusal?> DecideAsync(UserDesk desk) =>

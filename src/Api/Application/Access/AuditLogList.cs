@@ -47,7 +47,7 @@ internal sealed class AuditLogList(UserQueries users) : ITakenList
                 Title = new("Nhật ký", "Audit log"),
                 Narrowed = act switch
                 {
-                    TakenLists.Act => [new("danh sách đã tải về", "lists taken")],
+                    _ when act == TakenLists.Act.Code => [new("danh sách đã tải về", "lists taken")],
                     SignInActs.Filter => [new("đăng nhập", "sign-ins")],
                     _ => [],
                 },

@@ -50,14 +50,14 @@ public sealed record ContactChange(PersonId Person, string? Email = null, string
         {
             var email = Email.Length == 0 ? null : Email;
             changes.SetEmail(Person, email);
-            changes.Log(ContactWords.EmailSet, new(Person, name, Detail: email));
+            changes.Log(UserAudit.EmailSet, new(Person, name, Detail: email));
         }
         if (Phone is not null)
         {
             var phone = Phone.Length == 0 ? null : Phone;
             changes.SetPhone(Person, phone);
             // a test copy keeps the log, and must hold no phone number
-            changes.Log(ContactWords.PhoneSet, new(Person, name, Detail: phone?[^3..]));
+            changes.Log(UserAudit.PhoneSet, new(Person, name, Detail: phone?[^3..]));
         }
     }
 }

@@ -1,14 +1,8 @@
-using Procedures.Api.Application.Viewing;
-using Procedures.Api.Storage.Users;
-
 namespace Procedures.Api.Application.Access;
 
-/// <summary>The texts about email addresses and phone numbers in errors, requests and the audit log.</summary>
+/// <summary>The texts about email addresses and phone numbers in errors and requests.</summary>
 internal static class ContactWords
 {
-    public const string EmailSet = "email-set";
-    public const string PhoneSet = "phone-set";
-
     public static readonly Text WrongEmail = new(
         "Đề nghị ghi một địa chỉ thư điện tử, ví dụ binh@tinhuy.example.",
         "Enter one email address, such as binh@tinhuy.example."
@@ -34,31 +28,5 @@ internal static class ContactWords
             yield return new($"{name}: bỏ số di động", $"{name}: no mobile number any more");
         else if (Dialled(change.Phone) is { } phone)
             yield return new($"{name}: số di động mới {phone}", $"{name}: new mobile number {phone}");
-    }
-
-    /// <summary>Null for an entry about something else.</summary>
-    public static string? Sentence(AuditLogRow row, ViewContext context)
-    {
-        var name = row.PersonName;
-        return (row.Act, row.Detail) switch
-        {
-            (EmailSet, null) => context.Say(
-                $"Bỏ thư điện tử của đồng chí {name}.",
-                $"Removed the email address of {name}."
-            ),
-            (EmailSet, var email) => context.Say(
-                $"Ghi thư điện tử của đồng chí {name}: {email}.",
-                $"Set the email address of {name} to {email}."
-            ),
-            (PhoneSet, null) => context.Say(
-                $"Bỏ số di động của đồng chí {name}.",
-                $"Removed the mobile number of {name}."
-            ),
-            (PhoneSet, var end) => context.Say(
-                $"Ghi số di động của đồng chí {name}, số cuối {end}.",
-                $"Set the mobile number of {name}, which ends in {end}."
-            ),
-            _ => null,
-        };
     }
 }

@@ -26,9 +26,6 @@ internal sealed class HandingOutPlan(
     Instant end
 )
 {
-    public const string PostGiven = "post-given",
-        HandedOut = "accounts-handed-out";
-
     private readonly OrganisationDirectory directory = changes.Directory;
     private readonly DateOnly today = guard.Today;
     private readonly HashSet<PersonId> seen = [];
@@ -151,7 +148,7 @@ internal sealed class HandingOutPlan(
         Given.Add((row, name));
         await changes.GiveAsync(row.Person, name, row.Role, row.Organisation, from);
         changes.Log(
-            PostGiven,
+            UserAudit.PostGiven,
             new(
                 row.Person,
                 name,
@@ -196,7 +193,10 @@ internal sealed class HandingOutPlan(
                 ToMail.Add(account);
         }
         Done.Add(HandedOutTo(row, account?.UserName));
-        changes.Log(HandedOut, new(row.Person, name, account?.UserName, row.Role, row.Organisation, Other: way));
+        changes.Log(
+            UserAudit.AccountsHandedOut,
+            new(row.Person, name, account?.UserName, row.Role, row.Organisation, Other: way)
+        );
     }
 
     /// <summary>Requests one re-routing of open work for all these people together.</summary>

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Access;
 public sealed record GivePost(PersonId Person, string Role, OrganisationId Organisation, DateOnly From)
     : UserAct(Person)
 {
-    public override string Name => "post-given";
+    public override string Name => UserAudit.PostGiven.Code;
 
     internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
@@ -42,7 +42,7 @@ public sealed record GivePost(PersonId Person, string Role, OrganisationId Organ
 /// <param name="To">the last day; the day before the first day cancels a post that has not begun</param>
 public sealed record EndPost(PersonId Person, int Position, DateOnly To) : UserAct(Person)
 {
-    public override string Name => "post-ended";
+    public override string Name => UserAudit.PostEnded.Code;
 
     internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {

@@ -9,10 +9,8 @@ namespace Procedures.Api.Application.Access;
 /// <param name="Address">null removes it</param>
 public sealed record SetRecoveryAddress(PersonId Person, string? Address) : UserAct(Person)
 {
-    public const string Set = "recovery-address-set";
-    public const string Removed = "recovery-address-removed";
-
-    public override string Name => Address is null ? Removed : Set;
+    public override string Name =>
+        Address is null ? UserAudit.RecoveryAddressRemoved.Code : UserAudit.RecoveryAddressSet.Code;
     public override bool IsOwn => true;
 
     internal override ValueTask<Refusal?> DecideAsync(UserDesk desk) =>
@@ -23,9 +21,7 @@ public sealed record SetRecoveryAddress(PersonId Person, string? Address) : User
 /// <param name="Stamp">the account's stamp when the code was sent; it changes here, so a code works once</param>
 public sealed record RecoverPassword(PersonId Person, string Stamp, string New) : UserAct(Person)
 {
-    public const string Recovered = "password-recovered";
-
-    public override string Name => Recovered;
+    public override string Name => UserAudit.PasswordRecovered.Code;
     public override bool IsOwn => true;
 
     internal override NewPassword MakePassword() => new(PasswordHashes.Hash(New), null);
@@ -46,8 +42,6 @@ public sealed record RecoverPassword(PersonId Person, string Stamp, string New) 
 /// <param name="Code">the owner has read it from his own screen</param>
 internal sealed record ConfirmAccount(PersonId Person, string Code) : UserAct(Person)
 {
-    public const string Confirmed = "account-confirmed";
-
     public static readonly Refusal WrongCode = At(
         "code",
         "Tên đăng nhập và mã này không khớp với tài khoản nào đang chờ xác nhận. Đề nghị hỏi lại chủ tài khoản.",
@@ -60,7 +54,7 @@ internal sealed record ConfirmAccount(PersonId Person, string Code) : UserAct(Pe
         "You have seen this account's password, or are not in charge of it. Its owner's screen says who can confirm it."
     );
 
-    public override string Name => Confirmed;
+    public override string Name => UserAudit.AccountConfirmed.Code;
 
     internal override bool MayBeDoneBy(ActingUser by) => true;
 

@@ -99,8 +99,7 @@ public sealed class SecondFactors(
                 List<Call> calls = [AccountStore.Putting(current with { SecondFactor = after })];
                 if (IsRecoveryCode(before, code))
                 {
-                    var number = await AuditLog.NextAsync(transaction);
-                    calls.Add(log.Adding(number, SignInActs.RecoveryCodeUsed, current, origin));
+                    calls.Add(await log.AddingAsync(transaction, SignInWords.RecoveryCodeUsed, current, origin));
                 }
                 await transaction.CommitAsync(calls);
                 return true;
@@ -128,11 +127,10 @@ public sealed class SecondFactors(
                 if (await LockAsync(transaction, account) is not { } current)
                     return new SecondFactorResult(null, ChangedMeanwhile);
                 var changed = current with { SecondFactor = factor, Stamp = Credentials.NewStamp() };
-                var act = factor is null ? SignInActs.FactorRemoved : SignInActs.FactorSet;
-                var number = await AuditLog.NextAsync(transaction);
+                var act = factor is null ? SignInWords.FactorRemoved : SignInWords.FactorSet;
                 await transaction.CommitAsync([
                     AccountStore.Putting(changed),
-                    log.Adding(number, act, changed, origin),
+                    await log.AddingAsync(transaction, act, changed, origin),
                 ]);
                 return new SecondFactorResult(changed);
             },
@@ -142,7 +140,7 @@ public sealed class SecondFactors(
     /// <summary>Reads the account again while no other act can change it. Null when it got a new stamp after its password was checked.</summary>
     private static async Task<Account?> LockAsync(ITransaction transaction, Account account)
     {
-        await AuditLog.NextAsync(transaction, 0);
+        await AuditLog.LockAsync(transaction);
         Account? current = null;
         await transaction.ReadAsync(AccountStore.Reading(account.UserName, found => current = found));
         return current?.Stamp == account.Stamp ? current : null;

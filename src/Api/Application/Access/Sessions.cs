@@ -26,7 +26,7 @@ public sealed class Sessions(
         database.RunAsync(
             async transaction =>
             {
-                var number = await AuditLog.NextAsync(transaction);
+                var number = await AuditLog.LockAsync(transaction);
                 var session = New(kind, origin) with
                 {
                     UserName = account.UserName,
@@ -36,7 +36,7 @@ public sealed class Sessions(
                 await transaction.CommitAsync([
                     SessionStore.DroppingExpired(session.BeganAt),
                     store.Adding(session, idToken),
-                    signInLog.Adding(number, SignInActs.SignedIn, account, origin),
+                    await signInLog.AddingAsync(transaction, SignInWords.SignedIn, account, origin),
                 ]);
                 return session;
             },

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
@@ -17,20 +18,26 @@ public sealed class SignInLog(IDatabase database, CaseClock clock)
     public const int MostFailuresOfUnknownNames = 1;
 
     /// <param name="account">null when no account has the name that was typed</param>
-    public Task RecordFailureAsync(string act, Account? account, SignInOrigin origin) =>
+    public Task RecordFailureAsync(AuditAct act, Account? account, SignInOrigin origin) =>
         database.RunAsync(
             async transaction =>
             {
                 // Every failure takes the lock and commits, so that unknown names are not answered faster.
-                await AuditLog.NextAsync(transaction, 0);
-                var recorded = await SignInLogStore.CountSinceSignInAsync(transaction, account?.Person, act);
+                await AuditLog.LockAsync(transaction);
+                var recorded = await SignInLogStore.CountSinceSignInAsync(transaction, account?.Person, act.Code);
                 var most = account is null ? MostFailuresOfUnknownNames : MostFailuresOfAccount;
                 List<Call> entries = [];
                 if (recorded < most)
                 {
-                    var number = await AuditLog.NextAsync(transaction);
                     entries.Add(
-                        AuditLog.Adding(number, clock.Now, by: null, byName: "", act, EntryOf(account, origin))
+                        await AuditLog.AddingAsync(
+                            transaction,
+                            clock.Now,
+                            by: null,
+                            byName: "",
+                            act,
+                            EntryOf(account, origin)
+                        )
                     );
                 }
                 await transaction.CommitAsync(entries);
@@ -40,8 +47,8 @@ public sealed class SignInLog(IDatabase database, CaseClock clock)
         );
 
     /// <summary>The entry about something that the owner of an account did.</summary>
-    internal Call Adding(int number, string act, Account owner, SignInOrigin origin) =>
-        AuditLog.Adding(number, clock.Now, owner.Person, owner.Name, act, EntryOf(owner, origin));
+    internal Task<Call> AddingAsync(ITransaction transaction, AuditAct act, Account owner, SignInOrigin origin) =>
+        AuditLog.AddingAsync(transaction, clock.Now, owner.Person, owner.Name, act, EntryOf(owner, origin));
 
     private static AuditLogEntry EntryOf(Account? account, SignInOrigin origin) =>
         new(

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Setup;
 using Procedures.Api.Application.TwoPeople;
@@ -89,7 +90,7 @@ public sealed class UserCommands(
             changes.Set(SetupQueries.Setting, SetupQueries.Open);
             await changes.GiveAsync(person, name, Roles.Administrator, directory.Root, clock.Today);
             changes.Log(
-                "administrator-created",
+                UserAudit.AdministratorCreated,
                 new(person, name, wanted, Roles.Administrator, directory.Root, clock.Today)
             );
             await changes.CommitAsync(null, "");
@@ -183,7 +184,7 @@ public sealed class UserCommands(
                 if (guard.Check(new GuardedAct.OnUser(act), change) is { } held)
                     return UserActResult.No(held);
                 changes.Log(
-                    act.Name,
+                    AuditActs.Of(act.Name),
                     desk.Entry with
                     {
                         Person = act.Person,

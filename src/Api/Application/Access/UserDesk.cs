@@ -88,7 +88,7 @@ internal sealed class UserDesk(
                 "Xác thực hai bước của tài khoản này cũng bị tắt.",
                 "The second factor of this account is removed too."
             );
-            changes.Log(SignInActs.FactorRemoved, new(person, name, of.UserName));
+            changes.Log(SignInWords.FactorRemoved, new(person, name, of.UserName));
         }
         return Put(guard.WithOneTime(of, hash, oneTimeEnd));
     }

@@ -94,7 +94,7 @@ public sealed class ClosingCommands(
             ),
         ];
         var refusal = await runner.HandleAllAsync(async transaction =>
-            new(commands, [await ClosingStore.AddingAsync(transaction, ClosingStore.Closed, closing, idempotency)])
+            new(commands, [await ClosingStore.AddingAsync(transaction, ClosingWords.Closed, closing, idempotency)])
         );
         if (refusal is not null)
             return (null, ChangedJustNow);

@@ -79,7 +79,7 @@ public sealed class ClosingUndo(
                 var undone = new Closing(id, context.Now, viewer.Person, viewer.Name, viewer.ClosesAt(), numbers);
                 return back.Length == 0
                     ? []
-                    : [await ClosingStore.AddingAsync(transaction, ClosingStore.Undone, undone, idempotency)];
+                    : [await ClosingStore.AddingAsync(transaction, ClosingWords.Undone, undone, idempotency)];
             }
         );
         var count = plan.Taken.Length;

@@ -1,5 +1,5 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Users;
 using Procedures.Running;
@@ -9,6 +9,18 @@ namespace Procedures.Api.Application.Closings;
 /// <summary>What pages and the audit log say about closings.</summary>
 public static class ClosingWords
 {
+    internal static readonly AuditAct Closed = new(ClosingStore.Closed, (row, words) =>
+    {
+        var count = CountOf(row);
+        var reasonName = ClosingReasons.NameOf(ClosedCases.Read(row.Detail!).Reason)!;
+        var reason = words.Context.Say(reasonName).ToLowerInvariant();
+        return new($"Đóng {count} hồ sơ tồn: {reason}.", $"Closed {count} stale cases: {reason}.");
+    });
+
+    internal static readonly AuditAct Undone = new("closing-undone", (row, _) =>
+        new($"Hoàn tác việc đóng {CountOf(row)} hồ sơ tồn.", $"Undid the closing of {CountOf(row)} stale cases.")
+    );
+
     /// <summary>What a reason does to the figures.</summary>
     public static Text ConsequenceOf(string reason) =>
         reason switch
@@ -38,16 +50,5 @@ public static class ClosingWords
         return new($"Đóng {count} hồ sơ: {reason}", $"Closed as {reason}: {count}");
     }
 
-    /// <summary>Returns null for an entry of the audit log that is about something else.</summary>
-    internal static string? Sentence(AuditLogRow row, ViewContext context)
-    {
-        if (row.Act is not (ClosingStore.Closed or ClosingStore.Undone))
-            return null;
-        var closed = ClosedCases.Read(row.Detail!);
-        var count = Written.Number(closed.Numbers.Length);
-        var reason = context.Say(ClosingReasons.NameOf(closed.Reason)!).ToLowerInvariant();
-        return row.Act == ClosingStore.Closed
-            ? context.Say($"Đóng {count} hồ sơ tồn: {reason}.", $"Closed {count} stale cases: {reason}.")
-            : context.Say($"Hoàn tác việc đóng {count} hồ sơ tồn.", $"Undid the closing of {count} stale cases.");
-    }
+    private static string CountOf(AuditLogRow row) => Written.Number(ClosedCases.Read(row.Detail!).Numbers.Length);
 }

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
@@ -19,6 +20,14 @@ public sealed class Retiring(
     CaseClock clock
 )
 {
+    private static readonly AuditAct Stopped = new("procedure-stopped", (row, words) =>
+        new($"Thôi dùng quy trình {row.OtherName}.", $"Stopped using the procedure {words.ProcedureInEnglish}.")
+    );
+
+    private static readonly AuditAct UsedAgain = new("procedure-used-again", (row, words) =>
+        new($"Dùng lại quy trình {row.OtherName}.", $"Took the procedure {words.ProcedureInEnglish} back into use.")
+    );
+
     private const int Longest = 500;
     public static readonly Refusal NotInUse = new(
         "not-in-use",
@@ -48,7 +57,7 @@ public sealed class Retiring(
                     $"The reason is longer than {Longest} letters. Shorten it."
                 )
             );
-        return await MoveAsync(inForce, false, by, "procedure-stopped", reason.Trim()) ? null : NotInUse;
+        return await MoveAsync(inForce, false, by, Stopped, reason.Trim()) ? null : NotInUse;
     }
 
     /// <summary>Puts the last used version back into force, if everything that it refers to still exists.</summary>
@@ -74,7 +83,7 @@ public sealed class Retiring(
             { IsEmpty: false } errors
         )
             return DefinitionRefusals.Of(errors);
-        await MoveAsync(last, true, by, "procedure-used-again", reason);
+        await MoveAsync(last, true, by, UsedAgain, reason);
         return null;
     }
 
@@ -83,22 +92,22 @@ public sealed class Retiring(
         DefinitionVersion version,
         bool inForce,
         ActingUser by,
-        string act,
+        AuditAct act,
         string? reason
     )
     {
         var moved = await database.RunAsync(
             async session =>
             {
-                var number = await AuditLog.NextAsync(session);
+                await AuditLog.LockAsync(session);
                 var stands = false;
                 await session.ReadAsync(DefinitionVersionStore.InForce(version.Id, found => stands = found));
                 if (stands == inForce)
                     return false;
                 await session.CommitAsync([
                     DefinitionVersionStore.Setting(version.Id, inForce),
-                    AuditLog.Adding(
-                        number,
+                    await AuditLog.AddingAsync(
+                        session,
                         clock.Now,
                         by.Person,
                         by.Name,

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Designing.Bundles;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.TwoPeople;
@@ -28,8 +29,25 @@ public sealed class VersionInForce(
     CaseClock clock
 )
 {
-    public const string Published = "procedure-published";
-    public const string Undone = "publication-undone";
+    private static readonly AuditAct Published = new("procedure-published", (row, words) =>
+        new(
+            $"Công bố phiên bản {row.Detail} của quy trình {row.OtherName}.",
+            $"Published version {row.Detail} of the procedure {words.ProcedureInEnglish}."
+        )
+    )
+    {
+        ConcernsAllCommittees = true,
+    };
+
+    private static readonly AuditAct Undone = new("publication-undone", (row, words) =>
+        new(
+            $"Thu hồi phiên bản {row.Detail} của quy trình {row.OtherName}.",
+            $"Took back version {row.Detail} of the procedure {words.ProcedureInEnglish}."
+        )
+    )
+    {
+        ConcernsAllCommittees = true,
+    };
 
     private static readonly Text NoLongerRestricted = new(
         "Hồ sơ mới sẽ không còn hạn chế: mọi cán bộ của đơn vị và cấp trên, kể cả người quản trị, đều xem được.",
@@ -190,7 +208,7 @@ public sealed class VersionInForce(
         AccessGuard guard,
         Viewer by,
         OwnEntry[] entries,
-        string act,
+        AuditAct act,
         AuditLogEntry entry
     ) =>
         async session =>

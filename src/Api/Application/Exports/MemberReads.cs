@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
@@ -11,7 +12,13 @@ namespace Procedures.Api.Application.Exports;
 /// </summary>
 public sealed class MemberReads(IDatabase database, CaseClock clock)
 {
-    public const string Act = "members-read";
+    private static readonly AuditAct Act = new("members-read", (row, _) =>
+        new(
+            $"Xem thông tin của {row.Detail} đảng viên trên trang hoặc qua API.",
+            $"Read about {row.Detail} members on pages or over the API."
+        )
+    );
+
     private const int PerEntry = 500;
 
     private readonly Dictionary<PersonId, HashSet<int>> readBy = [];
@@ -23,15 +30,7 @@ public sealed class MemberReads(IDatabase database, CaseClock clock)
         if (people == 0)
             return;
         var entry = new AuditLogEntry(Detail: $"{people}", People: people);
-        await database.RunAsync(
-            async session =>
-            {
-                var number = await AuditLog.NextAsync(session);
-                await session.CommitAsync([AuditLog.Adding(number, clock.Now, reader.Person, reader.Name, Act, entry)]);
-                return number;
-            },
-            alone: true
-        );
+        await AuditLog.CommitAsync(database, clock.Now, reader.Person, reader.Name, Act, entry);
     }
 
     /// <summary>Returns how many people must be logged now: 0, or a multiple of <see cref="PerEntry"/>.</summary>

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
@@ -16,8 +17,12 @@ namespace Procedures.Api.Application.Exports;
 /// </summary>
 public sealed partial class TakenLists
 {
-    /// <summary>The action's name in the audit log.</summary>
-    public const string Act = "list-exported";
+    public static readonly AuditAct Act = new("list-exported", (row, _) =>
+        new(
+            $"Tải về Excel {row.OtherName ?? "danh sách đảng viên"}: {row.Detail}.",
+            $"Took as Excel {row.OtherName ?? "danh sách đảng viên"}: {row.Detail}."
+        )
+    );
 
     /// <summary>Exporting more people than this requires a stated purpose.</summary>
     public const int WithoutPurpose = 50;
@@ -115,28 +120,13 @@ public sealed partial class TakenLists
                 .OfType<string>()
                 .Append(string.Create(CultureInfo.InvariantCulture, $"{lines} {list.Lines.Vi}"))
         );
-        await database.RunAsync(
-            async session =>
-            {
-                var number = await AuditLog.NextAsync(session);
-                await session.CommitAsync([
-                    AuditLog.Adding(
-                        number,
-                        now,
-                        viewer.Person,
-                        viewer.Name,
-                        Act,
-                        new(
-                            Other: list.Name.Vi,
-                            Reason: purpose,
-                            Detail: words,
-                            People: taken.IsOfPeople ? lines : null
-                        )
-                    ),
-                ]);
-                return number;
-            },
-            alone: true,
+        await AuditLog.CommitAsync(
+            database,
+            now,
+            viewer.Person,
+            viewer.Name,
+            Act,
+            new(Other: list.Name.Vi, Reason: purpose, Detail: words, People: taken.IsOfPeople ? lines : null),
             cancel
         );
         return (

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
@@ -23,6 +24,10 @@ public sealed class FigureEntries(
     CaseClock clock
 )
 {
+    private static readonly AuditAct FigureEntered = new("figure-typed", (row, _) =>
+        new($"Ghi số liệu của {row.OtherName}: {row.Detail}.", $"Wrote down a figure of {row.OtherName}: {row.Detail}.")
+    );
+
     public const int LongestSource = 300;
     private const long Most = 1_000_000_000;
 
@@ -82,7 +87,7 @@ public sealed class FigureEntries(
         return await database.RunAsync<Refusal?>(
             async session =>
             {
-                var act = await AuditLog.NextAsync(session, entries.Length);
+                await AuditLog.LockAsync(session);
                 foreach (
                     var period in entries
                         .Where(entry => entry.Kind != FigureEntry.Target)
@@ -91,9 +96,11 @@ public sealed class FigureEntries(
                 )
                     if ((await FigureLockStore.WhoAsync(period, session.ReadAsync)).Contains(organisation))
                         return Locked;
-                await session.CommitAsync(
-                    entries.Index().SelectMany(indexed => Calls(by, found, indexed.Item, act + indexed.Index))
-                );
+                var logged = entries.Select(entry => (FigureEntered, AuditEntryOf(found, entry)));
+                await session.CommitAsync([
+                    .. entries.Select(entry => FigureEntryStore.Adding(found.Id, entry, clock.Now, by.Person)),
+                    .. await AuditLog.AddingAsync(session, clock.Now, by.Person, by.Name, [.. logged]),
+                ]);
                 return null;
             },
             alone: true,
@@ -101,23 +108,13 @@ public sealed class FigureEntries(
         );
     }
 
-    private IEnumerable<Call> Calls(Viewer by, Organisation of, FigureEntry entry, int act) =>
-        [
-            FigureEntryStore.Adding(of.Id, entry, clock.Now, by.Person),
-            AuditLog.Adding(
-                act,
-                clock.Now,
-                by.Person,
-                by.Name,
-                "figure-typed",
-                new(
-                    Organisation: of.Id,
-                    Other: of.Name,
-                    Reason: entry.Source,
-                    Detail: $"{(Figure.Find(entry.Figure)?.Name ?? ReportForm.NameOf(entry.Figure))?.Vi ?? entry.Figure}, {entry.Period.Name.Vi}: {(entry.Number is { } number ? FigureNumber.Written(number) : "bỏ")}"
-                )
-            ),
-        ];
+    private static AuditLogEntry AuditEntryOf(Organisation of, FigureEntry entry) =>
+        new(
+            Organisation: of.Id,
+            Other: of.Name,
+            Reason: entry.Source,
+            Detail: $"{(Figure.Find(entry.Figure)?.Name ?? ReportForm.NameOf(entry.Figure))?.Vi ?? entry.Figure}, {entry.Period.Name.Vi}: {(entry.Number is { } number ? FigureNumber.Written(number) : "bỏ")}"
+        );
 
     private static Refusal? Wrong(FigureEntry entry) =>
         entry.Number is < 0 or > Most

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
@@ -187,10 +188,10 @@ public sealed class ImportCommands(
             var confirming = await ImportStore.ConfirmingAsync(session, number, act, written.Outcome);
             await session.CommitAsync([
                 confirming,
-                Entry(
+                await EntryAsync(
+                    session,
                     viewer,
-                    act,
-                    "register-imported",
+                    RegisterAudit.RegisterImported,
                     now,
                     ImportWords.Written(now.Kind, written.Outcome.Written, now.Counts)
                 ),
@@ -240,7 +241,13 @@ public sealed class ImportCommands(
                 return (held, false);
             await session.CommitAsync([
                 ImportStore.Undoing(number, act, written.Outcome),
-                Entry(viewer, act, "import-undone", now, ImportWords.TakenBack(now.Kind, written.Outcome)),
+                await EntryAsync(
+                    session,
+                    viewer,
+                    RegisterAudit.ImportUndone,
+                    now,
+                    ImportWords.TakenBack(now.Kind, written.Outcome)
+                ),
                 .. Routes(directory, written.After),
             ]);
             return (null, written.After is not null);
@@ -323,7 +330,7 @@ public sealed class ImportCommands(
         int number
     )
     {
-        var act = await AuditLog.NextAsync(session);
+        var act = await AuditLog.LockAsync(session);
         var version = 0L;
         var import = (Import?)null;
         await session.ReadAsync(
@@ -333,13 +340,13 @@ public sealed class ImportCommands(
         return (act, import!, (await referenceData.AtAsync(version, session.ReadAsync)).Directory);
     }
 
-    private Call Entry(Viewer viewer, int act, string name, Import import, Text detail) =>
-        AuditLog.Adding(
-            act,
+    private Task<Call> EntryAsync(ITransaction session, Viewer viewer, AuditAct act, Import import, Text detail) =>
+        AuditLog.AddingAsync(
+            session,
             clock.Now,
             viewer.Person,
             viewer.Name,
-            name,
+            act,
             new(First: import.AsOf, Other: $"{import.Number}: {import.FileName}", Detail: detail.Vi)
         );
 

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
@@ -24,6 +25,13 @@ public sealed record PaperBookView(string Series, string Papers, int Last, strin
 /// </summary>
 public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
+    private static readonly AuditAct LastNumbersSet = new("paper-books-set", (row, _) =>
+        new(
+            $"Ghi số văn bản cuối đã dùng của {row.OtherName}: {row.Detail}.",
+            $"Noted the last numbers of papers of {row.OtherName}: {row.Detail}."
+        )
+    );
+
     private const int Most = 99_999;
 
     /// <summary>The name that is shown for a need-to-know paper in the issuer's series.</summary>
@@ -69,7 +77,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
         return await database.RunAsync<Refusal?>(
             async session =>
             {
-                var number = await AuditLog.NextAsync(session, 0);
+                await AuditLog.LockAsync(session);
                 var calls = new List<Call>();
                 foreach (var (series, used) in last.OrderBy(pair => pair.Key, StringComparer.Ordinal))
                 {
@@ -118,19 +126,18 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
                 }
                 if (calls.Count > 0)
                 {
-                    number = await AuditLog.NextAsync(session);
                     var words = string.Join(
                         "; ",
                         last.OrderBy(pair => pair.Key, StringComparer.Ordinal)
                             .Select(pair => $"{pair.Key}: {pair.Value}")
                     );
                     calls.Add(
-                        AuditLog.Adding(
-                            number,
+                        await AuditLog.AddingAsync(
+                            session,
                             clock.Now,
                             by.Person,
                             by.Name,
-                            "paper-books-set",
+                            LastNumbersSet,
                             new(Organisation: issuer, Other: CommitteeNames.Of(organisation.Name), Detail: words)
                         )
                     );

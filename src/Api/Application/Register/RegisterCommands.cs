@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
@@ -118,7 +119,7 @@ public sealed class RegisterCommands(
             async session =>
             {
                 await guard.BeginAsync(session);
-                var number = await AuditLog.NextAsync(session);
+                var number = await AuditLog.LockAsync(session);
                 var version = 0L;
                 RegisterActResult? answered = null;
                 List<Query> queries = [ReferenceDataCache.ReadingVersion(read => version = read)];
@@ -294,12 +295,12 @@ public sealed class RegisterCommands(
             .. proposal is { } followed
                 ? [ProposalStore.Accepting(followed, by.Person, by.Name, now)]
                 : Array.Empty<Call>(),
-            AuditLog.Adding(
-                number,
+            await AuditLog.AddingAsync(
+                session,
                 now,
                 by.Person,
                 by.Name,
-                act.Name,
+                AuditActs.Of(act.Name),
                 new(
                     person,
                     record.Name,
@@ -440,12 +441,12 @@ public sealed class RegisterCommands(
             );
         calls.AddRange(Routing(directory, after));
         calls.Add(
-            AuditLog.Adding(
-                number,
+            await AuditLog.AddingAsync(
+                session,
                 now,
                 by.Person,
                 by.Name,
-                act.Name,
+                AuditActs.Of(act.Name),
                 new(
                     PersonName: organisation.Name,
                     Organisation: organisation.Id,

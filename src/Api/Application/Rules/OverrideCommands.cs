@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
@@ -25,8 +26,26 @@ public sealed class OverrideCommands(
     TwoPersonRule rule
 )
 {
-    public const string Entered = "own-entered",
-        BackToShipped = "own-shipped";
+    private static readonly AuditAct Entered = new("own-entered", (row, words) =>
+        new(
+            $"{row.OtherName}, nội dung mới từ {words.From}{(row.LastDay is null ? "" : $" đến {words.To}")}: {row.Detail}",
+            $"{row.OtherName}, new content from {words.From}{(row.LastDay is null ? "" : $" to {words.To}")}: {row.Detail}"
+        )
+    )
+    {
+        ConcernsAllCommittees = true,
+    };
+
+    private static readonly AuditAct BackToShipped = new("own-shipped", (row, words) =>
+        new(
+            $"{row.OtherName}, trở về bản kèm hệ thống từ {words.From}: {row.Detail}",
+            $"{row.OtherName}, back to what came with the program from {words.From}: {row.Detail}"
+        )
+    )
+    {
+        ConcernsAllCommittees = true,
+    };
+
     private const int YearsAhead = 5,
         Longest = 300;
 
@@ -278,7 +297,7 @@ public sealed class OverrideCommands(
     )
     {
         // Takes the lock. Other writers wait here and then see these entries.
-        var number = await AuditLog.NextAsync(session, entries.Count);
+        await AuditLog.LockAsync(session);
         var layer = referenceData.Current.Own;
         var later = new List<OwnEntry>();
         await session.ReadAsync(OverrideStore.After(layer.Last, later.Add));
@@ -286,31 +305,26 @@ public sealed class OverrideCommands(
         var last = layer.Entries.LastOrDefault(entry => entry.Kind == entries[0].Kind && entry.Key == entries[0].Key);
         if (seen is not null && last is not null && last.Number != seen)
             return null;
-        return [.. entries.SelectMany(CallsOf)];
+        var logged = entries.Select(entry => (ActOf(entry), AuditEntryOf(entry)));
+        return
+        [
+            .. entries.Select(Adding),
+            .. await AuditLog.AddingAsync(session, clock.Now, viewer.Person, viewer.Name, [.. logged]),
+        ];
 
-        Call[] CallsOf(OwnEntry entry, int index) =>
-            [
-                OverrideStore.Adding(
-                    entry with
-                    {
-                        Number = layer.Last + 1 + index,
-                        At = clock.Now,
-                        ByName = viewer.Name,
-                    },
-                    viewer.Person
-                ),
-                AuditLog.Adding(
-                    number + index,
-                    clock.Now,
-                    viewer.Person,
-                    viewer.Name,
-                    ActOf(entry),
-                    AuditEntryOf(entry)
-                ),
-            ];
+        Call Adding(OwnEntry entry, int index) =>
+            OverrideStore.Adding(
+                entry with
+                {
+                    Number = layer.Last + 1 + index,
+                    At = clock.Now,
+                    ByName = viewer.Name,
+                },
+                viewer.Person
+            );
     }
 
-    private static string ActOf(OwnEntry entry) => entry.Content is null ? BackToShipped : Entered;
+    private static AuditAct ActOf(OwnEntry entry) => entry.Content is null ? BackToShipped : Entered;
 
     private AuditLogEntry AuditEntryOf(OwnEntry entry)
     {

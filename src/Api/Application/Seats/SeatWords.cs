@@ -1,5 +1,5 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Users;
 using Procedures.Organisations;
@@ -9,9 +9,20 @@ namespace Procedures.Api.Application.Seats;
 /// <summary>The texts about seats on pages and in the audit log.</summary>
 public static class SeatWords
 {
-    private const string Given = "seat-given";
-    private const string Corrected = "seat-corrected";
-    private const string Removed = "seat-removed";
+    private static readonly AuditAct Given = new("seat-given", (row, words) =>
+        new($"Ghi ủy viên: {SeatOf(row, words)}.", $"Entered a seat: {SeatOf(row, words)}.")
+    );
+
+    private static readonly AuditAct Removed = new("seat-removed", (row, words) =>
+        new($"Bỏ ủy viên ghi nhầm: {SeatOf(row, words)}.", $"Removed a seat: {SeatOf(row, words)}.")
+    );
+
+    private static readonly AuditAct Corrected = new("seat-corrected", (row, words) =>
+        new(
+            $"Sửa ngày của ủy viên: {SeatOf(row, words)} (trước ghi {row.Detail}).",
+            $"Corrected a seat: {SeatOf(row, words)} (before: {row.Detail})."
+        )
+    );
 
     /// <summary>"từ 01/07/2025 đến hết 30/06/2030"</summary>
     public static Text Days(DateOnly from, DateOnly? to) =>
@@ -27,7 +38,7 @@ public static class SeatWords
         );
 
     /// <summary>A seat that is removed and given again with other days is one correction.</summary>
-    internal static IEnumerable<(string Act, AuditLogEntry Entry)> EntriesOf(SeatPlan plan, string? reason)
+    internal static IEnumerable<(AuditAct Act, AuditLogEntry Entry)> EntriesOf(SeatPlan plan, string? reason)
     {
         var removed = plan.Removed.ToLookup(HolderOf);
         foreach (var seat in plan.Added)
@@ -58,21 +69,10 @@ public static class SeatWords
             );
     }
 
-    /// <summary>Null for an entry about something else.</summary>
-    internal static string? Sentence(AuditLogRow row, ViewContext context)
+    private static string SeatOf(AuditLogRow row, AuditWords words)
     {
-        if (row.Act is not (Given or Corrected or Removed))
-            return null;
+        var context = words.Context;
         var body = context.Say(Body(row.Organisation!.Value, row.OtherName!, context.Organisations));
-        var seat = $"{row.PersonName}, {body}, {context.Say(Days(row.FirstDay!.Value, row.LastDay))}";
-        return row.Act switch
-        {
-            Given => context.Say($"Ghi ủy viên: {seat}.", $"Entered a seat: {seat}."),
-            Removed => context.Say($"Bỏ ủy viên ghi nhầm: {seat}.", $"Removed a seat: {seat}."),
-            _ => context.Say(
-                $"Sửa ngày của ủy viên: {seat} (trước ghi {row.Detail}).",
-                $"Corrected a seat: {seat} (before: {row.Detail})."
-            ),
-        };
+        return $"{row.PersonName}, {body}, {context.Say(Days(row.FirstDay!.Value, row.LastDay))}";
     }
 }

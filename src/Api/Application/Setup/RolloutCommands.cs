@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
@@ -16,8 +17,33 @@ namespace Procedures.Api.Application.Setup;
 /// </summary>
 public sealed class RolloutCommands(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
-    /// <summary>The name of the act in the audit log.</summary>
-    public const string Act = "rollout-changed";
+    private static readonly AuditAct FirstDaySet = new("first-day-set", (row, words) => row switch
+        {
+            { FirstDay: null } => new(
+                $"Quy trình {row.OtherName} không tự mở hồ sơ nữa.",
+                $"The procedure {words.ProcedureInEnglish} opens nothing by itself any more."
+            ),
+            { Detail: not null } => new(
+                $"Áp dụng quy trình {row.OtherName} từ {words.From}: {row.Detail}.",
+                $"Applied the procedure {words.ProcedureInEnglish} from {words.From} on: {row.Detail}."
+            ),
+            _ => new(
+                $"Áp dụng quy trình {row.OtherName} từ {words.From}.",
+                $"Applied the procedure {words.ProcedureInEnglish} from {words.From} on."
+            ),
+        });
+
+    public static readonly AuditAct Act = new("rollout-changed", (row, words) =>
+        row.FirstDay is null
+            ? new(
+                $"Tắt nhóm quy trình {row.OtherName}: {row.Detail}.",
+                $"Switched off the group {words.GroupInEnglish}: {row.Detail}."
+            )
+            : new(
+                $"Bật nhóm quy trình {row.OtherName} từ {words.From}: {row.Detail}.",
+                $"Switched on the group {words.GroupInEnglish} from {words.From}: {row.Detail}."
+            )
+    );
 
     internal static readonly Refusal PastDay = Refusal.At(
         "day",
@@ -70,20 +96,19 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
         await database.RunAsync(
             async session =>
             {
-                var number = await AuditLog.NextAsync(session);
                 await session.CommitAsync([
                     .. FirstDayStore.Setting(procedure, firstDay),
                     ReferenceDataCache.Invalidating(),
-                    AuditLog.Adding(
-                        number,
+                    await AuditLog.AddingAsync(
+                        session,
                         clock.Now,
                         by.Person,
                         by.Name,
-                        "first-day-set",
+                        FirstDaySet,
                         new(First: day, Other: definition.Name.Vi, Detail: DetailOf(firstDay))
                     ),
                 ]);
-                return number;
+                return true;
             },
             alone: true
         );
@@ -115,7 +140,7 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
     )
     {
         // Another administrator may be changing the switchboard. Wait for them, and then read it.
-        await AuditLog.NextAsync(session, entries: 0);
+        await AuditLog.LockAsync(session);
         var board = Switchboard.Untouched;
         var firstDays = new Dictionary<string, FirstDay>();
         var suggested = new List<SuggestionPlace>();
@@ -131,15 +156,12 @@ public sealed class RolloutCommands(IDatabase database, ReferenceDataCache refer
 
         var after = plan.After;
         var withdrawn = suggested.Where(place => !after.At(place.Procedure, place.Organisation, now.Day));
-        var firstNumber = await AuditLog.NextAsync(session, plan.Moves.Count);
-        var entries = plan.Moves.Select(move => EntryOf(move, current.Directory, now.Day));
+        var entries = plan.Moves.Select(move => (Act, EntryOf(move, current.Directory, now.Day)));
         await session.CommitAsync([
             after.Board.Storing(),
             .. plan.ChangedFirstDays.SelectMany(changed => FirstDayStore.Setting(changed.Key, changed.Value)),
             .. SuggestionStore.Dropping(withdrawn),
-            .. entries.Select(
-                (entry, index) => AuditLog.Adding(firstNumber + index, now, by.Person, by.Name, Act, entry)
-            ),
+            .. await AuditLog.AddingAsync(session, now, by.Person, by.Name, [.. entries]),
             ReferenceDataCache.Invalidating(),
         ]);
         return true;

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
@@ -19,6 +20,13 @@ public sealed record SwitchView(string Procedure, string Name, string? Number, D
 /// <summary>Switches on procedures that are shipped switched off. The order is recorded in the audit log.</summary>
 public sealed class SwitchCommands
 {
+    private static readonly AuditAct SwitchedOn = new("procedure-switched-on", (row, words) =>
+        new(
+            $"Bật quy trình {row.OtherName} theo quyết định số {row.Detail} ngày {words.From}.",
+            $"Switched on the procedure {words.ProcedureInEnglish} by decision {row.Detail} of {words.From}."
+        )
+    );
+
     private const int Longest = 60;
     private static readonly Refusal NoKey = new(
         "no-backup-key",
@@ -108,11 +116,11 @@ public sealed class SwitchCommands
             async session =>
             {
                 string[] asked = [.. procedures.Distinct().Order(StringComparer.Ordinal)];
-                var first = await AuditLog.NextAsync(session, asked.Length);
+                await AuditLog.LockAsync(session);
                 var switches = new Dictionary<string, SwitchOrder?>();
                 await session.ReadAsync(SwitchStore.All(switches));
                 var calls = new List<Call>();
-                foreach (var (at, procedure) in asked.Index())
+                foreach (var procedure in asked)
                 {
                     if (
                         !switches.TryGetValue(procedure, out var before)
@@ -133,12 +141,12 @@ public sealed class SwitchCommands
                         );
                     calls.Add(SwitchStore.Setting(procedure, order));
                     calls.Add(
-                        AuditLog.Adding(
-                            first + at,
+                        await AuditLog.AddingAsync(
+                            session,
                             clock.Now,
                             by.Person,
                             by.Name,
-                            "procedure-switched-on",
+                            SwitchedOn,
                             new(First: on, Other: definition.Name.Vi, Detail: order.Number)
                         )
                     );

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
@@ -30,10 +31,27 @@ public sealed class SigningSwitch(
     Views views
 )
 {
-    internal const string SwitchedOn = "signing-switched-on";
-    internal const string SwitchedOff = "signing-switched-off";
-    internal const string NationalOn = "national-issuing-on";
-    internal const string NationalOff = "national-issuing-off";
+    private static readonly AuditAct SwitchedOn = new("signing-switched-on", (row, _) =>
+        new($"Bật duyệt, ký văn bản của {row.OtherName}.", $"Switched signing on for {row.OtherName}.")
+    );
+
+    private static readonly AuditAct SwitchedOff = new("signing-switched-off", (row, _) =>
+        new($"Tắt duyệt, ký văn bản của {row.OtherName}.", $"Switched signing off for {row.OtherName}.")
+    );
+
+    private static readonly AuditAct NationalOn = new("national-issuing-on", (row, _) =>
+        new(
+            $"Chuyển {row.OtherName} sang ban hành trên hệ thống Điều hành tác nghiệp.",
+            $"Let {row.OtherName} issue its papers in the national system."
+        )
+    );
+
+    private static readonly AuditAct NationalOff = new("national-issuing-off", (row, _) =>
+        new(
+            $"Chuyển {row.OtherName} về duyệt, cho số văn bản tại đây.",
+            $"Let {row.OtherName} approve and number its papers here again."
+        )
+    );
 
     private static readonly Refusal NeedsRoots = new(
         "no-authorities",

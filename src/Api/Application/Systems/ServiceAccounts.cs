@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
@@ -28,10 +29,19 @@ public sealed class ServiceAccounts(
     CaseClock clock
 )
 {
+    private static readonly AuditAct Created = new("service-account-created", (row, words) =>
+        new(
+            $"Cấp tài khoản dịch vụ “{row.OtherName}” trong {words.Organisation}, đến {words.To}: {row.Detail}.",
+            $"Created the service account “{row.OtherName}” within {words.Organisation}, until {words.To}: {row.Detail}."
+        )
+    );
+
+    private static readonly AuditAct Revoked = new("service-account-revoked", (row, _) =>
+        new($"Thu hồi tài khoản dịch vụ “{row.OtherName}”.", $"Revoked the service account “{row.OtherName}”.")
+    );
+
     public const int LongestName = 100,
         MostMonths = 12;
-    internal const string Created = "service-account-created",
-        Revoked = "service-account-revoked";
     private const int TokenDigits = 64;
 
     public async Task<IReadOnlyList<ServiceAccountView>> ListAsync(Viewer viewer)
@@ -129,7 +139,7 @@ public sealed class ServiceAccounts(
 
     private static Refusal Invalid(string path, string vi, string en) => Refusal.At(path, "invalid", new(vi, en));
 
-    private Task LogAsync(ITransaction transaction, Viewer viewer, string act, ServiceAccount account)
+    private Task LogAsync(ITransaction transaction, Viewer viewer, AuditAct act, ServiceAccount account)
     {
         var entry = new AuditLogEntry(
             Organisation: account.Organisation,

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
@@ -9,8 +10,19 @@ namespace Procedures.Api.Application.Systems;
 /// <summary>Lets an administrator resend or give up messages whose delivery is failing. Ids of other messages are ignored.</summary>
 public sealed class WebhookCommands(WebhookOutbox outbox, WebhookQueries queries, IDatabase database, CaseClock clock)
 {
-    internal const string SentAgain = "webhook-sent-again",
-        GivenUp = "webhook-given-up";
+    private static readonly AuditAct SentAgain = new("webhook-sent-again", (row, _) =>
+        new(
+            $"Cho gửi lại thông tin của hồ sơ {row.Detail} sang {row.OtherName}.",
+            $"Had the message of case {row.Detail} sent to {row.OtherName} again."
+        )
+    );
+
+    private static readonly AuditAct GivenUp = new("webhook-given-up", (row, _) =>
+        new(
+            $"Thôi gửi thông tin của hồ sơ {row.Detail} sang {row.OtherName}.",
+            $"Gave up the message of case {row.Detail} to {row.OtherName}."
+        )
+    );
 
     public Task<int> SendAgainAsync(Viewer viewer, IReadOnlyCollection<string> ids) =>
         ActAsync(viewer, ids, SentAgain, outbox.Requeuing);
@@ -20,7 +32,7 @@ public sealed class WebhookCommands(WebhookOutbox outbox, WebhookQueries queries
     private async Task<int> ActAsync(
         Viewer viewer,
         IReadOnlyCollection<string> ids,
-        string act,
+        AuditAct act,
         Func<WebhookId, Call> change
     )
     {

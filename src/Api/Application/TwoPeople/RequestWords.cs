@@ -1,15 +1,20 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Mail;
-using Procedures.Api.Storage.Users;
 
 namespace Procedures.Api.Application.TwoPeople;
 
 /// <summary>The texts about a request on pages, in mails and in the audit log.</summary>
 internal static class RequestWords
 {
-    public const string ActPrefix = "request-";
+    internal static readonly AuditAct[] Acts =
+    [
+        ActOf(AccessRequest.Waiting),
+        ActOf(AccessRequest.Approved),
+        ActOf(AccessRequest.Declined),
+        ActOf(AccessRequest.Withdrawn),
+    ];
 
     public static Text State(string state) =>
         state switch
@@ -29,7 +34,7 @@ internal static class RequestWords
         );
     }
 
-    public static string ActOf(AccessRequest request) => ActPrefix + request.State;
+    public static AuditAct ActOf(AccessRequest request) => ActOf(request.State);
 
     public static AuditLogEntry EntryOf(AccessRequest request) =>
         new(
@@ -39,17 +44,13 @@ internal static class RequestWords
             Detail: request.Change.Title.Vi
         );
 
-    /// <summary>Null for an entry about something else.</summary>
-    public static string? Sentence(AuditLogRow row, ViewContext context)
-    {
-        if (!row.Act.StartsWith(ActPrefix, StringComparison.Ordinal))
-            return null;
-        var state = State(row.Act[ActPrefix.Length..]);
-        return context.Say(
-            $"{state.Vi}: đề nghị số {row.OtherName}. {row.Detail}.",
-            $"{state.En}: request {row.OtherName}. {row.Detail}."
+    private static AuditAct ActOf(string state) =>
+        new($"request-{state}", (row, _) =>
+            new(
+                $"{State(state).Vi}: đề nghị số {row.OtherName}. {row.Detail}.",
+                $"{State(state).En}: request {row.OtherName}. {row.Detail}."
+            )
         );
-    }
 
     public static MailContent Mail(AccessRequestMail mail, string to, MailAddresses addresses, Language language)
     {

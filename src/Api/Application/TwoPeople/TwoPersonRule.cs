@@ -128,13 +128,13 @@ public sealed class TwoPersonRule(
         await database.RunAsync(
             async session =>
             {
-                var numbered = request with { Number = await AuditLog.NextAsync(session) };
+                var numbered = request with { Number = await AuditLog.LockAsync(session) };
                 if (await AccessRequestStore.FindSameAsync(session, numbered, act) is not null)
                     return false;
                 await session.CommitAsync([
                     AccessRequestStore.Adding(numbered, act),
-                    AuditLog.Adding(
-                        numbered.Number,
+                    await AuditLog.AddingAsync(
+                        session,
                         numbered.At,
                         numbered.By,
                         numbered.ByName,

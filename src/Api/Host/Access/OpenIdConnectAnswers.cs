@@ -108,7 +108,7 @@ internal sealed class OpenIdConnectAnswers(
         }
         else
         {
-            await signInLog.RecordFailureAsync(SignInActs.Failed, account, http.Origin());
+            await signInLog.RecordFailureAsync(SignInWords.Failed, account, http.Origin());
             context.Fail("The account is disabled here.");
         }
     }

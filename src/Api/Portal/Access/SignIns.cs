@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Portal.Shared.Http;
@@ -142,12 +143,12 @@ public sealed class SignIns(
         if (account is null || form is null)
         {
             guesses.Count(userName, place);
-            await RecordAsync(http, SignInActs.Failed, account, locksOut: guesses.AreSpent(userName, place));
+            await RecordAsync(http, SignInWords.Failed, account, locksOut: guesses.AreSpent(userName, place));
             return new(null, WrongPassword);
         }
         if (account is { OneTime: true, OneTimeUntil: { } until } && Instant.From(clock.GetUtcNow()) >= until)
         {
-            await RecordAsync(http, SignInActs.Failed, account, locksOut: false);
+            await RecordAsync(http, SignInWords.Failed, account, locksOut: false);
             return new(null, OneTimeOver(until));
         }
         if (!OneTimePasswords.IsHash(account.PasswordHash) && form != Credentials.Normalized(password))
@@ -170,7 +171,7 @@ public sealed class SignIns(
             guesses.CountCode(account.UserName, place);
             await RecordAsync(
                 http,
-                SignInActs.CodeFailed,
+                SignInWords.CodeFailed,
                 account,
                 locksOut: guesses.AreCodesSpent(account.UserName, place)
             );
@@ -186,10 +187,10 @@ public sealed class SignIns(
         return new(account);
     }
 
-    private async Task RecordAsync(HttpContext http, string failure, Account? account, bool locksOut)
+    private async Task RecordAsync(HttpContext http, AuditAct failure, Account? account, bool locksOut)
     {
         await log.RecordFailureAsync(failure, account, http.Origin());
         if (locksOut)
-            await log.RecordFailureAsync(SignInActs.LockedOut, account, http.Origin());
+            await log.RecordFailureAsync(SignInWords.LockedOut, account, http.Origin());
     }
 }

@@ -4,6 +4,13 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Access;
 
+/// <summary>A kind of entry. The application declares each one together with its sentence.</summary>
+public interface IAuditAct
+{
+    /// <summary>The stored name. It must never change.</summary>
+    string Code { get; }
+}
+
 /// <summary>The content of an entry of the audit log.</summary>
 /// <param name="Person">0: it is about no single person</param>
 /// <param name="First">the day from which the change is valid</param>
@@ -59,28 +66,87 @@ public static class AuditLog
         "select body_hash, person, organisation from administration_acts where acted_by = $1:int and route = $2:text and key = $3:text"
     );
 
-    /// <summary>Takes the next entry's number, which makes other acts wait. Use it only in a transaction that runs alone.</summary>
-    public static Task<int> NextAsync(ITransaction session) => NextAsync(session, 1);
+    /// <summary>Makes other acts wait until this transaction ends. Call it before reading what the act depends on.</summary>
+    /// <returns>the number that the next entry will get</returns>
+    public static Task<int> LockAsync(ITransaction session) => Chain.TakeNumbersAsync(session, 0);
 
-    /// <summary>Takes numbers for this many entries and returns the first. With 0 it only waits for other acts.</summary>
-    public static Task<int> NextAsync(ITransaction session, int entries) => Chain.TakeNumbersAsync(session, entries);
-
+    /// <summary>Takes the lock, numbers the entries and returns their rows for the commit. The transaction must run alone.</summary>
     /// <param name="by">null: the server itself</param>
-    public static Call Adding(
+    /// <param name="idempotency">is stored with the first entry</param>
+    public static async Task<Call[]> AddingAsync(
+        ITransaction session,
+        Instant at,
+        PersonId? by,
+        string byName,
+        IReadOnlyList<(IAuditAct Act, AuditLogEntry Entry)> entries,
+        Idempotency? idempotency = null
+    )
+    {
+        var first = await Chain.TakeNumbersAsync(session, entries.Count);
+        return
+        [
+            .. entries.Select(
+                (added, index) =>
+                    Adding(first + index, at, by, byName, added.Act, added.Entry, index == 0 ? idempotency : null)
+            ),
+        ];
+    }
+
+    public static async Task<Call> AddingAsync(
+        ITransaction session,
+        Instant at,
+        PersonId? by,
+        string byName,
+        IAuditAct act,
+        AuditLogEntry entry,
+        Idempotency? idempotency = null
+    ) => (await AddingAsync(session, at, by, byName, [(act, entry)], idempotency))[0];
+
+    /// <summary>Writes one entry before the transaction commits. The entry is committed or rolled back with it.</summary>
+    public static async Task WriteAsync(
+        ITransaction session,
+        Instant at,
+        PersonId? by,
+        string byName,
+        IAuditAct act,
+        AuditLogEntry entry
+    ) => await session.WriteAsync([await AddingAsync(session, at, by, byName, act, entry)]);
+
+    /// <summary>Commits the entry of an act that changes nothing else, such as an export.</summary>
+    public static Task CommitAsync(
+        IDatabase database,
+        Instant at,
+        PersonId? by,
+        string byName,
+        IAuditAct act,
+        AuditLogEntry entry,
+        CancellationToken cancel = default
+    ) =>
+        database.RunAsync(
+            async session =>
+            {
+                await session.CommitAsync([await AddingAsync(session, at, by, byName, act, entry)]);
+                return true;
+            },
+            alone: true,
+            cancel
+        );
+
+    private static Call Adding(
         int number,
         Instant at,
         PersonId? by,
         string byName,
-        string act,
+        IAuditAct act,
         AuditLogEntry entry,
-        Idempotency? idempotency = null
+        Idempotency? idempotency
     ) =>
         Chain.Adding(
             number,
             at,
             by,
             byName,
-            act,
+            act.Code,
             entry.Person,
             entry.PersonName,
             entry.UserName,
@@ -96,16 +162,6 @@ public static class AuditLog
             idempotency?.BodyHash,
             entry.People
         );
-
-    /// <summary>Writes one entry before the transaction commits. The entry is committed or rolled back with it.</summary>
-    public static async Task WriteAsync(
-        ITransaction session,
-        Instant at,
-        PersonId? by,
-        string byName,
-        string act,
-        AuditLogEntry entry
-    ) => await session.WriteAsync([Adding(await NextAsync(session), at, by, byName, act, entry)]);
 
     /// <summary>Reads the entry that an earlier identical request wrote: the hash of its content, and whom it was about.</summary>
     public static Query Answered(Idempotency idempotency, Action<string?, PersonId, OrganisationId?> each) =>

@@ -32,19 +32,17 @@ public sealed record ClosedCases(string Reason, string[] Numbers)
 /// <summary>Keeps the closings in the audit log. Whether a case is still closed is known only to the case itself.</summary>
 public sealed class ClosingStore(IDatabase database)
 {
-    /// <summary>The acts in the audit log. The stored names never change.</summary>
-    public const string Closed = "cases-closed",
-        Undone = "closing-undone";
+    /// <summary>The code of a closing in the audit log.</summary>
+    public const string Closed = "cases-closed";
 
     private static readonly ManyStatement ReadInScope = new(
         $"select case_id from sub_cases where case_id in ($keys:case) and state <> '{SubCaseRow.Removed}'"
     );
 
     /// <summary>Returns the row to commit together with the cases.</summary>
-    /// <param name="act"><see cref="Closed"/> or <see cref="Undone"/></param>
     public static async Task<Call> AddingAsync(
         ITransaction transaction,
-        string act,
+        IAuditAct act,
         Closing closing,
         Idempotency? idempotency
     )
@@ -55,8 +53,7 @@ public sealed class ClosingStore(IDatabase database)
             Reason: closing.Note,
             Detail: JsonSerializer.Serialize(closing.Cases, CaseJson.Options)
         );
-        var number = await AuditLog.NextAsync(transaction);
-        return AuditLog.Adding(number, closing.At, closing.By, closing.ByName, act, entry, idempotency);
+        return await AuditLog.AddingAsync(transaction, closing.At, closing.By, closing.ByName, act, entry, idempotency);
     }
 
     public async Task<Closing?> FindAsync(Guid id)

@@ -87,7 +87,7 @@ public sealed class DatabaseEncryption
         return await store.RunAsync(
             async transaction =>
             {
-                await AuditLog.NextAsync(transaction, 0);
+                await AuditLog.LockAsync(transaction);
                 // another host may have been first
                 if (await SettingStore.GetAsync(transaction, PersonalSetting) is not null)
                     return false;
@@ -110,7 +110,7 @@ public sealed class DatabaseEncryption
         store.Cipher.Keys = await store.RunAsync(
             async transaction =>
             {
-                await AuditLog.NextAsync(transaction, 0);
+                await AuditLog.LockAsync(transaction);
                 if (await SettingStore.GetAsync(transaction, KeysSetting) != storedBefore)
                     throw new ConfigurationFaultException(
                         "Một lệnh khác vừa đổi khóa.",

@@ -49,7 +49,7 @@ internal sealed class CaseAct(ITransaction transaction, StepPlanner planner, Act
         var isAlone = tries.IsAlone;
         // changes to posts and the tree run one at a time across all hosts, whether a case or a person makes them
         if (isAlone)
-            await AuditLog.NextAsync(transaction, 0);
+            await AuditLog.LockAsync(transaction);
         if (await tries.Sent.HasArrivedAsync(transaction))
             return tries.Sent.Results;
         if ((isAlone || tries.HasLostRace) && await RepeatedRequests.FindAsync(transaction, idempotency) is { } before)

@@ -70,7 +70,7 @@ public sealed class UserChanges
     private readonly CaseClock clock;
     private readonly List<Call> calls = [];
     private readonly List<Call> emails = [];
-    private readonly List<(string Act, AuditLogEntry Says)> entries = [];
+    private readonly List<(IAuditAct, AuditLogEntry)> entries = [];
     private readonly List<RoutingChange> presences = [];
     private readonly List<Position> given = [];
     private readonly Dictionary<int, DateOnly> ended = [];
@@ -291,7 +291,7 @@ public sealed class UserChanges
         presences.Add(new(RoutingChangeKind.Presence, null, [.. people], why));
 
     /// <summary>Adds an entry to the audit log.</summary>
-    public void Log(string act, AuditLogEntry entry) => entries.Add((act, entry));
+    public void Log(IAuditAct act, AuditLogEntry entry) => entries.Add((act, entry));
 
     /// <param name="by">null: the server itself</param>
     public async Task CommitAsync(PersonId? by, string byName, Idempotency? idempotency = null)
@@ -301,7 +301,6 @@ public sealed class UserChanges
             await session.WriteAsync(emails);
             await NewAddresses.FollowAsync(session, clock);
         }
-        var number = await AuditLog.NextAsync(session, entries.Count);
         var after = After();
         if (seats.Count > 0)
         {
@@ -329,18 +328,7 @@ public sealed class UserChanges
         await session.CommitAsync([
             .. calls,
             .. routing.Select(ReroutingStore.Adding),
-            .. entries.Select(
-                (entry, index) =>
-                    AuditLog.Adding(
-                        number + index,
-                        clock.Now,
-                        by,
-                        byName,
-                        entry.Act,
-                        entry.Says,
-                        index == 0 ? idempotency : null
-                    )
-            ),
+            .. await AuditLog.AddingAsync(session, clock.Now, by, byName, entries, idempotency),
         ]);
     }
 

@@ -17,8 +17,7 @@ public sealed class UserTransactions(IDatabase database, ReferenceDataCache refe
         database.RunAsync(
             async session =>
             {
-                // takes only the lock: the number of entries is not known yet, and their numbers must have no gaps
-                await AuditLog.NextAsync(session, 0);
+                await AuditLog.LockAsync(session);
                 if (first is not null)
                     await first(session);
                 var version = await session.OneAsync(StepStatements.ReadRegisterVersion.With(), row => row.Long(0));

@@ -29,23 +29,13 @@ public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDa
         var tree = referenceData.Current.Directory;
         var now = clock.Now;
         FormWorkbook.Write(to, found, HeadingOf(unit, tree, now));
-        await database.RunAsync(
-            async session =>
-            {
-                var number = await AuditLog.NextAsync(session);
-                await session.CommitAsync([
-                    AuditLog.Adding(
-                        number,
-                        now,
-                        viewer.Person,
-                        viewer.Name,
-                        TakenLists.Act,
-                        new(Other: "biểu thống kê", Detail: $"{tree.NameOf(unit)}, {period.Name.Vi}")
-                    ),
-                ]);
-                return number;
-            },
-            alone: true,
+        await AuditLog.CommitAsync(
+            database,
+            now,
+            viewer.Person,
+            viewer.Name,
+            TakenLists.Act,
+            new(Other: "biểu thống kê", Detail: $"{tree.NameOf(unit)}, {period.Name.Vi}"),
             cancel
         );
         var name = string.Concat(

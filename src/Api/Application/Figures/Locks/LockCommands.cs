@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Figures.Forms;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
@@ -24,8 +25,19 @@ public sealed class LockCommands(
     FormReports reports
 )
 {
-    public const string Locked = "figures-locked",
-        Reopened = "figures-reopened";
+    private static readonly AuditAct Locked = new("figures-locked", (row, _) =>
+        new(
+            $"Chốt số liệu {row.OtherName} của {row.PersonName}{(row.Detail is null ? "" : $"; {row.Detail}")}.",
+            $"Locked the figures of {row.OtherName} of {row.PersonName}{(row.Detail is null ? "" : $"; {row.Detail}")}."
+        )
+    );
+
+    private static readonly AuditAct Reopened = new("figures-reopened", (row, _) =>
+        new(
+            $"Mở lại số liệu {row.OtherName} của {row.PersonName}.",
+            $"Opened the figures of {row.OtherName} of {row.PersonName} again."
+        )
+    );
 
     private static readonly Refusal BuiltOn =
             new(
@@ -81,7 +93,7 @@ public sealed class LockCommands(
         return await database.RunAsync(
             async session =>
             {
-                var number = await AuditLog.NextAsync(session);
+                await AuditLog.LockAsync(session);
                 var now = clock.Now;
                 var tree = referenceData.Current.Directory;
                 var locked = await FigureLockStore.WhoAsync(period, session.ReadAsync);
@@ -96,7 +108,7 @@ public sealed class LockCommands(
                     return BuiltOn;
                 await session.CommitAsync([
                     FigureLockStore.Undoing(unit, period, now, by.Person),
-                    Entry(number, now, by, Reopened, unit, period, null, reason.Trim(), idempotency),
+                    await EntryAsync(session, now, by, Reopened, unit, period, null, reason.Trim(), idempotency),
                 ]);
                 return (Refusal?)null;
             },
@@ -124,7 +136,7 @@ public sealed class LockCommands(
         database.RunAsync<int?>(
             async session =>
             {
-                var number = await AuditLog.NextAsync(session);
+                await AuditLog.LockAsync(session);
                 var now = clock.Now;
                 var answered = false;
                 if (idempotency is not null)
@@ -147,7 +159,7 @@ public sealed class LockCommands(
                     .. decision.Units.Select(entry =>
                         FigureLockStore.Locking(entry.Unit, period, now, by.Person, entry.Figures)
                     ),
-                    Entry(number, now, by, Locked, unit, period, detail, null, idempotency),
+                    await EntryAsync(session, now, by, Locked, unit, period, detail, null, idempotency),
                 ]);
                 return decision.Units.Length;
             },
@@ -162,19 +174,19 @@ public sealed class LockCommands(
         return answered;
     }
 
-    private Call Entry(
-        int number,
+    private Task<Call> EntryAsync(
+        ITransaction session,
         Instant now,
         Viewer by,
-        string act,
+        AuditAct act,
         OrganisationId unit,
         FigurePeriod period,
         string? detail,
         string? reason,
         Idempotency? idempotency
     ) =>
-        AuditLog.Adding(
-            number,
+        AuditLog.AddingAsync(
+            session,
             now,
             by.Person,
             by.Name,

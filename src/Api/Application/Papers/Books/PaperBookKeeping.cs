@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
@@ -21,7 +22,7 @@ internal sealed class PaperBookKeeping(
 )
 {
     private readonly List<Call> calls = [];
-    private (string Act, string Number, string? Detail, string? Reason)? said;
+    private (AuditAct Act, string Number, string? Detail, string? Reason)? said;
 
     public PaperLedger Ledger => ledger;
     public DateOnly Today => today;
@@ -86,7 +87,7 @@ internal sealed class PaperBookKeeping(
 
     public void Add(IEnumerable<Call> more) => calls.AddRange(more);
 
-    public void Says(string act, IReadOnlyCollection<BookNumber> numbers, string? detail, string? reason)
+    public void Says(AuditAct act, IReadOnlyCollection<BookNumber> numbers, string? detail, string? reason)
     {
         Named.AddRange(numbers.Select(number => number.In(ledger.Book.Series)));
         var all = numbers.All(number => number.Letter.Length == 0)
@@ -95,17 +96,17 @@ internal sealed class PaperBookKeeping(
         said = (act, numbers.Count == 1 ? Named[0] : $"{all} ({ledger.Book.Series})", detail, reason);
     }
 
-    public void Says(string act, string number, string? detail, string? reason)
+    public void Says(AuditAct act, string number, string? detail, string? reason)
     {
         Named.Add(PaperNumbers.InFull(number, ledger.Book.Series));
         said = (act, Named[^1], detail, reason);
     }
 
-    public IEnumerable<Call> Calls(Instant at, Viewer by, Idempotency? idempotency) =>
+    public async Task<Call[]> CallsAsync(Instant at, Viewer by, Idempotency? idempotency) =>
         [
             .. calls,
-            AuditLog.Adding(
-                entry,
+            await AuditLog.AddingAsync(
+                session,
                 at,
                 by.Person,
                 by.Name,

@@ -473,7 +473,7 @@ public sealed partial class PaperCommands(
         Func<PaperBookKeeping, Task<Refusal?>> act
     )
     {
-        var entry = await AuditLog.NextAsync(session);
+        var entry = await AuditLog.LockAsync(session);
         if (idempotency is not null)
         {
             bool? same = null;
@@ -492,7 +492,7 @@ public sealed partial class PaperCommands(
         );
         if (await act(book) is { } refusal)
             return (null, refusal);
-        await session.CommitAsync(book.Calls(clock.Now, viewer, idempotency));
+        await session.CommitAsync(await book.CallsAsync(clock.Now, viewer, idempotency));
         return (new([.. book.Named], [.. book.Odd.Select(odd => odd.Vi)]), null);
     }
 

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
@@ -177,7 +178,7 @@ public sealed class PaperRegisterQueries(
                 .. entries.Select(row => new PaperEntryView(
                     row.At.Day,
                     row.ByName,
-                    PaperWords.Of(row.Act).In(language),
+                    AuditActs.Of(row.Act).Title.In(language),
                     row.Detail,
                     row.Reason
                 )),

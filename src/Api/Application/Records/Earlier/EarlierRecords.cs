@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
@@ -19,9 +20,6 @@ public sealed record EarlierRecordsView(string Name, IReadOnlyList<EarlierRecord
 public sealed class EarlierRecords(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     public const int MostRows = 5_000;
-    internal const string Entered = "record-entered";
-    internal const string Removed = "record-removed";
-
     private static readonly Refusal WrongCount = new(
         "invalid",
         $"Mỗi lần ghi được từ 1 đến {Written.Number(MostRows)} dòng.",
@@ -73,7 +71,7 @@ public sealed class EarlierRecords(IDatabase database, ReferenceDataCache refere
             async session =>
             {
                 // waits for other edits of the register, so that two officers cannot enter the same record twice
-                await AuditLog.NextAsync(session, entries: 0);
+                await AuditLog.LockAsync(session);
                 var plan = await EarlierPlan.LoadAsync(
                     session.ReadAsync,
                     kind,
@@ -84,9 +82,10 @@ public sealed class EarlierRecords(IDatabase database, ReferenceDataCache refere
                 var refusal = decide(plan);
                 if (refusal is null && plan.Changes.Count > 0)
                 {
-                    var firstEntry = await AuditLog.NextAsync(session, plan.Changes.Count);
+                    var logged = plan.Changes.Select(change => AuditEntryOf(change, kind));
                     await session.CommitAsync([
-                        .. plan.Changes.SelectMany((change, index) => CallsOf(change, kind, by, firstEntry + index)),
+                        .. plan.Changes.Select(change => Adding(change, kind)),
+                        .. await AuditLog.AddingAsync(session, clock.Now, by.Person, by.Name, [.. logged]),
                     ]);
                 }
                 return refusal;
@@ -94,10 +93,22 @@ public sealed class EarlierRecords(IDatabase database, ReferenceDataCache refere
             alone: true
         );
 
-    private Call[] CallsOf(EarlierChange change, EarlierKind kind, Viewer by, int entryNumber)
+    private Call Adding(EarlierChange change, EarlierKind kind)
+    {
+        var (subject, record, _) = change;
+        var path = referenceData.Current.Directory.PathAt(subject.Place, clock.Today);
+        return EarlierRecordStore.Adding(
+            record,
+            subject.Person,
+            kind.OfOrganisations ? subject.Place : null,
+            path,
+            clock.Now
+        );
+    }
+
+    private static (AuditAct, AuditLogEntry) AuditEntryOf(EarlierChange change, EarlierKind kind)
     {
         var (subject, record, former) = change;
-        var path = referenceData.Current.Directory.PathAt(subject.Place, clock.Today);
         var before = former is null ? "" : $"{kind.Describe(former, Language.Vietnamese)} → ";
         var entry = new AuditLogEntry(
             subject.Person ?? default,
@@ -105,16 +116,6 @@ public sealed class EarlierRecords(IDatabase database, ReferenceDataCache refere
             Organisation: subject.Place,
             Detail: $"{kind.Name.Vi}. {before}{kind.Describe(record, Language.Vietnamese)}"
         );
-        return
-        [
-            EarlierRecordStore.Adding(
-                record,
-                subject.Person,
-                kind.OfOrganisations ? subject.Place : null,
-                path,
-                clock.Now
-            ),
-            AuditLog.Adding(entryNumber, clock.Now, by.Person, by.Name, record.Counts ? Entered : Removed, entry),
-        ];
+        return (record.Counts ? RegisterAudit.RecordEntered : RegisterAudit.RecordRemoved, entry);
     }
 }
