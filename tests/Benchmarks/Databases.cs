@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Benchmarks;
 
@@ -9,7 +10,7 @@ internal sealed record Database(string Setting, string Connection)
     public IStore Open() =>
         Setting == "Database:Sqlite"
             ? new SqliteStore(Connection)
-            : new PostgresStore(PostgresSettings.WithoutTimeout(Connection));
+            : new PostgresStore(PostgresSettings.WithoutTimeout(Connection), ordinarySteps: OrdinarySteps.Order);
 }
 
 /// <summary>Where databases are made for measuring, every commit of which is durable.</summary>

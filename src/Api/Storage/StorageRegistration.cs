@@ -47,7 +47,7 @@ public static class StorageRegistration
             : Path.Combine(AppContext.BaseDirectory, "workflows");
         services.AddSingleton<IStore>(provider =>
             configuration["Database:Postgres"] is { Length: > 0 } connection
-                ? new PostgresStore(connection, provider.GetService<ICommandWatch>())
+                ? new PostgresStore(connection, provider.GetService<ICommandWatch>(), OrdinarySteps.Order)
                 : new SqliteStore(
                     configuration["Database:Sqlite"] is { Length: > 0 } file
                         ? file
@@ -109,6 +109,7 @@ public static class StorageRegistration
         services.AddSingleton<DigestStore>();
         services.AddSingleton<MorningStore>();
         services.AddSingleton<DeliveryStore>();
+        services.AddSingleton<MailSourceStore>();
         services.AddSingleton<CalendarStore>();
         services.AddSingleton<DeadlineMoves>();
         services.AddSingleton<UserStore>();

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.History;

@@ -1,10 +1,8 @@
 using System.Globalization;
-using System.Net.Http.Json;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Endpoints;

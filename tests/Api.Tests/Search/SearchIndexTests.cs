@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Microsoft.Extensions.Configuration;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;

@@ -1,6 +1,7 @@
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.FactLoading;

@@ -1,7 +1,5 @@
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Definitions;
 using Procedures.Running;
 
 namespace Procedures.Api.Tests.Storms;

@@ -2,10 +2,9 @@ using System.Net;
 using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
-using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Running;
-using Procedures.Steps;
 
 namespace Procedures.Api.Tests.Ways;
 

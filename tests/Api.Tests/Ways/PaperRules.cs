@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using Procedures.Api.Application.Papers;
-using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Running;
 
 namespace Procedures.Api.Tests.Ways;

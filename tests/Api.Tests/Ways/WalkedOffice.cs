@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using System.Net.Http.Json;
 using Microsoft.Data.Sqlite;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Timers;

@@ -1,9 +1,8 @@
 using System.Text.Json;
-using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.RealOffices;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;

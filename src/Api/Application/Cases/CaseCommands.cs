@@ -5,6 +5,7 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;

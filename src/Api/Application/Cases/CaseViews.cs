@@ -2,7 +2,7 @@ using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
-using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
 using Procedures.Organisations;

@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;

@@ -1,4 +1,4 @@
-using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Systems;
 using Procedures.Running;
 

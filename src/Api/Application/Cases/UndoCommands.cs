@@ -4,6 +4,7 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Running;
 

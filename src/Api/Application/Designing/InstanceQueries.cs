@@ -1,6 +1,5 @@
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Secrecy;
 
 namespace Procedures.Api.Application.Designing;

@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Leading;
-using Procedures.Api.Storage.Register;
 
 namespace Procedures.Api.Application.Leading;
 

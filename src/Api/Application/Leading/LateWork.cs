@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Leading;
-using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Leading;

@@ -1,9 +1,9 @@
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Ratings;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Ratings;
-using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Figures;

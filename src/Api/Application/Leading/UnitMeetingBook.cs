@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Meetings;
-using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Figures;

@@ -4,8 +4,8 @@ using Procedures.Api.Application.Leading.Duties;
 using Procedures.Api.Application.Leading.Situations;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Figures;
-using Procedures.Api.Storage.Register;
 using Procedures.Figures;
 
 namespace Procedures.Api.Application.Leading;

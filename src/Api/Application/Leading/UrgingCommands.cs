@@ -3,6 +3,7 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Mail.Gateway;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Running;

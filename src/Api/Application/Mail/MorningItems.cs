@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Deadlines;

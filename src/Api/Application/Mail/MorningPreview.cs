@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Deadlines;
 using Procedures.Digests;

@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Digests;

@@ -3,10 +3,10 @@ using Procedures.Api.Application.Leading;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Timers;
 using Procedures.Definitions;
 using Procedures.Running;
 

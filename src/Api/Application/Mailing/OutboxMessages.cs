@@ -2,15 +2,15 @@ using Microsoft.Extensions.Options;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Mail.Smtp;
 using Procedures.Api.Application.Meetings;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
-using Procedures.Api.Storage.Timers;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Mailing;
 
 /// <summary>Writes the messages for mails of the outbox, from what their cases say now.</summary>
 public sealed class OutboxMessages(
-    DueWorkStore cases,
+    MailSourceStore mailSources,
     DigestStore digests,
     MorningStore mornings,
     MailWriter writer,
@@ -31,7 +31,7 @@ public sealed class OutboxMessages(
         ImmutableArray<OutboxMail> mails
     )
     {
-        var sources = await cases.SourcesAsync(mails);
+        var sources = await mailSources.SourcesAsync(mails);
         var heads = await digests.HeadsAsync(MailWriter.CasesOf(mails));
         var open = await mornings.StillOpenAsync(MailWriter.TasksOf(mails));
         await using var scope = services.CreateAsyncScope();

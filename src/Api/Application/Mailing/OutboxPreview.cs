@@ -1,7 +1,6 @@
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Api.Storage.Timers;
 
 namespace Procedures.Api.Application.Mailing;
 
@@ -26,7 +25,7 @@ public sealed record RenderedMail(
 /// </summary>
 public sealed class OutboxPreview(
     Outbox outbox,
-    DueWorkStore cases,
+    MailSourceStore mailSources,
     DigestStore digests,
     MailWriter writer,
     IMailTransport transport,
@@ -53,7 +52,7 @@ public sealed class OutboxPreview(
         if (
             writer.Write(
                 mail,
-                (await cases.SourcesAsync([mail], cancel))[id],
+                (await mailSources.SourcesAsync([mail], cancel))[id],
                 await digests.HeadsAsync(MailWriter.CasesOf([mail]), cancel),
                 language
             )

@@ -3,7 +3,6 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;

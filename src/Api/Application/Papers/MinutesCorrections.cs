@@ -1,8 +1,8 @@
 using Procedures.Api.Application.Cases.Correcting;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Running;
 

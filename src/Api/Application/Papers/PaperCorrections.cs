@@ -1,8 +1,8 @@
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;

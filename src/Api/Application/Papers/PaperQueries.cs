@@ -5,11 +5,10 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Pdf;
 using Procedures.Api.OfficeFiles.Word;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Projecting;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Papers;
-using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;
 

@@ -5,8 +5,8 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.OfficeFiles.Pdf;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
 

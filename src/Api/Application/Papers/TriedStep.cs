@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;

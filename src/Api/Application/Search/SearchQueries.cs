@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Choosing;
 using Procedures.Api.Application.Exports;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;

@@ -1,11 +1,9 @@
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Books;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Signing.National;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Signing;

@@ -3,7 +3,6 @@ using Procedures.Api.Application.Papers.Issuing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Signing;

@@ -5,6 +5,7 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Systems;
 using Procedures.Running;
 

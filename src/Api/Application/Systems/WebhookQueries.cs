@@ -1,7 +1,7 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Systems;
 
 namespace Procedures.Api.Application.Systems;

@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Designing;
-using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Encryption;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Backup;
 

@@ -1,9 +1,9 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Search;
-using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Running;
 

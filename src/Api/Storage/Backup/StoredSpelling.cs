@@ -1,7 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;

@@ -3,6 +3,7 @@ using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Encryption;
 using Procedures.Api.Storage.Imports;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Search;
 using Procedures.Api.Storage.Secrecy;

@@ -1,14 +1,12 @@
 using Procedures.Api.Storage.Access;
-using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Papers;
 using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 

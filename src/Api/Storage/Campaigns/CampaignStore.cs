@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Campaigns;
@@ -572,9 +573,7 @@ public sealed class CampaignStore(IDatabase database)
         await database.ReadAsync(
             cancel,
             new Query(
-                SubCaseStatements
-                    .OfMilestone[milestone]
-                    .With(campaign.Id, campaign.Step, path, SubCaseStore.EndOf(path)),
+                SubCaseStatements.OfMilestone[milestone].With(campaign.Id, campaign.Step, path, UnitPaths.EndOf(path)),
                 row =>
                 {
                     if (!tallies.TryGetValue(row.Organisation(0), out var tally))
@@ -642,7 +641,7 @@ public sealed class CampaignStore(IDatabase database)
 
     /// <summary>The ordinary running campaigns that count somebody in a unit, the latest first.</summary>
     public Task<ImmutableArray<StoredCampaign>> RunningWithinAsync(string path) =>
-        ListAsync(ReadRunningWithin.With(path, SubCaseStore.EndOf(path)), default);
+        ListAsync(ReadRunningWithin.With(path, UnitPaths.EndOf(path)), default);
 
     /// <summary>Whether the launching step is this person's work.</summary>
     public Task<bool> IsKeeperAsync(StoredCampaign campaign, PersonId person, CancellationToken cancel) =>
@@ -663,7 +662,7 @@ public sealed class CampaignStore(IDatabase database)
         CaseId[] ids = [.. launching];
         Query[] queries =
         [
-            .. paths.SelectMany(path => ReadOwn.Of(ids, row => found.Add(row.Case(0)), path, SubCaseStore.EndOf(path))),
+            .. paths.SelectMany(path => ReadOwn.Of(ids, row => found.Add(row.Case(0)), path, UnitPaths.EndOf(path))),
         ];
         if (queries.Length > 0)
             await database.ReadAsync(cancel, queries);

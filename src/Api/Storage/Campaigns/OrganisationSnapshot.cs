@@ -29,13 +29,13 @@ public sealed class OrganisationSnapshot
     )
     {
         var facts = new OrganisationSnapshot();
-        await database.ReadAsync(cancel, new Query(ReadRecords.With(on, path, SubCaseStore.EndOf(path)), row =>
+        await database.ReadAsync(cancel, new Query(ReadRecords.With(on, path, UnitPaths.EndOf(path)), row =>
             {
                 using var data = JsonDocument.Parse(row.Text(1));
                 // the latest one counts
                 foreach (var property in data.RootElement.EnumerateObject())
                     facts.noted[(row.Organisation(0), property.Name)] = Value.From(property.Value.Clone());
-            }), new Query(ReadMembers.With(path, SubCaseStore.EndOf(path)), row =>
+            }), new Query(ReadMembers.With(path, UnitPaths.EndOf(path)), row =>
             {
                 var (officials, members) = facts.counts.GetValueOrDefault(row.Organisation(0));
                 var n = (int)row.Long(2);

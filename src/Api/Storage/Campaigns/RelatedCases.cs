@@ -1,6 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Campaigns;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
@@ -92,8 +92,7 @@ internal static class RelatedCases
     }
 
     private static Call CallOf(RelatedFact fact) =>
-        fact.Within is { } path
-            ? ReadWithin.With(fact.Campaign, path, SubCaseStore.EndOf(path), fact.Case, fact.Procedure)
+        fact.Within is { } path ? ReadWithin.With(fact.Campaign, path, UnitPaths.EndOf(path), fact.Case, fact.Procedure)
         : fact.Person is { } person ? ReadAboutPerson.With(person, fact.Procedure, fact.Case)
         : ReadAboutOrganisation.With(fact.Organisation, fact.Procedure, fact.Case);
 }

@@ -55,7 +55,7 @@ public sealed class ScopeStore(IDatabase database)
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        var end = SubCaseStore.EndOf(path);
+        var end = UnitPaths.EndOf(path);
         var people = await database.ListAsync(ReadPeople.With(path, end), row => row.Int(0), cancel);
         people.Sort();
         var page = new List<MemberRecord>(Page);

@@ -1,6 +1,6 @@
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
-using Procedures.Api.Storage.Secrecy;
 using Procedures.Campaigns;
 using static Procedures.Api.Storage.Database.Column;
 

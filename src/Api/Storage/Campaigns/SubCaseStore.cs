@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
-using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Campaigns;
 using Procedures.Definitions;
@@ -150,7 +150,7 @@ public sealed class SubCaseStore(IDatabase database)
                         campaign.Id,
                         campaign.Step,
                         path,
-                        EndOf(path),
+                        UnitPaths.EndOf(path),
                         Never,
                         after.Item1,
                         after.Item2,
@@ -190,7 +190,7 @@ public sealed class SubCaseStore(IDatabase database)
         var tally = new Tally(today, opens);
         await database.ReadAsync(
             cancel,
-            new Query(SubCaseStatements.Within.With(campaign.Id, campaign.Step, path, EndOf(path)), row =>
+            new Query(SubCaseStatements.Within.With(campaign.Id, campaign.Step, path, UnitPaths.EndOf(path)), row =>
                 tally.Add(row.Text(0), (int)row.Long(1))
             )
         );
@@ -211,7 +211,7 @@ public sealed class SubCaseStore(IDatabase database)
                 launching,
                 row => counts.Add(((row.Case(0), row.Text(1)), (row.Text(2), (int)row.Long(3)))),
                 path,
-                EndOf(path)
+                UnitPaths.EndOf(path)
             ),
         ];
         if (queries.Length > 0)
@@ -277,8 +277,6 @@ public sealed class SubCaseStore(IDatabase database)
                         .First()
             );
     }
-
-    public static string EndOf(string path) => string.Concat(path.AsSpan(0, path.Length - 1), "0");
 
     private static string? ConditionOf(string show, Campaign drawn)
     {
@@ -362,7 +360,7 @@ public sealed class SubCaseStore(IDatabase database)
         CancellationToken cancel
     ) =>
         database.SingleAsync(
-            ReadPlan[milestone].With([campaign.Id, campaign.Step, path, EndOf(path), .. days]),
+            ReadPlan[milestone].With([campaign.Id, campaign.Step, path, UnitPaths.EndOf(path), .. days]),
             row => days.Select((_, index) => ((int)row.Long(index * 2), (int)row.Long(index * 2 + 1))).ToArray(),
             cancel
         );
@@ -385,11 +383,11 @@ public sealed class SubCaseStore(IDatabase database)
 
     /// <summary>The ids of a campaign's cases in a unit. The caller reads the cases for its viewer.</summary>
     public Task<List<CaseId>> CasesWithinAsync(CaseId launching, string path) =>
-        database.ListAsync(ReadTogether.With(launching, path, EndOf(path)), row => row.Case(0));
+        database.ListAsync(ReadTogether.With(launching, path, UnitPaths.EndOf(path)), row => row.Case(0));
 
     /// <summary>Returns the names of a unit's subjects who get no case of a campaign.</summary>
     public Task<List<(string Name, string? Reason, string Step)>> ExcludedWithinAsync(CaseId launching, string path) =>
-        database.ListAsync(ReadWithout.With(launching, path, EndOf(path)), row =>
+        database.ListAsync(ReadWithout.With(launching, path, UnitPaths.EndOf(path)), row =>
             (row.Text(0), row.TextOrNull(1), row.Text(2))
         );
 }

@@ -1,37 +1,13 @@
 using System.Linq.Expressions;
 using Microsoft.EntityFrameworkCore;
-using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Search;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Cases;
-
-/// <summary>Search conditions on cases, in addition to the list's filters. A null condition is ignored.</summary>
-public sealed record CaseSearch
-{
-    public const int FewPlaces = 100;
-
-    public string[]? Numbers { get; init; }
-
-    public PersonId[]? Subjects { get; init; }
-
-    /// <summary>The paths of the organisations whose own cases are wanted.</summary>
-    public string[]? Places { get; init; }
-
-    /// <summary>"2025-12", with the procedures that may have cases of it.</summary>
-    public (string Id, string[] Procedures)? Period { get; init; }
-
-    /// <summary>Each of these words must begin a word of the case's number, title or subject.</summary>
-    public string? Words { get; init; }
-
-    /// <summary>The cases of few organisations are read whole and sorted.</summary>
-    internal bool HasFewPlaces => Places is { Length: <= FewPlaces };
-
-    internal OrganisationId[]? Organisations => Places?.Select(UnitPaths.Last).ToArray();
-}
 
 /// <summary>Conditions on cases, written so that both databases choose the right index.</summary>
 internal static class CaseFilters

@@ -1,6 +1,7 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Projecting;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;

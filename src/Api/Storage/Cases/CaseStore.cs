@@ -2,7 +2,6 @@ using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;

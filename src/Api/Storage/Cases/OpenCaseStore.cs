@@ -1,7 +1,6 @@
-using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Cases;
@@ -76,7 +75,7 @@ public sealed class OpenCaseStore(IDatabase database)
 
     /// <summary>Returns the open cases of a unit and below, except need-to-know cases.</summary>
     public Task<List<CaseId>> WithinAsync(string path) =>
-        database.ListAsync(CasesBelow.With(path, SubCaseStore.EndOf(path)), row => row.Case(0));
+        database.ListAsync(CasesBelow.With(path, UnitPaths.EndOf(path)), row => row.Case(0));
 
     /// <summary>Returns the open sub-cases about a member, secret ones included. They are for the system and are shown to nobody.</summary>
     public Task<List<CaseId>> SubCasesAboutAsync(PersonId person, CancellationToken cancel) =>

@@ -1,4 +1,5 @@
 using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;

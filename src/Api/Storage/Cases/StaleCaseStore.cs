@@ -1,6 +1,6 @@
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Cases;
@@ -67,7 +67,7 @@ public sealed class StaleCaseStore(IDatabase database)
     /// <param name="procedure">null: all</param>
     public Task<List<CaseId>> WithinAsync(string path, string? procedure, Staleness staleness, int most) =>
         database.ListAsync(
-            ReadStale.With([.. staleness.Values, path, SubCaseStore.EndOf(path), most, procedure ?? ""]),
+            ReadStale.With([.. staleness.Values, path, UnitPaths.EndOf(path), most, procedure ?? ""]),
             row => row.Case(0)
         );
 
@@ -80,13 +80,13 @@ public sealed class StaleCaseStore(IDatabase database)
     )
     {
         var found = new List<CaseId>();
-        object[] values = [.. staleness.Values, path, SubCaseStore.EndOf(path), most];
+        object[] values = [.. staleness.Values, path, UnitPaths.EndOf(path), most];
         await ReadAsync(ReadStaleSubCases.Of(parents, row => found.Add(row.Case(0)), values));
         return found;
     }
 
     public Task<List<OpenProcedure>> ProceduresAsync(string path) =>
-        database.ListAsync(ReadProcedures.With(path, SubCaseStore.EndOf(path)), row => new OpenProcedure(
+        database.ListAsync(ReadProcedures.With(path, UnitPaths.EndOf(path)), row => new OpenProcedure(
             row.Text(0),
             row.Text(1)
         ));

@@ -2,7 +2,6 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Caching.Memory;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Figures;

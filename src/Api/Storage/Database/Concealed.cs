@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Database;

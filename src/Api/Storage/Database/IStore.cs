@@ -1,5 +1,3 @@
-using Procedures.Api.Storage.Schema;
-
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>A kind of database with its schema. There is one for SQLite and one for PostgreSQL.</summary>

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Npgsql;
 using NpgsqlTypes;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Database;
@@ -39,14 +39,17 @@ internal sealed class PostgresStore : IStore
     private readonly Lazy<PooledDbContextFactory<PostgresDb>> contexts;
     private readonly PostgresTurns turns;
     private readonly ICommandWatch? watch;
+    private readonly StatementOrder ordinarySteps;
     private readonly Batcher<IReadOnlyList<Call>, bool> commits = new(longestWait: TimeSpan.FromMilliseconds(20));
 
     /// <summary>Whether the act that runs in <see cref="ConfirmedAsync"/> has committed.</summary>
     private readonly AsyncLocal<StrongBox<bool>?> actHasCommitted = new();
     private long steps;
 
-    public PostgresStore(string connectionString, ICommandWatch? watch = null)
+    /// <param name="ordinarySteps">which steps may share a commit; without it, none does</param>
+    public PostgresStore(string connectionString, ICommandWatch? watch = null, StatementOrder? ordinarySteps = null)
     {
+        this.ordinarySteps = ordinarySteps ?? new([]);
         this.watch = watch;
         this.connectionString = connectionString;
         var builder = new NpgsqlDataSourceBuilder(PostgresSettings.ForStore(connectionString));
@@ -404,7 +407,7 @@ internal sealed class PostgresStore : IStore
                 !began
                 && !store.turns.IsInTurn
                 && calls is IReadOnlyList<Call> step
-                && OrdinarySteps.IsOrdinary(step)
+                && store.ordinarySteps.CanMerge(step)
                 && await store.commits.RunAsync(step, TryCommitTogetherAsync);
             if (HasCommitted)
                 return;
@@ -417,7 +420,7 @@ internal sealed class PostgresStore : IStore
         /// <returns>false if nothing was written; each step then commits alone to find out whether it was the cause</returns>
         private async Task<bool> TryCommitTogetherAsync(IReadOnlyList<IReadOnlyList<Call>> steps)
         {
-            var calls = JoinedCalls.Of(OrdinarySteps.Merge(steps));
+            var calls = JoinedCalls.Of(store.ordinarySteps.Merge(steps));
             if (steps.Count == 1)
             {
                 await store.CommitAsync(connection, calls, cancel);

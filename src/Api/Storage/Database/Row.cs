@@ -1,6 +1,6 @@
 using System.Data.Common;
 using Microsoft.Data.Sqlite;
-using Procedures.Api.Storage.Encryption;
+using Procedures.Api.Storage.Cryptography;
 
 namespace Procedures.Api.Storage.Database;
 
@@ -35,7 +35,7 @@ internal readonly struct Row(DbDataReader reader, DataCipher? cipher = null)
 
     public byte[] Bytes(int column) => reader.GetFieldValue<byte[]>(column);
 
-    /// <summary>The plain value of an <see cref="EncryptedColumn"/>.</summary>
+    /// <summary>The plain value of an <c>EncryptedColumn</c>.</summary>
     public byte[] DecryptedBytes(int column) => Cipher.Decrypt(Bytes(column));
 
     public byte[]? DecryptedBytesOrNull(int column) => reader.IsDBNull(column) ? null : DecryptedBytes(column);

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Procedures.Api.Storage.Cryptography;
 using SQLitePCL;
 
 namespace Procedures.Api.Storage.Database;

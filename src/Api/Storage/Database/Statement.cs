@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Procedures.Api.Storage.Schema;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Designing;

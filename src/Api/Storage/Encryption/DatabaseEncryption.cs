@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Search;
 

@@ -1,7 +1,8 @@
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Imports;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Encryption;

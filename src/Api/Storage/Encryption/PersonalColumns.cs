@@ -1,5 +1,6 @@
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Organisations;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;

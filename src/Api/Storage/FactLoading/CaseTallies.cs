@@ -1,6 +1,5 @@
-using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.FactLoading;
@@ -34,7 +33,7 @@ internal static class CaseTallies
                 ReadCases.With(
                     fact.Procedure,
                     fact.Within,
-                    SubCaseStore.EndOf(fact.Within),
+                    UnitPaths.EndOf(fact.Within),
                     month,
                     Instant.StartOf(fact.Since),
                     PeriodEnds.OutOfScope
@@ -52,7 +51,7 @@ internal static class CaseTallies
     {
         var overdue = 0;
         await read([
-            new Query(CountOverdue.With(fact.On, fact.Within, SubCaseStore.EndOf(fact.Within)), row =>
+            new Query(CountOverdue.With(fact.On, fact.Within, UnitPaths.EndOf(fact.Within)), row =>
                 overdue = (int)row.Long(0)
             ),
         ]);

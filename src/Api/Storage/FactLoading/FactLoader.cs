@@ -3,7 +3,6 @@ using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Papers;
-using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -116,7 +115,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             RecordNumberFact number => await AnyAsync(
                 StepStatements.ReadRecordNumber.With(number.Kind, number.Except?.Value ?? 0, number.Number)
             ),
-            KeptRecordsFact kept => await KeptRecordStore.KeptAsync(read, kept, now.Day, now),
+            KeptRecordsFact kept => await KeptRecordQueries.KeptAsync(read, kept, now.Day, now),
             ScopeFact scope => await ScopeAsync(scope),
             LaunchedFact launched => await LaunchedAsync(launched),
             RelatedFact related => await RelatedCases.ReadAsync(read, related),

@@ -2,6 +2,7 @@ using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Campaigns;
 using Procedures.Definitions;
@@ -104,7 +105,7 @@ public sealed class FigureCaseStore(
             Instant.StartOf(period.First.AddYears(-YearsBack)),
             Instant.StartOf(period.Last.AddDays(1)),
             path,
-            SubCaseStore.EndOf(path),
+            UnitPaths.EndOf(path),
         ];
         if (Wanted(Figure.Proposals) is { } proposals)
             foreach (var (procedure, feed) in definitions.Feeds(FigureFeed.Proposals))
@@ -246,7 +247,7 @@ public sealed class FigureCaseStore(
                     stored.Id,
                     stored.Step,
                     path,
-                    SubCaseStore.EndOf(path),
+                    UnitPaths.EndOf(path),
                     new ScopeKey(opens, 0).Row,
                     new ScopeKey(opens + 1, 0).Row
                 ),

@@ -1,10 +1,8 @@
-using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Meetings;
-using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
-using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Figures;
 using Procedures.Meetings;
@@ -108,7 +106,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         CancellationToken cancel
     )
     {
-        var end = SubCaseStore.EndOf(path);
+        var end = UnitPaths.EndOf(path);
         Period[] months = [.. PeriodsIn(period, 1, today)],
             quarters = [.. PeriodsIn(period, 3, today)];
         var withCases = new HashSet<string>();
@@ -184,7 +182,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         [
             .. from procedure in referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings)
             from month in months
-            select new Query(ReadMonth.With(procedure, month.Id, path, SubCaseStore.EndOf(path), today), row =>
+            select new Query(ReadMonth.With(procedure, month.Id, path, UnitPaths.EndOf(path), today), row =>
                 Add(new(row.Text(0), month, row.TextOrNull(1)) { IsOverdue = IsLateAtMeeting(row) })
             ),
         ];

@@ -1,6 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Mail;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Health;
 
@@ -11,8 +11,6 @@ public sealed class HealthStore(IDatabase database, SettingStore settings, TimeP
     public const string Backup = "last-backup",
         Verification = "last-verified-backup",
         Watch = "last-health-watch";
-
-    private const string BadChecks = "bad-checks";
 
     // a restricted mail is not counted, because the count would reveal it
     private static readonly Statement CountStuck = new(
@@ -36,8 +34,6 @@ public sealed class HealthStore(IDatabase database, SettingStore settings, TimeP
     public Task<(long ToUsers, long All)> CountUnaddressedAsync(Instant since) =>
         database.SingleAsync(CountUnaddressed.With(since), row => (row.Long(0), row.Long(1)));
 
-    internal static Call ForgettingBadChecks() => SettingStore.Setting(BadChecks, "");
-
     public Task NoteAsync(string @event) => settings.SetAsync(@event, $"{time.GetUtcNow().ToUnixTimeMilliseconds()}");
 
     /// <summary>Null if it has never happened.</summary>
@@ -53,9 +49,9 @@ public sealed class HealthStore(IDatabase database, SettingStore settings, TimeP
 
     /// <summary>The checks that were bad at the last look.</summary>
     public async Task<string[]> BadChecksAsync() =>
-        (await settings.GetAsync(BadChecks) ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        (await settings.GetAsync(ReportedChecks.Setting) ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Stores the bad checks and the mails about them in one commit.</summary>
     public Task SaveAsync(IEnumerable<string> badChecks, IEnumerable<Call> mails) =>
-        database.WriteAsync([SettingStore.Setting(BadChecks, string.Join(' ', badChecks)), .. mails]);
+        database.WriteAsync([ReportedChecks.Saving(badChecks), .. mails]);
 }

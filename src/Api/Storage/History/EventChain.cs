@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Running;
 

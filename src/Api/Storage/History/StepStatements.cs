@@ -1,5 +1,5 @@
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
 
@@ -193,6 +193,11 @@ internal static class StepStatements
     public static readonly Statement EndDeadline = new(
         "delete from deadlines where case_id = $1:case and deadline = $2:int"
     );
+
+    public static readonly Statement QueueForSearch = new("insert into search_queue (case_id) values ($1:case)")
+    {
+        PutsRow = true,
+    };
 
     // A person without an address gets no mail, and the row records that. The others read it in the morning mail. A mail that was taken
     // back before it was sent may be queued again.

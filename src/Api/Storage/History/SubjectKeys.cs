@@ -1,5 +1,5 @@
 using System.Text;
-using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Organisations.Matching;
 using Procedures.Running;
 

@@ -1,6 +1,6 @@
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Imports;
 

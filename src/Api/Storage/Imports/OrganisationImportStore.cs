@@ -1,6 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 

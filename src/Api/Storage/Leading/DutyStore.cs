@@ -1,6 +1,5 @@
-using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Definitions;
 using Procedures.Running;
 
@@ -64,7 +63,7 @@ public sealed class DutyStore(IDatabase database)
         Query[] queries =
         [
             .. from duty in duties
-            let call = ReadLapses.With(duty.Procedure, duty.Period.Id, path, SubCaseStore.EndOf(path))
+            let call = ReadLapses.With(duty.Procedure, duty.Period.Id, path, UnitPaths.EndOf(path))
             select new Query(call, row =>
                 lapses.Add(
                     new(duty.Procedure, duty.Period, row.Text(0), row.Instant(1).Day)
@@ -83,7 +82,7 @@ public sealed class DutyStore(IDatabase database)
     {
         var read = await BulkLapses.StatementAsync(database, path);
         return await database.ListAsync(
-            read.With(Instant.StartOf(since), path, SubCaseStore.EndOf(path)),
+            read.With(Instant.StartOf(since), path, UnitPaths.EndOf(path)),
             row => new BulkLapse(row.Text(0), row.Instant(1).Day)
         );
     }

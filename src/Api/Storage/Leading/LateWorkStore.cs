@@ -1,8 +1,7 @@
-using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Deadlines;
 
 namespace Procedures.Api.Storage.Leading;
@@ -77,7 +76,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
     {
         var areFew = database is PostgresStore && !await database.AnyAsync(FindManyLate.With(today), cancel);
         var read = areFew ? FromFewLate : await LateWithin.StatementAsync(database, path, today);
-        return await ReadAsync(read.With(today, path, SubCaseStore.EndOf(path)), today, cancel);
+        return await ReadAsync(read.With(today, path, UnitPaths.EndOf(path)), today, cancel);
     }
 
     /// <summary>Returns the work of an urging that is still late.</summary>

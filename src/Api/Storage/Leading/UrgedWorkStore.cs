@@ -1,6 +1,5 @@
-using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Leading;
 
@@ -43,7 +42,7 @@ public sealed class UrgedWorkStore(IDatabase database)
 
     /// <summary>The urgings from a day on, and older ones whose work is still late.</summary>
     public Task<List<UrgedWork>> WithinAsync(string path, DateOnly since, DateOnly today) =>
-        database.ListAsync(ReadWithin.With(today, since, path, SubCaseStore.EndOf(path)), row => new UrgedWork(
+        database.ListAsync(ReadWithin.With(today, since, path, UnitPaths.EndOf(path)), row => new UrgedWork(
             UrgingStore.Read(row),
             row.Text(8),
             row.Text(9),

@@ -1,7 +1,7 @@
-using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Digests;
@@ -9,15 +9,6 @@ using Procedures.Organisations;
 using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Mail;
-
-/// <summary>What a list says of a case without reading its state.</summary>
-public sealed record CaseSummary(
-    CaseId Id,
-    string Number,
-    string SubjectName,
-    string DefinitionVersion,
-    OrganisationId Organisation
-);
 
 /// <summary>An item of a digest, with the data that its text needs.</summary>
 /// <param name="Of">step or span; empty for a parked case</param>
@@ -119,7 +110,7 @@ public sealed class DigestStore
         var call =
             unit == referenceData.Directory.Root
                 ? ReadOfProvince.With(until, today, unit, path)
-                : ReadOfUnit.With(until, path, SubCaseStore.EndOf(path));
+                : ReadOfUnit.With(until, path, UnitPaths.EndOf(path));
         await database.ReadAsync(cancel, new Query(call, gathering.Add));
         return gathering.Found;
     }
@@ -131,7 +122,7 @@ public sealed class DigestStore
         var gathering = new Gathering(referenceData, today);
         await database.ReadAsync(
             cancel,
-            new Query(ReadParked.With(Everywhere, SubCaseStore.EndOf(Everywhere)), gathering.AddParked)
+            new Query(ReadParked.With(Everywhere, UnitPaths.EndOf(Everywhere)), gathering.AddParked)
         );
         return gathering.Found;
     }

@@ -1,7 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Secrecy;
-using Procedures.Api.Storage.Timers;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
 using Procedures.Digests;
@@ -15,7 +14,7 @@ public sealed record WaitingMail(OutboxMail Mail, MailSource Source);
 public sealed class MorningStore(
     IDatabase database,
     TimeProvider time,
-    DueWorkStore reads,
+    MailSourceStore mailSources,
     ReferenceDataCache referenceData
 )
 {
@@ -190,7 +189,7 @@ public sealed class MorningStore(
     private async Task<List<WaitingMail>> WithSourcesAsync(Call read, CancellationToken cancel)
     {
         var mails = await database.ListAsync(read, Outbox.Read, cancel);
-        var sources = await reads.SourcesAsync(mails, cancel);
+        var sources = await mailSources.SourcesAsync(mails, cancel);
         return mails.ConvertAll(mail => new WaitingMail(mail, sources[mail.Id]));
     }
 

@@ -1,7 +1,6 @@
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Health;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Mail;
 
@@ -77,7 +76,7 @@ public static class NewAddresses
                 calls.Add(SendNow.With(mail.Id, clock.Now, clock.Real, HasWaited));
             // the next look at the checks writes a new email about those that are still bad
             if (mail.Kind == MailKinds.Health)
-                calls.AddRange(FreeKey.With(mail.Id), HealthStore.ForgettingBadChecks());
+                calls.AddRange(FreeKey.With(mail.Id), ReportedChecks.Saving([]));
         }
         await session.WriteAsync(calls);
     }

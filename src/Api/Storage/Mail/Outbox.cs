@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;

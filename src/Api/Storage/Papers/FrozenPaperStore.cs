@@ -1,7 +1,7 @@
 using System.Text;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Search;
-using static Procedures.Api.Storage.Database.Column;
+using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Storage.Papers;
 
@@ -57,7 +57,7 @@ public sealed class FrozenPaperStore(IDatabase database)
             now,
             SealOf(paper, now)
         );
-        await database.WriteAsync([row, SearchQueue.Add.With(paper.Case)], cancel);
+        await database.WriteAsync([row, StepStatements.QueueForSearch.With(paper.Case)], cancel);
         return (await FindAsync(paper.Case, paper.Paper, cancel))!;
     }
 

@@ -1,6 +1,5 @@
-using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Papers;
 
@@ -20,7 +19,7 @@ public sealed class ListedCaseStore(IDatabase database)
     /// <param name="day">the date of the paper</param>
     public Task<List<CaseId>> WithinAsync(string procedure, string? period, string path, DateOnly day)
     {
-        var end = SubCaseStore.EndOf(path);
+        var end = UnitPaths.EndOf(path);
         var since = Instant.StartOf(day);
         var query = period is null
             ? WithoutPeriod.With(procedure, path, end, since)

@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Definitions;
 using Procedures.Ratings;
@@ -201,15 +200,12 @@ public sealed class RatingStore(IDatabase database)
     )
     {
         var rated = new List<(string, string, bool)>();
-        await database.ReadAsync(
-            cancel,
-            new Query(ReadGroups.With(year, @object, path, SubCaseStore.EndOf(path)), row =>
+        await database.ReadAsync(cancel, new Query(ReadGroups.With(year, @object, path, UnitPaths.EndOf(path)), row =>
             {
                 using var data = JsonDocument.Parse(row.Text(1));
                 if (Value.At(data.RootElement, "group").Print() is { Length: > 0 } group)
                     rated.Add((group, row.Text(0), Value.At(data.RootElement, "how").Print() == "review"));
-            })
-        );
+            }));
         return rated;
     }
 

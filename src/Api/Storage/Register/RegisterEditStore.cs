@@ -1,8 +1,7 @@
-using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Register;
@@ -32,7 +31,7 @@ public sealed class RegisterEditStore(IDatabase database)
     );
 
     public Task<int> CountMembersAsync(string path) =>
-        database.SingleAsync(MembersBelow.With(path, SubCaseStore.EndOf(path)), row => (int)row.Long(0));
+        database.SingleAsync(MembersBelow.With(path, UnitPaths.EndOf(path)), row => (int)row.Long(0));
 
     /// <summary>Those of the register who have this name and were born on this day.</summary>
     public static async Task<List<(PersonId Id, string State)>> FindSameAsync(

@@ -1,7 +1,7 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Organisations;
 using static Procedures.Api.Storage.Database.Column;
 

@@ -1,7 +1,7 @@
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Register;

@@ -91,7 +91,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
                 )
             );
         if (SearchQueue.IsConcerned(before, after, definition))
-            rows.Add(SearchQueue.Add.With(after.Id));
+            rows.Add(StepStatements.QueueForSearch.With(after.Id));
         if (idempotency is not null)
             rows.Add(
                 StepStatements.InsertIdempotency.With(

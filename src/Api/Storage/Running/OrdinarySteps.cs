@@ -1,7 +1,6 @@
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Search;
 
 namespace Procedures.Api.Storage.Running;
 
@@ -12,8 +11,7 @@ namespace Procedures.Api.Storage.Running;
 internal static class OrdinarySteps
 {
     /// <summary>In the order of <see cref="StepRows"/>.</summary>
-    private static readonly Dictionary<Statement, int> Places = new[]
-    {
+    public static readonly StatementOrder Order = new([
         StepStatements.InsertEvent,
         StepStatements.UpdateState,
         StepStatements.UpdateCase,
@@ -25,33 +23,15 @@ internal static class OrdinarySteps
         StepStatements.QueueMail,
         StepStatements.PutMeeting,
         StepStatements.CloseSubject,
-        SearchQueue.Add,
+        StepStatements.QueueForSearch,
         StepStatements.InsertIdempotency,
-    }
-        .Index()
-        .ToDictionary(place => place.Item, place => place.Index);
-
-    public static bool IsOrdinary(IReadOnlyList<Call> step)
-    {
-        var reached = 0;
-        foreach (var call in step)
-        {
-            if (!Places.TryGetValue(call.Statement, out var place) || place < reached)
-                return false;
-            reached = place;
-        }
-        return step.Count > 0;
-    }
-
-    /// <summary>The calls of each step keep their order. The steps must be of different cases, or the commit fails on its first key.</summary>
-    public static IEnumerable<Call> Merge(IEnumerable<IReadOnlyList<Call>> steps) =>
-        steps.SelectMany(calls => calls).OrderBy(call => Places[call.Statement]);
+    ]);
 
     /// <summary>The steps of one sheet. Their campaign is counted once, and last, because other sheets wait for its counts.</summary>
     public static IEnumerable<Call> OfBlock(StepRows[] steps)
     {
         var inOrder = steps.SelectMany(step => step.Calls);
         Call[][] own = [.. steps.Select(step => step.Calls.Where(call => !SubCaseCalls.IsRecount(call)).ToArray())];
-        return own.All(IsOrdinary) ? Merge(own).Concat(SubCaseCalls.RecountTogether(inOrder)) : inOrder;
+        return own.All(Order.CanMerge) ? Order.Merge(own).Concat(SubCaseCalls.RecountTogether(inOrder)) : inOrder;
     }
 }

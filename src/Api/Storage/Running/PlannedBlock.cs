@@ -2,8 +2,8 @@ using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
-using Procedures.Api.Storage.Secrecy;
 using Procedures.Campaigns;
 using Procedures.Running;
 

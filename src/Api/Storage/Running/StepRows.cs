@@ -1,5 +1,6 @@
 using System.Text;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;

@@ -1,5 +1,5 @@
 using Microsoft.EntityFrameworkCore;
-using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Schema;
 
 /// <summary>
 /// The one model of both databases. EF Core owns the schema and the queries, and writes the <see cref="SqlMigrations"/>.
-/// Steps are written by <see cref="IDatabase"/>.
+/// Steps are written by <c>IDatabase</c>.
 /// </summary>
 internal abstract class ProceduresDb(DbContextOptions options) : DbContext(options)
 {

@@ -1,5 +1,4 @@
 using Microsoft.EntityFrameworkCore;
-using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;

@@ -1,5 +1,6 @@
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Definitions;
 using Procedures.Running;
 
@@ -18,11 +19,6 @@ internal static class SearchQueue
 
     /// <summary>Increase it when texts or their terms change. The index is then built again.</summary>
     private const int Rules = 3;
-
-    public static readonly Statement Add = new("insert into search_queue (case_id) values ($1:case)")
-    {
-        PutsRow = true,
-    };
 
     private static readonly Call RewriteTerms = Long("insert into search_terms (search_terms) values ('rebuild')");
     private static readonly Call[] DeletingAll =

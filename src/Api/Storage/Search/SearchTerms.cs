@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Cryptography;
 
 namespace Procedures.Api.Storage.Search;
 

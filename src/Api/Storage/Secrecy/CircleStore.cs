@@ -1,4 +1,5 @@
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema;
 using Procedures.Organisations;
 using Procedures.Running;
 

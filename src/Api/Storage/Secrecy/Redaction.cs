@@ -1,4 +1,3 @@
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Running;

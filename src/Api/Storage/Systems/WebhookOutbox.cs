@@ -1,6 +1,6 @@
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Systems;

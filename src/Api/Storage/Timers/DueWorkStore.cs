@@ -1,15 +1,11 @@
 using System.Runtime.CompilerServices;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Mail;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Timers;
-
-/// <summary>The current state of a case, and the entry that caused a mail.</summary>
-public sealed record MailSource(CaseState? Case, CaseEntry? Entry);
 
 /// <summary>What the host's own jobs read. Nothing of it is shown to anybody.</summary>
 public sealed class DueWorkStore
@@ -45,10 +41,6 @@ public sealed class DueWorkStore
 
     private static readonly Statement ReadCasesOf = new(
         $"select id from {CaseRows.ForSystem} where subject_person in ($1:int, $3:int) and procedure || '' = $2:text and {CaseRows.NotDiscarded}"
-    );
-
-    private static readonly Statement ReadEntry = new(
-        $"select {Entries.Columns} from case_events where case_id = $1:case and number = $2:int"
     );
 
     private readonly IDatabase database;
@@ -131,33 +123,5 @@ public sealed class DueWorkStore
                 @case => @case.Subject
             ),
         ];
-    }
-
-    /// <summary>Returns the source data of these mails, by mail id.</summary>
-    public async Task<Dictionary<long, MailSource>> SourcesAsync(
-        IReadOnlyCollection<OutboxMail> mails,
-        CancellationToken cancel = default
-    )
-    {
-        var entries = new Dictionary<(CaseId, int), CaseEntry>();
-        var read = mails
-            .Where(mail => mail.Case is not null && mail.Entry is not null)
-            .Select(mail => (Case: mail.Case!.Value, Entry: mail.Entry!.Value))
-            .Distinct()
-            .Select(entry => new Query(ReadEntry.With(entry.Case, entry.Entry), row =>
-                entries.Add(entry, Entries.Read(row))
-            ));
-        var cases = await StoredCases.ReadAsync(
-            queries => database.ReadAsync(cancel, queries),
-            mails.Select(mail => mail.Case).OfType<CaseId>(),
-            [.. read]
-        );
-        return mails.ToDictionary(
-            mail => mail.Id,
-            mail => new MailSource(
-                mail.Case is { } id ? cases.GetValueOrDefault(id) : null,
-                mail is { Case: { } of, Entry: { } number } ? entries.GetValueOrDefault((of, number)) : null
-            )
-        );
     }
 }

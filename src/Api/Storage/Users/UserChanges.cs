@@ -5,7 +5,7 @@ using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 using Procedures.Running;

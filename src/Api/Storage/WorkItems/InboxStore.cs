@@ -1,5 +1,7 @@
+using Procedures.Api.Storage.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;

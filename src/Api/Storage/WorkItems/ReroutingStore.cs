@@ -1,5 +1,5 @@
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Timers;
 using Procedures.Organisations;
 

@@ -1,7 +1,7 @@
-using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -232,7 +232,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         // "/" sorts directly after ".", so it ends the range
         var first = list.ToString();
         var last = $"{list}/";
-        var end = SubCaseStore.EndOf(path);
+        var end = UnitPaths.EndOf(path);
         void Add(Row row, HashSet<(CaseId, string)> to)
         {
             if (row.Text(2) is var key && (key == first || SheetKey.Read(key)?.Campaign == list.Campaign))
@@ -287,7 +287,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
             return [];
         var ofOrganisation = $"%.{sheets.First().Organisation}.%";
         var counted = await database.ListAsync(
-            Progress.With(campaign, path, SubCaseStore.EndOf(path), ofOrganisation),
+            Progress.With(campaign, path, UnitPaths.EndOf(path), ofOrganisation),
             row => (All: row.Int(0), Open: row.Int(1), Since: row.Instant(2), Sheet: row.Text(3)),
             cancel
         );

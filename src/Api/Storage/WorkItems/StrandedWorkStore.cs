@@ -1,6 +1,5 @@
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Secrecy;
-using static Procedures.Api.Storage.Database.Column;
+using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.WorkItems;
 

@@ -1,9 +1,8 @@
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
-using Procedures.Definitions;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Running;
 

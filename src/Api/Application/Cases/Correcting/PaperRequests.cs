@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Running;
 

@@ -1,7 +1,7 @@
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Blanks;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Papers;
 using Procedures.Running;

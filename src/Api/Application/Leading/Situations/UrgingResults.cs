@@ -1,7 +1,7 @@
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Leading;
-using Procedures.Api.Storage.Register;
 
 namespace Procedures.Api.Application.Leading.Situations;
 

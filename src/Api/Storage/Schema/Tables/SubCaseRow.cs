@@ -1,6 +1,5 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata.Builders;
-using Procedures.Api.Storage.Campaigns;
 using Procedures.Campaigns;
 
 namespace Procedures.Api.Storage.Schema.Tables;
@@ -25,7 +24,7 @@ public sealed record SubCaseRow
     public CaseId Parent { get; init; }
     public required string Step { get; init; }
 
-    /// <summary>A <see cref="ScopeKey"/>.</summary>
+    /// <summary>A <c>ScopeKey</c>.</summary>
     public long Row { get; init; }
     public CaseId? CaseId { get; init; }
     public OrganisationId Organisation { get; init; }
@@ -114,7 +113,7 @@ internal sealed class SubCaseCountRow
     /// <summary>The grassroots organisation.</summary>
     public OrganisationId Organisation { get; init; }
 
-    /// <summary>See <see cref="SubCaseStatements"/>.</summary>
+    /// <summary>See <c>SubCaseStatements</c>.</summary>
     public required string Counted { get; init; }
     public int N { get; init; }
 

@@ -1,9 +1,9 @@
 using System.Data.Common;
 using Microsoft.Data.Sqlite;
 using Npgsql;
-using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema;
 
-namespace Procedures.Api.Storage.Schema;
+namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// Reads the schema version of a database. EF Core could do it too, but it builds its whole model first, which takes a third of the

@@ -1,4 +1,4 @@
-namespace Procedures.Api.Storage.Secrecy;
+namespace Procedures.Api.Storage.Schema;
 
 /// <summary>
 /// SQL conditions on a row's class: <c>w.{ByClass.Open}</c>. Every table with a class uses the same column name. Cases are read through

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Procedures.Api.Storage.Database;
+namespace Procedures.Api.Storage.Cryptography;
 
 /// <summary>AES-256-GCM. A box is the nonce, the tag and the ciphertext, in this order.</summary>
 internal static class AesBox

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Procedures.Api.Storage.Database;
+namespace Procedures.Api.Storage.Cryptography;
 
 /// <summary>
 /// The random keys of one database. The last one encrypts. Earlier ones stay, so that nothing is lost if a host went on writing while the key was changed.

@@ -1,7 +1,7 @@
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 
-namespace Procedures.Api.Storage.History;
+namespace Procedures.Api.Storage.Secrecy;
 
 /// <param name="Whole">the reader belongs to the case's circle; other readers get drawings without the secret steps</param>
 /// <param name="Disclosed">steps that were secret for a time and are so no more</param>

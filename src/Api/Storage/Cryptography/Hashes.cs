@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Procedures.Api.Storage.Database;
+namespace Procedures.Api.Storage.Cryptography;
 
 /// <summary>
 /// Computes SHA-256 of short texts (four for each new case). Each thread reuses its hashers, because creating one takes several times as

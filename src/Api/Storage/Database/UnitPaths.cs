@@ -1,4 +1,4 @@
-namespace Procedures.Api.Storage.Register;
+namespace Procedures.Api.Storage.Database;
 
 /// <summary>Reads paths through the tree, such as "/1/12/4/".</summary>
 public static class UnitPaths
@@ -15,6 +15,9 @@ public static class UnitPaths
     /// </summary>
     public static string StepBelow(string top, string path) =>
         path.Length > top.Length ? path[..(path.IndexOf('/', top.Length) + 1)] : top;
+
+    /// <summary>Returns the first text that sorts after a path and all paths below it: "0" follows "/".</summary>
+    public static string EndOf(string path) => string.Concat(path.AsSpan(0, path.Length - 1), "0");
 
     /// <summary>Groups each row under its own path and under every path above it.</summary>
     public static ILookup<string, T> RollUp<T>(IEnumerable<T> rows, Func<T, string> pathOf) =>

@@ -1,11 +1,10 @@
-using Procedures.Api.Storage.Projecting;
 using Procedures.Running;
 
-namespace Procedures.Api.Storage.Secrecy;
+namespace Procedures.Api.Storage.Schema;
 
 /// <summary>
 /// The table of cases, under one name for each kind of reader. SQL names the table only through these: <c>from {CaseRows.ForAnybody} c</c>.
-/// A test fails on every other mention. Queries of EF Core go through <see cref="Gate"/>.
+/// A test fails on every other mention. Queries of EF Core go through <c>Gate</c>.
 /// </summary>
 internal static class CaseRows
 {
@@ -19,7 +18,7 @@ internal static class CaseRows
     /// <summary>A discarded case also bars no new case. It is found only in lists of cases.</summary>
     public const string NotDiscarded = $"(outcome is null or outcome <> '{CaseEnds.Discarded}')";
 
-    /// <summary>For one person. The statement ties every row to that person: by their work, or by <see cref="CircleStatements.Exists"/>.</summary>
+    /// <summary>For one person. The statement ties every row to that person: by their work, or by <c>CircleStatements.Exists</c>.</summary>
     public const string ForViewer = "cases";
 
     /// <summary>

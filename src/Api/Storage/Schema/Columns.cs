@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 using Procedures.Running;
 
-namespace Procedures.Api.Storage.Database;
+namespace Procedures.Api.Storage.Schema;
 
 /// <summary>Converts our own types to column values. Both databases sort these values in the same order as the program.</summary>
 internal sealed class CaseIdAsUuid() : ValueConverter<CaseId, Guid>(id => id.Value, value => new CaseId(value));

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using Org.BouncyCastle.Crypto.Fpe;
 using Org.BouncyCastle.Crypto.Parameters;
 
-namespace Procedures.Api.Storage.Database;
+namespace Procedures.Api.Storage.Cryptography;
 
 /// <summary>
 /// Gives each person a second, negative number that only the key leads back from (FF1, NIST SP 800-38G).

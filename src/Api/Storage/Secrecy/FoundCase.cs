@@ -1,7 +1,7 @@
 using Procedures.Definitions;
 using Procedures.Running;
 
-namespace Procedures.Api.Storage.History;
+namespace Procedures.Api.Storage.Secrecy;
 
 /// <summary>A case as one person may see it. Secret steps are removed everywhere if that person is outside their circle.</summary>
 /// <param name="Drawings">the versions of its procedure, as far as the same person may know them</param>

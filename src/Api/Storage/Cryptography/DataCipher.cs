@@ -2,12 +2,11 @@ using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
 using System.Text;
-using Procedures.Api.Storage.Encryption;
 
-namespace Procedures.Api.Storage.Database;
+namespace Procedures.Api.Storage.Cryptography;
 
 /// <summary>
-/// Encrypts the values of each <see cref="EncryptedColumn"/>. Without keys, it leaves them as they are.
+/// Encrypts the values of each <c>EncryptedColumn</c>. Without keys, it leaves them as they are.
 /// An encrypted value is a mark, the number of its key and an <see cref="AesBox"/>. A text column holds that in Base64, after a mark of its own.
 /// </summary>
 public sealed class DataCipher
