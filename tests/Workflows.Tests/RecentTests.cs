@@ -3,7 +3,7 @@ namespace Procedures.Workflows.Tests;
 public sealed class RecentTests
 {
     [Fact]
-    public void What_was_asked_lately_is_not_worked_out_again()
+    public void A_recently_used_key_is_not_computed_again()
     {
         var asked = new List<int>();
         var recent = new Recent<int, int>(4, number =>
@@ -17,12 +17,12 @@ public sealed class RecentTests
     }
 
     [Fact]
-    public void Threads_that_share_one_place_each_get_their_own_answer()
+    public void Threads_that_share_one_slot_each_get_their_own_answer()
     {
         var recent = new Recent<int, int>(
             1,
             number => -number,
-            EqualityComparer<int>.Create((one, other) => one == other, _ => 0)
+            EqualityComparer<int>.Create((left, right) => left == right, _ => 0)
         );
         ParallelEnumerable.Range(0, 200_000).Count(number => recent.Of(number % 3) != -(number % 3)).ShouldBe(0);
     }

@@ -12,17 +12,19 @@ public sealed class SpellingTests
     [InlineData("một\nhai", "một\nhai")]
     [InlineData("𝐐𝐃 12", "𝐐𝐃 12")]
     [InlineData("Cell 1", "Cell 1")]
-    public void What_looks_the_same_is_written_the_same(string typed, string kept) => Spelling.Of(typed).ShouldBe(kept);
+    public void Lookalike_letters_are_normalised_and_control_characters_removed(string typed, string kept) =>
+        Spelling.Of(typed).ShouldBe(kept);
 
     [Theory]
     [InlineData("\uF0B7\tMột\n\uF0D8 Hai \uF0E0 ba", "•\tMột\n➢ Hai → ba")]
     [InlineData("Vắng \uF0A3 5%, có mặt \uF0B3 2/3", "Vắng ≤ 5%, có mặt ≥ 2/3")]
     [InlineData("\uF0A3 Đồng ý \uF0A3 2. Không \uF0A3", "☐ Đồng ý ☐ 2. Không ☐")]
     [InlineData("\uF0C9", "\uF0C9")]
-    public void A_sign_from_Word_is_kept_as_it_looked(string pasted, string kept) => Spelling.Of(pasted).ShouldBe(kept);
+    public void A_symbol_pasted_from_Word_becomes_its_Unicode_equivalent(string pasted, string kept) =>
+        Spelling.Of(pasted).ShouldBe(kept);
 
     [Fact]
-    public void Half_a_letter_is_dropped() => Spelling.Of("x" + '\uD835' + " y").ShouldBe("x y");
+    public void A_lone_surrogate_is_dropped() => Spelling.Of("x" + '\uD835' + " y").ShouldBe("x y");
 
     [Theory]
     [InlineData("Biên bản", 4, "Biên")]
@@ -36,7 +38,7 @@ public sealed class SpellingTests
     [InlineData("Biên bản họp chi bộ lần 2.pdf", 20, "Biên bản họp c…2.pdf")]
     [InlineData("𝐐𝐃𝐐𝐃𝐐𝐃.pdf", 12, "𝐐𝐃𝐐𝐃…pdf")]
     [InlineData("ngắn.pdf", 20, "ngắn.pdf")]
-    public void Of_a_name_that_is_too_long_the_beginning_and_the_ending_stay(string name, int length, string kept) =>
+    public void A_long_name_is_shortened_in_the_middle(string name, int length, string kept) =>
         Spelling.Shorten(name, length).ShouldBe(kept);
 
     [Theory]
@@ -51,8 +53,8 @@ public sealed class SpellingTests
     [InlineData("Khỏe", "Khoẻ", true)]
     [InlineData("Hòa", "Hóa", false)]
     [InlineData("Thúy", "Thùy", false)]
-    public void The_place_of_a_tone_mark_makes_no_other_name(string one, string other, bool isSame) =>
-        SameWords.Are(one, other).ShouldBe(isSame);
+    public void Names_match_whichever_vowel_carries_the_tone_mark(string first, string second, bool isSame) =>
+        SameWords.Are(first, second).ShouldBe(isSame);
 
     [Fact]
     public void A_letter_after_a_combining_mark_begins_no_word() =>

@@ -9,17 +9,18 @@ public sealed class AllowanceTests
     private static readonly CapRule Fifth = new(1, 5, JoinBelow: 5);
 
     [Fact]
-    public void Each_group_has_its_own_share_cut_off() =>
+    public void The_allowance_is_rounded_down_for_each_group() =>
         Allowance
             .Of(Fifth, new Dictionary<string, int> { ["leaders"] = 9, ["others"] = 63 }, ["leaders", "others"])
             .ShouldBe(1 + 12);
 
     [Fact]
-    public void Scenario_6_A_group_of_four_is_counted_with_the_next_of_thirty() =>
+    public void A_group_of_four_is_counted_with_the_next_of_thirty() =>
         Allowance
             .Of(Fifth, new Dictionary<string, int> { ["small"] = 4, ["next"] = 30 }, ["small", "next"])
             .ShouldBe(6);
 
     [Fact]
-    public void Nobody_may_have_nothing() => Allowance.Of(Fifth, new Dictionary<string, int>(), []).ShouldBe(0);
+    public void Without_any_group_the_allowance_is_zero() =>
+        Allowance.Of(Fifth, new Dictionary<string, int>(), []).ShouldBe(0);
 }

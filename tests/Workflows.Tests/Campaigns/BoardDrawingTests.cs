@@ -6,7 +6,7 @@ using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Campaigns;
 
-/// <summary>What the drawing of a campaign says of its board is looked at before it is published.</summary>
+/// <summary>The board of a campaign is checked before its workflow is published.</summary>
 public sealed class BoardDrawingTests
 {
     [Fact]

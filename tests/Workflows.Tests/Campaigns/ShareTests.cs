@@ -10,7 +10,7 @@ public sealed class ShareTests
     [InlineData(3493, 3494, "3.493/3.494", "99,97")]
     [InlineData(1465, 1576, "1.465/1.576", "92,95")]
     [InlineData(1233, 1576, "1.233/1.576", "78,23")]
-    public void A_share_is_cut_off_and_never_rounded(int part, int whole, string fraction, string percent)
+    public void A_share_is_truncated_and_never_rounded(int part, int whole, string fraction, string percent)
     {
         var share = new Share(part, whole);
         share.Fraction.ShouldBe(fraction);

@@ -34,14 +34,14 @@ public sealed class DefinitionChecksTests
     }
 
     [Theory, MemberData(nameof(Ids))]
-    public void Asking_for_errors_alone_misses_none(string check)
+    public void The_errors_only_check_finds_the_same_errors_as_the_full_check(string check)
     {
         var bad = CheckExamples.Read(check).GetProperty("bad").GetRawText();
         var errors = CheckExamples.All(bad).Where(problem => problem.Severity == Severity.Error);
         DefinitionChecks.Errors(WorkflowDocument.Parse(bad), CheckExamples.Facts).ShouldBe(errors);
     }
 
-    /// <summary>A good example is good: whoever copies it may publish it. (One of them has a script's name, another a rule nobody has.)</summary>
+    /// <summary>Anyone who copies a good example must be able to publish it.</summary>
     [Theory, MemberData(nameof(Ids))]
     public void A_good_example_may_be_published(string check) =>
         CheckExamples
@@ -51,7 +51,7 @@ public sealed class DefinitionChecksTests
             .ShouldBeEmpty();
 
     [Fact]
-    public void A_rule_that_holds_something_else_than_the_step_needs_is_found()
+    public void A_rule_of_the_wrong_kind_for_its_step_is_an_error()
     {
         var json = File.ReadAllText(Path.Combine(Shipped.Folder, "admission", "workflow.json"));
         var wrong = System.Text.RegularExpressions.Regex.Replace(
@@ -68,7 +68,7 @@ public sealed class DefinitionChecksTests
     }
 
     [Fact]
-    public void An_election_belongs_to_a_meeting_and_chooses_among_those_of_an_election()
+    public void An_election_must_refer_to_a_meeting_step_and_choose_among_the_winners_of_an_election()
     {
         var json = File.ReadAllText(Path.Combine(Shipped.Folder, "branch-congress", "workflow.json"));
         var wrong = json.Replace("\"meeting\": \"congress\"", "\"meeting\": \"personnel\"", StringComparison.Ordinal)
@@ -86,7 +86,7 @@ public sealed class DefinitionChecksTests
     }
 
     [Fact]
-    public void What_opens_cases_by_itself_needs_nobody_who_launches_it()
+    public void A_sub_cases_step_needs_no_assignee()
     {
         var good = JsonNode.Parse(CheckExamples.Read("opened-procedure").GetProperty("good").GetRawText())!;
         good["root"]!["activities"]!
@@ -99,18 +99,18 @@ public sealed class DefinitionChecksTests
     }
 
     [Fact]
-    public void Whoever_asks_the_competence_table_says_about_which_matter()
+    public void A_workflow_that_uses_the_competence_table_must_name_a_known_matter()
     {
         var good = CheckExamples.Read("body-not-competent").GetProperty("good").GetRawText();
         MatterProblems(good).ShouldBe(0, "the procedure's own id is a matter of the table");
-        var other = good.Replace(
+        var withUnknownMatter = good.Replace(
             "\"definitionId\": \"admission\"",
             "\"definitionId\": \"admission-of-officers\"",
             StringComparison.Ordinal
         );
-        MatterProblems(other).ShouldBe(1);
+        MatterProblems(withUnknownMatter).ShouldBe(1);
         MatterProblems(
-                other.Replace(
+                withUnknownMatter.Replace(
                     "\"prefix\": \"M\"",
                     "\"prefix\": \"M\", \"matter\": \"admission\"",
                     StringComparison.Ordinal
@@ -122,12 +122,9 @@ public sealed class DefinitionChecksTests
     }
 
     [Theory, InlineData("decider", 1), InlineData("cell", 0)]
-    public void A_quota_that_is_counted_where_the_table_says_needs_a_matter_that_it_knows(
-        string within,
-        int problems
-    ) =>
+    public void A_quota_counted_at_the_deciding_body_needs_a_known_matter(string within, int problems) =>
         MatterProblems(
-                new Drawn()
+                new WorkflowBuilder()
                     .Approval(
                         "check",
                         $$"""{"quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"thôn"},"within":"{{within}}"} }"""
@@ -146,7 +143,7 @@ public sealed class DefinitionChecksTests
             {"formatVersion":1,"matters":[{"id":"prizes","vi":"Giải","en":"Prizes"}],"rows":[{"case":"x","matters":["prizes"],"from":"2020-01-01","when":[],"state":"assumed","basis":"x",
             "bodies":[{"of":"cell","body":"cell-meeting","rule":"sample.majority","may":{"excellent":"propose","good":"decide"}},{"of":"grassroots","body":"full-committee","rule":"sample.majority","may":{"excellent":"decide","completed":"decide"}}]}]}
             """;
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .GradedVote(
                 "vote",
                 """{"body":{"kind":"cell-meeting","of":"cell"},"grades":"sample.grades","threshold":"sample.majority","quorum":"quorum.cell"}"""
@@ -175,7 +172,7 @@ public sealed class DefinitionChecksTests
             .Count(problem => problem is { Check: "body-not-competent", Path: "matter", Severity: Severity.Error });
 
     [Fact]
-    public void Steps_that_share_a_rule_share_its_time_and_those_off_the_way_do_not_count()
+    public void The_span_check_counts_a_shared_rule_once_and_skips_excluded_steps()
     {
         var bad = CheckExamples.Read("span-too-short").GetProperty("bad").GetRawText();
         SpanProblems(bad).ShouldBe(1);
@@ -197,9 +194,9 @@ public sealed class DefinitionChecksTests
         CheckExamples.All(json).Count(problem => problem.Check == "span-too-short");
 
     /// <summary>Each of the two joins waits for the tokens that stand at the other one.</summary>
-    private static Drawn Crossed()
+    private static WorkflowBuilder Crossed()
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Fork("fork", "a", "b", "c", "d", "e")
             .Join("one")
             .Join("two")
@@ -222,24 +219,24 @@ public sealed class DefinitionChecksTests
     }
 
     [Fact]
-    public void Joins_that_wait_for_each_other_are_found_and_so_is_what_lies_behind_them()
+    public void Joins_that_wait_for_each_other_and_the_steps_after_them_are_errors()
     {
-        Sound(Crossed())
+        SoundnessProblems(Crossed())
             .ShouldBe(["Error last ", "Error one ", "Error two ", "Error again ", "Error done "], ignoreOrder: true);
     }
 
     [Fact]
-    public void The_engine_waits_for_ever_where_the_check_says_so()
+    public void Joins_that_wait_for_each_other_also_deadlock_in_the_engine()
     {
         var @case = ACase.Of(Crossed());
         foreach (var step in (string[])["a", "b", "c", "d", "e"])
             @case.Completes(step, "on");
-        @case.Waiting.ShouldBeEmpty();
+        @case.OpenSteps.ShouldBeEmpty();
         @case.State.IsClosed.ShouldBeFalse();
     }
 
     [Fact]
-    public void A_join_that_waits_for_a_branch_which_died_starves()
+    public void A_join_that_waits_for_an_ended_branch_is_reported_as_starved()
     {
         var bad = WorkflowDocument.Parse(CheckExamples.Read("join-of-dying-branch").GetProperty("bad").GetRawText());
         Soundness.Walk(new Drawing(bad, CheckFacts.None)).Starved.ShouldBe(["meet"]);
@@ -248,7 +245,7 @@ public sealed class DefinitionChecksTests
     [Fact]
     public void A_return_into_a_branch_that_ends_is_refused_before_a_join_that_waits_for_all()
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Fork("outer", "left", "right")
             .Fork("inner", "x", "y", "z")
             .Task("x")
@@ -272,16 +269,16 @@ public sealed class DefinitionChecksTests
     private static string Outcomes(params string[] ids) =>
         $$"""{"outcomes":[{{string.Join(",", ids.Select(id => $"{{\"id\":\"{id}\",\"vi\":\"{id}\"}}"))}}]}""";
 
-    private static IEnumerable<string> Sound(Drawn drawn) =>
+    private static IEnumerable<string> SoundnessProblems(WorkflowBuilder drawn) =>
         CheckExamples
             .All(drawn.Json)
             .Where(problem => problem.Check == "soundness")
             .Select(problem => $"{problem.Severity} {problem.Node} {problem.Path}");
 
     [Fact]
-    public void Five_thousand_steps_are_checked_and_the_bound_is_named()
+    public void Five_thousand_steps_are_checked_and_too_many_states_give_a_warning()
     {
-        var drawn = new Drawn();
+        var drawn = new WorkflowBuilder();
         for (var step = 0; step < 5000; step++)
             drawn.Task(
                 $"s{step}",
@@ -301,8 +298,8 @@ public sealed class DefinitionChecksTests
             .Take(5)
             .ShouldBeEmpty();
 
-        // Fifteen parallel loops have more states than anybody tries.
-        var wide = new Drawn()
+        // Fifteen parallel loops have more states than the check explores.
+        var wide = new WorkflowBuilder()
             .Fork("fork", [.. Enumerable.Range(0, 15).Select(n => $"b{n}")])
             .Join("join", Procedures.Steps.JoinMode.WaitAny)
             .Finish("done");
@@ -316,6 +313,6 @@ public sealed class DefinitionChecksTests
             wide.Line($"z{branch}", "on", "join").Line($"z{branch}", "end", "join");
         }
         wide.Line("join", "Done", "done");
-        Sound(wide).ShouldContain("Warning  ");
+        SoundnessProblems(wide).ShouldContain("Warning  ");
     }
 }

@@ -3,14 +3,14 @@ using Procedures.Workflows.Tests.Running;
 
 namespace Procedures.Workflows.Tests.Checks;
 
-/// <summary>What is wrong with points on a form is found before a case meets it.</summary>
+/// <summary>Errors in a scores field are found before publishing.</summary>
 public sealed class ScoresChecksTests
 {
     private static string[] Problems(string field, string terms) =>
         [
             .. CheckExamples
                 .All(
-                    new Drawn()
+                    new WorkflowBuilder()
                         .Task("review", $$"""{"fields":[{{field}}]}""")
                         .Task(
                             "next",
@@ -30,7 +30,7 @@ public sealed class ScoresChecksTests
         """{"id":"points","type":"scores","vi":"Điểm","criteria":"sample.criteria","bands":"sample.bands","gates":"sample.gates"}""";
 
     [Fact]
-    public void A_procedure_defines_what_the_gates_and_criteria_ask_for()
+    public void A_term_that_gates_or_criteria_need_must_be_defined()
     {
         Problems(Good, """{"beyond":1,"disciplined":false,"noPlan":false}""").ShouldBeEmpty();
         Problems(Good, """{"beyond":1,"noPlan":false}""").ShouldBe(["unknown-path review fields[0].gates"]);
@@ -38,7 +38,7 @@ public sealed class ScoresChecksTests
     }
 
     [Fact]
-    public void A_rule_of_another_content_does_not_fit() =>
+    public void A_rule_of_the_wrong_kind_is_an_error() =>
         Problems(
                 Good.Replace("sample.bands", "sample.gates", StringComparison.Ordinal),
                 """{"beyond":1,"disciplined":false,"noPlan":false}"""

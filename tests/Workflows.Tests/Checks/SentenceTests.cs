@@ -6,7 +6,7 @@ using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Checks;
 
-/// <summary>What an administrator reads of a drawing are words that stand on his screen, never names of the file's format.</summary>
+/// <summary>Messages about a workflow use the designer's labels, never the property names of the file.</summary>
 public sealed partial class SentenceTests
 {
     [GeneratedRegex(@"[“(](?<name>[A-Za-z]+)[”):,]")]
@@ -28,29 +28,30 @@ public sealed partial class SentenceTests
 
     [Theory, MemberData(nameof(Drawings))]
     [InlineData("workflows/member-discipline/workflow.json", Traits = ["part", "ways"])]
-    public void Whatever_is_missing_is_called_as_the_screen_calls_it(string file)
+    public void A_missing_property_is_reported_by_its_label_in_the_designer(string file)
     {
         var document = WorkflowDocument.Parse(File.ReadAllText(Path.Combine(Shipped.Folder, "..", file)));
         var names = new HashSet<string>();
         var tried = new HashSet<string>();
-        var said = new SortedSet<string>(StringComparer.Ordinal);
-        Take(document.Json, "");
-        said.ShouldNotBeEmpty();
-        // a step or a way out that is missing has no other name than its own in the file
+        var messages = new SortedSet<string>(StringComparer.Ordinal);
+        RemoveEachProperty(document.Json, "");
+        messages.ShouldNotBeEmpty();
+        // a missing step or outcome has no label, only its id
         names.ExceptWith(Named().Matches(document.Json.ToJsonString()).Select(match => match.Groups["id"].Value));
-        said.Where(sentence =>
+        messages
+            .Where(sentence =>
                 Engine().IsMatch(sentence)
                 || sentence.Contains(PropertyNames.Unnamed.Vi, StringComparison.Ordinal)
                 || Quoted().Matches(sentence).Any(match => names.Contains(match.Groups["name"].Value))
             )
             .ShouldBeEmpty();
 
-        // the same property of the same kind of thing is taken away once
-        void Take(JsonNode? node, string place)
+        // remove each property only once for each kind of object
+        void RemoveEachProperty(JsonNode? node, string place)
         {
             if (node is JsonArray list)
                 foreach (var item in list.ToArray())
-                    Take(item, place);
+                    RemoveEachProperty(item, place);
             if (node is not JsonObject owner)
                 return;
             foreach (var (name, value) in owner.ToArray())
@@ -62,16 +63,16 @@ public sealed partial class SentenceTests
                     owner.Remove(name);
                     document.ToDefinition();
                     foreach (var problem in document.Problems)
-                        said.Add(problem.Sentence.Vi);
+                        messages.Add(problem.Sentence.Vi);
                     owner[name] = value;
                 }
-                Take(value, here);
+                RemoveEachProperty(value, here);
             }
         }
     }
 
     [Fact]
-    public void What_the_checks_find_names_nothing_of_the_format() =>
+    public void Check_messages_contain_no_technical_names() =>
         CheckExamples
             .Files.Select(Path.GetFileNameWithoutExtension)
             .SelectMany(check => CheckExamples.All(CheckExamples.Read(check!).GetProperty("bad").GetRawText()))

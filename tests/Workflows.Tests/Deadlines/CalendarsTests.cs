@@ -5,12 +5,12 @@ using Procedures.Workflows.Tests.Rules;
 
 namespace Procedures.Workflows.Tests.Deadlines;
 
-/// <summary>A day of one's own stands over the province's, and the nearest over those further above.</summary>
+/// <summary>An organisation's calendar overrides the province's. The nearest organisation wins.</summary>
 public sealed class CalendarsTests
 {
-    private static readonly DateOnly Monday = Shelf.Day("09-03-2026"),
-        Saturday = Shelf.Day("14-03-2026"),
-        NewYear = Shelf.Day("02-01-2026");
+    private static readonly DateOnly Monday = ShippedRules.Day("09-03-2026"),
+        Saturday = ShippedRules.Day("14-03-2026"),
+        NewYear = ShippedRules.Day("02-01-2026");
 
     private static CalendarEdit Off(int? organisation, DateOnly day) =>
         new(
@@ -30,20 +30,22 @@ public sealed class CalendarsTests
         new(organisation is { } id ? ATree.Id(id) : null, day, null);
 
     private static bool Works(Calendars calendars, int organisation, DateOnly day) =>
-        calendars.Of(ATree.Id(organisation), ATree.Directory(), ATree.Before).IsWorkingDay(day);
+        calendars.Of(ATree.Id(organisation), ATree.Directory(), ATree.BeforeReform).IsWorkingDay(day);
 
     [Fact]
-    public void Nobody_has_days_of_his_own_until_some_are_entered()
+    public void Without_overrides_an_organisation_uses_the_shipped_calendar()
     {
-        var calendars = Calendars.Of(Shelf.Calendar);
-        calendars.Of(ATree.Id(6), ATree.Directory(), ATree.Before).Version.ShouldBe(Shelf.Calendar.Version);
+        var calendars = Calendars.Of(ShippedRules.Calendar);
+        calendars
+            .Of(ATree.Id(6), ATree.Directory(), ATree.BeforeReform)
+            .Version.ShouldBe(ShippedRules.Calendar.Version);
         calendars.Edits.ShouldBeEmpty();
     }
 
     [Fact]
-    public void A_day_of_an_organisation_holds_for_it_and_below_and_for_nobody_else()
+    public void An_override_applies_only_to_its_organisation_and_those_below_it()
     {
-        var calendars = Calendars.Of(Shelf.Calendar).With(Off(3, Monday));
+        var calendars = Calendars.Of(ShippedRules.Calendar).With(Off(3, Monday));
         foreach (
             var (organisation, works) in new[]
             {
@@ -62,10 +64,10 @@ public sealed class CalendarsTests
     }
 
     [Fact]
-    public void The_nearest_wins()
+    public void The_override_of_the_nearest_organisation_wins()
     {
         var calendars = Calendars
-            .Of(Shelf.Calendar)
+            .Of(ShippedRules.Calendar)
             .With(Off(null, Monday))
             .With(Working(2, Monday))
             .With(Removed(6, Monday))
@@ -79,20 +81,22 @@ public sealed class CalendarsTests
     }
 
     [Fact]
-    public void A_row_of_the_files_is_taken_away_and_comes_back_when_nothing_is_entered_any_more()
+    public void A_removed_holiday_returns_when_the_override_is_deleted()
     {
-        var without = Calendars.Of(Shelf.Calendar).With(Removed(null, NewYear));
-        Works(Calendars.Of(Shelf.Calendar), 6, NewYear).ShouldBeFalse();
+        var without = Calendars.Of(ShippedRules.Calendar).With(Removed(null, NewYear));
+        Works(Calendars.Of(ShippedRules.Calendar), 6, NewYear).ShouldBeFalse();
         Works(without, 6, NewYear).ShouldBeTrue();
         without.EditOf(null, NewYear).ShouldNotBeNull();
         Works(without.Without(null, NewYear), 6, NewYear).ShouldBeFalse();
     }
 
     [Fact]
-    public void A_day_is_entered_once_for_an_organisation() =>
-        Should.Throw<ArgumentException>(() => new Calendars(Shelf.Calendar, [Off(2, Monday), Working(2, Monday)]));
+    public void Two_overrides_for_one_organisation_and_date_are_refused() =>
+        Should.Throw<ArgumentException>(() =>
+            new Calendars(ShippedRules.Calendar, [Off(2, Monday), Working(2, Monday)])
+        );
 
     [Fact]
-    public void An_unknown_organisation_has_the_provinces_days() =>
-        Works(Calendars.Of(Shelf.Calendar).With(Off(null, Monday)), 99, Monday).ShouldBeFalse();
+    public void An_unknown_organisation_uses_the_provincial_calendar() =>
+        Works(Calendars.Of(ShippedRules.Calendar).With(Off(null, Monday)), 99, Monday).ShouldBeFalse();
 }

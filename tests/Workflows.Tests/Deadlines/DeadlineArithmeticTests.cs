@@ -2,43 +2,43 @@ using FsCheck;
 using FsCheck.Fluent;
 using Procedures.Deadlines;
 using Procedures.Workflows.Tests.Rules;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Deadlines;
 
-/// <summary>Every date that the sixteen scenarios of admission and recognition name.</summary>
+/// <summary>Due dates in admission and recognition.</summary>
 public sealed class DeadlineArithmeticTests
 {
     [Theory]
-    [InlineData("scenario 1: decision on admission", "admission.decide", "03-02-2026", "08-05-2026")]
-    [InlineData("scenario 1: ceremony after receipt", "ceremony.hold", "03-03-2026", "14-04-2026")]
-    [InlineData("scenario 1: member record", "member.record", "26-03-2026", "12-05-2026")]
-    [InlineData("scenario 1: end of probation", "probation", "26-03-2026", "26-03-2027")]
-    [InlineData("scenario 1: cell recognises", "recognition.cell", "26-03-2027", "12-05-2027")]
-    [InlineData("scenario 1: decision on recognition", "recognition.decide", "05-04-2027", "20-05-2027")]
-    [InlineData("scenario 3: a make-up Saturday counts", "ceremony.hold", "05-01-2026", "13-02-2026")]
-    [InlineData("scenario 4: the last day before Tết", "ceremony.hold", "13-02-2026", "03-04-2026")]
-    [InlineData("scenario 5: a meeting on a Sunday", "admission.decide", "08-02-2026", "13-05-2026")]
-    [InlineData("scenario 7: a new resolution", "admission.decide", "07-04-2026", "03-07-2026")]
-    [InlineData("scenario 8: received under the old rule", "ceremony.hold", "29-07-2026", "11-09-2026")]
-    [InlineData("scenario 8: signed under the new rule", "ceremony.hold", "27-07-2026", "09-09-2026")]
-    [InlineData("scenario 14: end of probation", "probation", "03-02-2025", "03-02-2026")]
-    [InlineData("scenario 14: cell recognises", "recognition.cell", "03-02-2026", "24-03-2026")]
-    [InlineData("scenario 14: decision after a late resolution", "recognition.decide", "10-04-2026", "27-05-2026")]
-    [InlineData("scenario 15: end of probation", "probation", "12-11-2025", "12-11-2026")]
-    [InlineData("scenario 15: 24 November is off", "recognition.cell", "12-11-2026", "25-12-2026")]
-    [InlineData("scenario 15: joined on 29 February", "probation", "29-02-2024", "28-02-2025")]
-    [InlineData("scenario 16: cell recognises", "recognition.cell", "05-03-2026", "16-04-2026")]
-    [InlineData("scenario 16: complaint", "complaint", "04-05-2026", "15-06-2026")]
-    [InlineData("scenario 12: certificate, last day valid", "certificate.valid", "05-02-2021", "05-02-2026")]
-    [InlineData("scenario 12: CV goes stale", "dossier.stale", "10-02-2025", "10-02-2026")]
-    public void A_scenario_has_its_date(string scenario, string rule, string start, string due) =>
+    [InlineData("decision on admission", "admission.decide", "03-02-2026", "08-05-2026")]
+    [InlineData("ceremony after receipt", "ceremony.hold", "03-03-2026", "14-04-2026")]
+    [InlineData("member record", "member.record", "26-03-2026", "12-05-2026")]
+    [InlineData("end of probation", "probation", "26-03-2026", "26-03-2027")]
+    [InlineData("cell recognises", "recognition.cell", "26-03-2027", "12-05-2027")]
+    [InlineData("decision on recognition", "recognition.decide", "05-04-2027", "20-05-2027")]
+    [InlineData("a make-up Saturday counts", "ceremony.hold", "05-01-2026", "13-02-2026")]
+    [InlineData("the last day before Tết", "ceremony.hold", "13-02-2026", "03-04-2026")]
+    [InlineData("a meeting on a Sunday", "admission.decide", "08-02-2026", "13-05-2026")]
+    [InlineData("a new resolution", "admission.decide", "07-04-2026", "03-07-2026")]
+    [InlineData("received under the old rule", "ceremony.hold", "29-07-2026", "11-09-2026")]
+    [InlineData("signed under the new rule", "ceremony.hold", "27-07-2026", "09-09-2026")]
+    [InlineData("end of probation", "probation", "03-02-2025", "03-02-2026")]
+    [InlineData("cell recognises", "recognition.cell", "03-02-2026", "24-03-2026")]
+    [InlineData("decision after a late resolution", "recognition.decide", "10-04-2026", "27-05-2026")]
+    [InlineData("end of probation", "probation", "12-11-2025", "12-11-2026")]
+    [InlineData("24 November is off", "recognition.cell", "12-11-2026", "25-12-2026")]
+    [InlineData("joined on 29 February", "probation", "29-02-2024", "28-02-2025")]
+    [InlineData("cell recognises", "recognition.cell", "05-03-2026", "16-04-2026")]
+    [InlineData("complaint", "complaint", "04-05-2026", "15-06-2026")]
+    [InlineData("certificate, last day valid", "certificate.valid", "05-02-2021", "05-02-2026")]
+    [InlineData("CV goes stale", "dossier.stale", "10-02-2025", "10-02-2026")]
+    public void A_rule_and_a_start_date_give_the_due_date(string what, string rule, string start, string due) =>
         DeadlineArithmetic
             .Due(Day(start), Book.At(rule, Day(start)).Duration.Duration, Calendar)
-            .ShouldBe(Day(due), scenario);
+            .ShouldBe(Day(due), what);
 
     [Fact]
-    public void An_extension_runs_on_from_the_due_day_it_extends() =>
+    public void An_extension_counts_from_the_original_due_date() =>
         DeadlineArithmetic
             .Due(Day("08-05-2026"), Book.At("decide.extension", Day("06-05-2026")).Extension.AtMost, Calendar)
             .ShouldBe(Day("19-06-2026"));
@@ -52,7 +52,7 @@ public sealed class DeadlineArithmeticTests
     }
 
     [Fact]
-    public void A_recognition_opens_ninety_days_ahead_or_on_the_last_working_day_then()
+    public void A_recognition_opens_ninety_days_ahead_or_on_the_last_working_day_before()
     {
         var ahead = DeadlineArithmetic.Due(
             Day("26-03-2027"),
@@ -69,11 +69,11 @@ public sealed class DeadlineArithmeticTests
     [InlineData("31-01-2026", 1, "28-02-2026")]
     [InlineData("31-08-2026", 1, "30-09-2026")]
     [InlineData("31-12-2026", -1, "30-11-2026")]
-    public void A_month_without_that_day_ends_on_its_last(string from, int months, string expected) =>
+    public void Adding_months_falls_back_to_the_last_day_of_a_shorter_month(string from, int months, string expected) =>
         DeadlineArithmetic.AddMonths(Day(from), months).ShouldBe(Day(expected));
 
     [Theory]
-    [InlineData("10-03-2008", "09-03-2026", 215)] // scenario 11: too young by a day
+    [InlineData("10-03-2008", "09-03-2026", 215)] // too young by a day
     [InlineData("10-03-2008", "10-03-2026", 216)]
     [InlineData("15-02-1966", "14-03-2026", 720)] // the last day of sixty
     [InlineData("15-02-1966", "15-03-2026", 721)]
@@ -139,7 +139,12 @@ public sealed class DeadlineArithmeticTests
         "1 ngày làm việc trước 23/02/2026, bỏ 16/2–20/2",
         "1 working day before 23 February 2026, leaving out 16 February–20 February"
     )]
-    public void A_deadline_explains_itself(string start, int amount, string vi, string en)
+    public void The_explanation_of_a_deadline_lists_days_off_and_make_up_days(
+        string start,
+        int amount,
+        string vi,
+        string en
+    )
     {
         var explanation = DeadlineArithmetic.Explain(Day(start), new(amount, DeadlineUnit.WorkingDays), Calendar);
         explanation.Vi.ShouldBe(vi);
@@ -157,7 +162,7 @@ public sealed class DeadlineArithmeticTests
     )]
     [InlineData("26-03-2027", -10, DeadlineUnit.Days, "10 ngày trước 26/03/2027")]
     [InlineData("26-03-2026", 1, DeadlineUnit.Years, "1 năm kể từ 26/03/2026")]
-    public void A_limit_in_days_months_or_years_leans_on_no_calendar(
+    public void A_limit_in_days_months_or_years_ignores_the_working_calendar(
         string start,
         int amount,
         DeadlineUnit unit,
@@ -170,7 +175,7 @@ public sealed class DeadlineArithmeticTests
     }
 
     [Fact]
-    public void The_due_day_of_a_provisional_year_says_so() =>
+    public void A_due_date_in_a_provisional_year_is_explained_as_provisional() =>
         DeadlineArithmetic
             .Explain(Day("03-07-2028"), new(30, DeadlineUnit.WorkingDays), Calendar)
             .Vi.ShouldBe("30 ngày làm việc kể từ 03/07/2028, bỏ 27/7 (lịch tạm tính)");

@@ -2,7 +2,7 @@ using System.Globalization;
 using Procedures.Deadlines;
 using Procedures.Steps;
 using Procedures.Workflows.Tests.Rules;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Deadlines;
 
@@ -16,7 +16,7 @@ public sealed class HolidayTests
     [InlineData("17-02-2026", 0)]
     [InlineData("02-02-2030", 1)]
     [InlineData("18-02-2053", 1)]
-    public void Tet_follows_the_moon_over_Vietnam(string day, int daysBeforeChina)
+    public void Tet_is_computed_for_the_time_zone_of_Vietnam(string day, int daysBeforeChina)
     {
         var tet = Day(day);
         var inChina = DateOnly.FromDateTime(new ChineseLunisolarCalendar().ToDateTime(tet.Year, 1, 1, 0, 0, 0, 0));
@@ -38,20 +38,20 @@ public sealed class HolidayTests
 
     [Fact]
     public void A_holiday_on_a_weekend_gives_the_next_free_weekday() =>
-        Written(RowsOf(Shelf.Calendar, 2030).Select(row => row.Day))
+        Written(RowsOf(ShippedRules.Calendar, 2030).Select(row => row.Day))
             .ShouldBe("1/1 1/2 4/2 5/2 6/2 7/2 12/4 30/4 1/5 29/7 2/9 3/9 25/11");
 
     [Fact]
     public void Every_year_without_a_notice_has_all_its_holidays_as_provisional()
     {
         for (var year = 2028; year <= TypedDay.LastYear; year++)
-            RowsOf(Shelf.Calendar, year).Count(row => row.Provisional).ShouldBe(13, $"in {year}");
+            RowsOf(ShippedRules.Calendar, year).Count(row => row.Provisional).ShouldBe(13, $"in {year}");
     }
 
     [Fact]
     public void A_year_with_a_notice_has_no_computed_day()
     {
-        var confirmed = Shelf.Calendar.Confirmed([2030]);
+        var confirmed = ShippedRules.Calendar.Confirmed([2030]);
 
         RowsOf(confirmed, 2027).ShouldAllBe(row => !row.Provisional);
         RowsOf(confirmed, 2030).ShouldBeEmpty();
@@ -79,7 +79,7 @@ public sealed class HolidayTests
     [InlineData("25/1 - 31/10", null)]
     [InlineData("30/2", null)]
     [InlineData("29 Tết", null)]
-    public void Days_are_read_as_a_notice_writes_them(string typed, string? expected) =>
+    public void Dates_are_parsed_in_the_formats_of_a_holiday_notice(string typed, string? expected) =>
         (TypedDays.Read(typed, 2028) is { } days ? Written(days) : null).ShouldBe(expected);
 
     private static IEnumerable<CalendarRow> RowsOf(WorkingCalendar calendar, int year) =>

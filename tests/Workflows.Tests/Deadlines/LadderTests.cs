@@ -1,6 +1,6 @@
 using Procedures.Deadlines;
 using Procedures.Workflows.Tests.Rules;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Deadlines;
 
@@ -9,7 +9,7 @@ public sealed class LadderTests
     private static Ladder Of(string id) => Book.At(id, Day("01-02-2026")).Ladder;
 
     [Fact]
-    public void The_statutory_ladder_of_scenario_4_climbs_over_Tet()
+    public void The_statutory_schedule_reminds_the_assignee_four_times_and_then_escalates()
     {
         var reminders = Of("ladder.statutory").Reminders(Day("03-04-2026"), Calendar).ToList();
         reminders
@@ -20,14 +20,14 @@ public sealed class LadderTests
     }
 
     [Fact]
-    public void After_the_first_day_of_lateness_the_digest_repeats_it_every_five_working_days() =>
+    public void An_overdue_reminder_repeats_every_five_working_days() =>
         Of("ladder.statutory")
             .Repeats(Day("03-04-2026"), until: Day("30-04-2026"), Calendar)
             .Select(again => again.On)
             .ShouldBe([Day("13-04-2026"), Day("20-04-2026"), Day("28-04-2026")]); // Monday 27 April is off
 
     [Fact]
-    public void The_internal_ladder_reminds_before_and_tells_the_head_after()
+    public void The_internal_schedule_reminds_the_assignee_first_and_notifies_the_head_when_overdue()
     {
         var reminders = Of("ladder.internal").Reminders(Day("13-02-2026"), Calendar).ToList();
         reminders.Select(reminder => reminder.On).ShouldBe([Day("11-02-2026"), Day("13-02-2026"), Day("24-02-2026")]);
@@ -64,7 +64,7 @@ public sealed class LadderTests
     }
 
     [Fact]
-    public void A_rung_after_the_due_day_never_goes_out_before_lateness_has_begun()
+    public void An_overdue_reminder_on_a_day_off_moves_to_the_next_working_day()
     {
         var ladder = new Ladder("x", [new(1, DeadlineUnit.Days, ["handler"])]);
         ladder.Reminders(Day("13-02-2026"), Calendar).Single().On.ShouldBe(Day("23-02-2026"));

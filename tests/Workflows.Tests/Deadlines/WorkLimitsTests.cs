@@ -10,7 +10,7 @@ public sealed class WorkLimitsTests
 {
     private const string Appraisal = "dossier-appraisal";
 
-    private static readonly DateOnly Today = Shelf.Day("02-03-2026");
+    private static readonly DateOnly Today = ShippedRules.Day("02-03-2026");
     private static readonly Definition Admission = Shipped.Definition("admission");
 
     [Theory]
@@ -18,8 +18,11 @@ public sealed class WorkLimitsTests
     [InlineData(3, 20, LimitKind.Step)]
     [InlineData(-4, -1, LimitKind.Step)]
     [InlineData(5, 5, LimitKind.Span)]
-    public void The_earliest_limit_binds_and_on_one_day_the_statutory_one(int own, int statutory, LimitKind binding) =>
-        LimitsOf(Appraisal, own, statutory).Binding!.Kind.ShouldBe(binding);
+    public void The_earliest_limit_applies_and_the_statutory_one_wins_a_tie(
+        int own,
+        int statutory,
+        LimitKind binding
+    ) => LimitsOf(Appraisal, own, statutory).Binding!.Kind.ShouldBe(binding);
 
     // The submission and the vote share 10 working days, and the decision has 3.
     [Theory]
@@ -39,8 +42,8 @@ public sealed class WorkLimitsTests
     {
         var limits = LimitsOf(step, own, statutory);
 
-        var shortfall = Shortfall.Find(step, limits, Admission, Today, Shelf.Calendar, rule =>
-            Shelf.Book.At(rule, Today)
+        var shortfall = Shortfall.Find(step, limits, Admission, Today, ShippedRules.Calendar, rule =>
+            ShippedRules.Book.At(rule, Today)
         );
 
         (shortfall?.DaysNeeded).ShouldBe(needed);
@@ -52,7 +55,7 @@ public sealed class WorkLimitsTests
     [InlineData("archive", false)]
     public void A_span_does_not_limit_a_parallel_branch_that_it_does_not_wait_for(string step, bool isCovered)
     {
-        var definition = new Drawn()
+        var definition = new WorkflowBuilder()
             .Task("ask")
             .Fork("both", "main", "side")
             .Task("check")
@@ -77,7 +80,7 @@ public sealed class WorkLimitsTests
         Admission.Spans[0].Covers("refusal", Admission).ShouldBeTrue();
 
     [Fact]
-    public void A_day_that_is_only_watched_limits_no_work() =>
+    public void A_watch_only_span_limits_no_task() =>
         (Admission.Spans[0] with { Watch = true }).Covers(Appraisal, Admission).ShouldBeFalse();
 
     [Fact]
@@ -88,11 +91,11 @@ public sealed class WorkLimitsTests
     {
         TimeLimit[] running =
         [
-            new(LimitKind.Step, step, Shelf.Calendar.AddWorkingDays(Today, ownDaysLeft), Statutory: false),
+            new(LimitKind.Step, step, ShippedRules.Calendar.AddWorkingDays(Today, ownDaysLeft), Statutory: false),
             new(
                 LimitKind.Span,
                 "admission.decide",
-                Shelf.Calendar.AddWorkingDays(Today, statutoryDaysLeft),
+                ShippedRules.Calendar.AddWorkingDays(Today, statutoryDaysLeft),
                 Statutory: true
             ),
         ];

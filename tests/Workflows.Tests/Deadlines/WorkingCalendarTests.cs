@@ -3,7 +3,7 @@ using FsCheck.Fluent;
 using Procedures.Deadlines;
 using Procedures.Rules;
 using Procedures.Workflows.Tests.Rules;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Deadlines;
 
@@ -29,7 +29,7 @@ public sealed class WorkingCalendarTests
     [InlineData("24-11-2027", false, "Culture Day again")]
     [InlineData("26-04-2025", true, "a make-up Saturday of 2025")]
     [InlineData("02-05-2025", false, "the Friday it makes up for")]
-    public void A_day_is_worked_or_not_as_its_row_says(string day, bool working, string why) =>
+    public void The_calendar_knows_weekends_holidays_and_make_up_days(string day, bool working, string why) =>
         Calendar.IsWorkingDay(Day(day)).ShouldBe(working, why);
 
     [Fact]
@@ -65,14 +65,17 @@ public sealed class WorkingCalendarTests
         Calendar.AddWorkingDays(Day(from), n).ShouldBe(Day(expected));
 
     [Theory]
-    [InlineData("24-03-2026", "10-04-2026", 13)] // the late resolution of scenario 14
+    [InlineData("24-03-2026", "10-04-2026", 13)]
     [InlineData("10-04-2026", "24-03-2026", -13)]
-    [InlineData("12-03-2026", "20-03-2026", 6)] // the supplement of scenario 7
+    [InlineData("12-03-2026", "20-03-2026", 6)]
     [InlineData("13-02-2026", "22-02-2026", 0)]
     [InlineData("13-02-2026", "13-02-2026", 0)]
     [InlineData("09-01-2026", "12-01-2026", 2)]
-    public void Days_between_leave_out_the_first_and_take_in_the_last(string from, string to, int expected) =>
-        Calendar.WorkingDaysBetween(Day(from), Day(to)).ShouldBe(expected);
+    public void Working_days_between_two_dates_exclude_the_first_and_include_the_last(
+        string from,
+        string to,
+        int expected
+    ) => Calendar.WorkingDaysBetween(Day(from), Day(to)).ShouldBe(expected);
 
     [Fact]
     public void Counting_the_days_of_a_deadline_gives_its_length_back()
@@ -86,7 +89,7 @@ public sealed class WorkingCalendarTests
     }
 
     [Fact]
-    public void From_a_working_day_the_way_back_is_the_way_there()
+    public void Adding_and_then_subtracting_working_days_returns_to_the_start()
     {
         Prop.ForAll(Days().Where(Calendar.IsWorkingDay).ToArbitrary(), Gen.Choose(-250, 250).ToArbitrary(), (from, n) =>
             {
@@ -127,7 +130,7 @@ public sealed class WorkingCalendarTests
     }
 
     [Fact]
-    public void A_what_if_leaves_the_calendar_alone_and_has_another_version()
+    public void Editing_a_calendar_gives_a_copy_with_another_version()
     {
         var without = Calendar.Without(Day("10-01-2026"));
         without.IsWorkingDay(Day("10-01-2026")).ShouldBeFalse();

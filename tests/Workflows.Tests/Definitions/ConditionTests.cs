@@ -54,7 +54,7 @@ public sealed class ConditionTests
     [InlineData("missing", "is-empty", "null", true)]
     [InlineData("missing", "is-not-empty", "null", false)]
     [InlineData("n", "at-least", "{\"field\":\"missing\"}", false)]
-    public void A_row_compares_by_value(string field, string op, string value, bool holds) =>
+    public void A_comparison_applies_its_operator_to_the_values(string field, string op, string value, bool holds) =>
         Condition
             .Parse(JsonElement.Parse($$"""{ "field": "{{field}}", "op": "{{op}}", "value": {{value}} }"""))
             .Holds(Values)
@@ -72,7 +72,7 @@ public sealed class ConditionTests
     [InlineData("""{"some":"rows","that":{"field":"months","op":"is","value":11}}""", true)]
     [InlineData("""{"some":"missing","that":{"field":"months","op":"is","value":11}}""", false)]
     [InlineData("""{"some":"list","that":{"field":"row","op":"is","value":"b"}}""", true)]
-    public void Conditions_join_and_look_into_rows(string json, bool holds)
+    public void Conditions_can_be_combined_and_applied_to_rows(string json, bool holds)
     {
         var condition = Condition.Parse(JsonElement.Parse(json));
         condition.Holds(Values).ShouldBe(holds);
@@ -98,6 +98,6 @@ public sealed class ConditionTests
     [InlineData("""{"field":"a","op":"is"}""", "$.value")]
     [InlineData("""{"all":[{"not":{"field":{},"op":"is","value":1}}]}""", "$.all[0].not.field")]
     [InlineData("""{"each":"rows"}""", "$.that")]
-    public void What_is_no_condition_is_refused_with_its_place(string json, string path) =>
+    public void An_invalid_condition_is_refused_with_its_path(string json, string path) =>
         Should.Throw<DefinitionException>(() => Condition.Parse(JsonElement.Parse(json))).Problem.Path.ShouldBe(path);
 }

@@ -7,7 +7,7 @@ using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Definitions;
 
-/// <summary>What a new procedure may begin from: it works before anything is changed.</summary>
+/// <summary>The patterns for new procedures work without any change.</summary>
 public sealed class PatternTests
 {
     public static TheoryData<string> Patterns =>

@@ -37,19 +37,19 @@ public sealed class ShippedProceduresTests
     [Theory, MemberData(nameof(Procedures))]
     public void Every_rule_that_a_shipped_procedure_names_has_a_value(string procedure)
     {
-        var rules = Shelf.Book;
+        var rules = ShippedRules.Book;
         foreach (var id in Objects(JsonNode.Parse(Text(procedure))).SelectMany(RulesOf).Distinct())
             rules.Knows(id).ShouldBeTrue(id);
     }
 
     [Theory, MemberData(nameof(Procedures))]
-    public void Every_text_of_a_shipped_procedure_has_its_English_twin(string procedure)
+    public void Every_text_of_a_shipped_procedure_has_an_English_translation(string procedure)
     {
-        foreach (var one in Objects(JsonNode.Parse(Text(procedure))).Where(one => one["vi"] is JsonValue))
-            one["en"].ShouldNotBeNull(one.ToJsonString());
+        foreach (var node in Objects(JsonNode.Parse(Text(procedure))).Where(node => node["vi"] is JsonValue))
+            node["en"].ShouldNotBeNull(node.ToJsonString());
         foreach (
             var activity in Objects(JsonNode.Parse(Text(procedure)))
-                .Where(one => one["metadata"]?["displayText"] is not null)
+                .Where(node => node["metadata"]?["displayText"] is not null)
         )
         {
             activity["en"]?["displayText"].ShouldNotBeNull(activity["id"]!.ToString());
@@ -61,7 +61,7 @@ public sealed class ShippedProceduresTests
     [Theory, MemberData(nameof(Procedures))]
     public void No_sentence_of_a_shipped_procedure_repeats_a_number_that_the_law_may_change(string procedure) =>
         Objects(JsonNode.Parse(Text(procedure)))
-            .SelectMany(one => one.Select(pair => pair.Value).OfType<JsonValue>())
+            .SelectMany(node => node.Select(pair => pair.Value).OfType<JsonValue>())
             .Select(value => value.ToString())
             .Where(words => Regex.IsMatch(words, @"\d+ (tháng|ngày|tuổi|năm|months?|days?|working|years?)\b"))
             .ShouldBeEmpty();
@@ -70,8 +70,8 @@ public sealed class ShippedProceduresTests
     public void No_two_steps_of_a_shipped_procedure_are_drawn_over_each_other(string procedure)
     {
         var places = Objects(JsonNode.Parse(Text(procedure)))
-            .Where(one => one["position"] is not null)
-            .Select(one => one["position"]!.ToJsonString())
+            .Where(node => node["position"] is not null)
+            .Select(node => node["position"]!.ToJsonString())
             .ToList();
         places.Distinct().Count().ShouldBe(places.Count);
     }
@@ -101,16 +101,16 @@ public sealed class ShippedProceduresTests
     private static string Text(string procedure) =>
         File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "workflows", procedure, "workflow.json"));
 
-    private static IEnumerable<string> RulesOf(JsonObject one) =>
+    private static IEnumerable<string> RulesOf(JsonObject node) =>
         new[] { "rule", "ladder", "threshold", "quorum", "minimum", "extension" }
-            .Select(name => one[name] is JsonValue value && value.TryGetValue(out string? id) ? id : null)
+            .Select(name => node[name] is JsonValue value && value.TryGetValue(out string? id) ? id : null)
             .OfType<string>()
             .Where(id => id != "competence");
 
     private static IEnumerable<JsonObject> Objects(JsonNode? node) =>
         node switch
         {
-            JsonObject one => one.Select(property => property.Value).SelectMany(Objects).Prepend(one),
+            JsonObject owner => owner.Select(property => property.Value).SelectMany(Objects).Prepend(owner),
             JsonArray many => many.SelectMany(Objects),
             _ => [],
         };

@@ -58,7 +58,7 @@ public sealed class TermTests
     [InlineData("{\"mean\":[\"friday\",\"monthEnd\"]}", "16/01/2026")] // the day in the middle
     [InlineData("{\"startOfQuarter\":\"meetingDate\"}", "01/01/2026")]
     [InlineData("{\"startOfQuarter\":{\"value\":\"2026-12-31\"}}", "01/10/2026")]
-    [InlineData("{\"cases\":\"cell-meeting\",\"since\":\"friday\"}", "")] // where nobody keeps any
+    [InlineData("{\"cases\":\"cell-meeting\",\"since\":\"friday\"}", "")] // no earlier cases are available
     [InlineData("{\"nextDay\":{\"value\":3}}", "03/02/2026")]
     [InlineData("{\"nextDay\":{\"value\":31}}", "31/01/2026")]
     [InlineData("{\"endOfYear\":{\"value\":2026}}", "31/12/2026")]
@@ -97,7 +97,7 @@ public sealed class TermTests
     [InlineData("{\"addDays\":[\"words\",1]}", "")]
     [InlineData("{\"addDays\":[\"friday\",{\"value\":99999}]}", "17/10/2299")]
     [InlineData("{\"addMonths\":[\"friday\",{\"value\":99999}]}", "")] // beyond the calendar
-    public void A_term_has_the_value_the_format_promises(string json, string printed) =>
+    public void Each_kind_of_term_evaluates_to_the_expected_value(string json, string printed) =>
         Term.Parse(JsonElement.Parse(json)).Of(Values).Print().ShouldBe(printed);
 
     [Theory]
@@ -114,7 +114,7 @@ public sealed class TermTests
     [InlineData("{\"run\":\"a\",\"by\":\"b\",\"that\":{\"field\":\"c\",\"op\":\"is\",\"value\":\"d\"}}")]
     [InlineData("{\"share\":[\"a\",{\"count\":\"b\",\"that\":{\"field\":\"c\",\"op\":\"is\",\"value\":\"d\"}}]}")]
     [InlineData("{\"firstWorkingDayOnOrAfter\":{\"dayOfPeriod\":\"a\"}}")]
-    public void A_term_writes_what_was_read(string json) =>
+    public void A_term_survives_a_JSON_round_trip(string json) =>
         JsonNode.DeepEquals(Term.Parse(JsonElement.Parse(json)).ToJson(), JsonNode.Parse(json)).ShouldBeTrue();
 
     [Theory]
@@ -124,7 +124,7 @@ public sealed class TermTests
     [InlineData("{\"rule\":\"a\",\"count\":\"b\"}", "$")]
     [InlineData("{\"addDays\":[\"a\"]}", "$.addDays")]
     [InlineData("{\"sum\":[\"a\",{\"rule\":3}]}", "$.sum[1].rule")]
-    public void What_is_no_term_is_refused_with_its_place(string json, string path) =>
+    public void An_invalid_term_is_refused_with_its_path(string json, string path) =>
         Should.Throw<DefinitionException>(() => Term.Parse(JsonElement.Parse(json))).Problem.Path.ShouldBe(path);
 
     [Fact]
@@ -143,7 +143,7 @@ public sealed class TermTests
     }
 
     [Fact]
-    public void A_text_merges_the_printed_values()
+    public void Placeholders_are_filled_with_formatted_values()
     {
         Merge
             .Fill(new Text("Họp ngày {meetingDate}, có mặt {present}; {missing}{không phải chỗ điền}"), Values)
@@ -152,7 +152,7 @@ public sealed class TermTests
     }
 
     [Fact]
-    public void A_text_says_what_a_rule_says_on_the_day() =>
+    public void A_rule_placeholder_is_filled_with_the_value_of_the_rule() =>
         Merge
             .Fill(new Text("chưa đủ {rule.age.min} tháng, {rule.none}"), new GivenValues("{}", """{"age.min": 216}"""))
             .Vi.ShouldBe("chưa đủ 216 tháng, ");

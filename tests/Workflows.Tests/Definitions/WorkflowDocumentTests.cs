@@ -56,7 +56,7 @@ public sealed class WorkflowDocumentTests
         """;
 
     [Theory, MemberData(nameof(Files))]
-    public void What_is_read_is_written_unchanged(string file)
+    public void A_workflow_file_survives_a_round_trip(string file)
     {
         var json = file == "studio" ? Studio : File.ReadAllText(Path.Combine(AppContext.BaseDirectory, file));
         var document = WorkflowDocument.Parse(json);
@@ -77,7 +77,7 @@ public sealed class WorkflowDocumentTests
     }
 
     [Fact]
-    public void Any_object_of_json_survives()
+    public void Any_JSON_object_survives_a_round_trip()
     {
         var leaf = Gen.Elements<Func<JsonNode?>>(
             () => null,
@@ -125,7 +125,7 @@ public sealed class WorkflowDocumentTests
     [InlineData("[]")]
     [InlineData("{ \"a\": 1, \"a\": 2 }")]
     [InlineData("{ \"a\": ")]
-    public void What_is_no_definition_at_all_is_a_problem_and_no_fault(string json)
+    public void Malformed_JSON_gives_an_error_instead_of_an_exception(string json)
     {
         WorkflowDocument.TryRead(json, out var definition, out var problems).ShouldBeFalse();
         definition.ShouldBeNull();
@@ -133,7 +133,7 @@ public sealed class WorkflowDocumentTests
     }
 
     [Fact]
-    public void An_unknown_kind_of_step_is_shown_not_run()
+    public void An_unknown_kind_of_step_is_kept_and_reported()
     {
         var definition = Read(
             """{ "id": "a", "type": "Elsa.HttpEndpoint", "metadata": { "displayText": "Cổng" } }""",
@@ -162,7 +162,7 @@ public sealed class WorkflowDocumentTests
     }
 
     [Fact]
-    public void Forms_that_elsa_wrote_of_old_are_read()
+    public void Older_Elsa_formats_are_read()
     {
         WorkflowDocument
             .TryRead(
@@ -234,7 +234,7 @@ public sealed class WorkflowDocumentTests
     }
 
     [Fact]
-    public void A_vote_has_the_sheet_in_front_of_what_is_drawn()
+    public void The_built_in_fields_of_a_vote_come_before_its_custom_fields()
     {
         var vote = (Vote)
             Read(
@@ -265,7 +265,7 @@ public sealed class WorkflowDocumentTests
     [Theory]
     [InlineData("\"decider\"")]
     [InlineData("""{ "kind": "standing-committee", "of": "commune" }""")]
-    public void Only_a_committee_may_vote_in_writing(string body) =>
+    public void A_vote_of_a_committee_offers_written_opinions(string body) =>
         (
             (Vote)
                 Read($$"""{ "id": "vote", "type": "Procedures.Vote", "body": {{body}}, "threshold": "competence" }""")[
@@ -303,7 +303,7 @@ public sealed class WorkflowDocumentTests
     }
 
     [Fact]
-    public void What_the_procedure_says_of_itself_is_read()
+    public void The_properties_of_the_procedure_are_read()
     {
         var definition = Read(
             """{ "id": "t", "type": "Procedures.Task", "metadata": { "displayText": "Làm" }, "en": { "displayText": "Do" }, "who": { "person": "open.helper", "orElse": { "role": "cell-secretary", "of": "cell" } } }""",

@@ -19,7 +19,7 @@ internal sealed class AReport
 
     public OrganisationDirectory Tree { get; set; } = ATree.Directory();
 
-    /// <summary>So many official members whom the first list brought.</summary>
+    /// <summary>Adds full members from the first import.</summary>
     public AReport Members(int cell, int count, DateOnly? from = null)
     {
         for (var i = 0; i < count; i++)
@@ -30,7 +30,7 @@ internal sealed class AReport
     /// <summary>Somebody is admitted.</summary>
     public AReport Admitted(int cell, DateOnly on) => Add(++people, cell, MemberStates.Probationary, on, on);
 
-    /// <summary>From a day on somebody is this, in this cell.</summary>
+    /// <summary>Changes the state and cell of a person from a date.</summary>
     public AReport Becomes(int person, string state, int cell, DateOnly from) =>
         Add(person, cell, state, from, rows.First(row => row.Person == new PersonId(person)).Record.JoinDate);
 
@@ -63,7 +63,7 @@ internal sealed class AReport
         return this;
     }
 
-    /// <summary>With how many members a unit has closed the period before.</summary>
+    /// <summary>Sets the member count that a unit reported at the end of the previous period.</summary>
     public AReport Closed(int unit, long members)
     {
         closed[new(unit)] = members;
@@ -78,12 +78,12 @@ internal sealed class AReport
         return this;
     }
 
-    /// <param name="today">the day after the period, if nothing else is said</param>
+    /// <param name="today">by default, the day after the period</param>
     public ReportBook Of(FigurePeriod period, DateOnly? today = null)
     {
         var book = MemberBook.Of(
             rows.GroupBy(row => row.Person)
-                .OrderBy(one => one.Key.Value)
+                .OrderBy(history => history.Key.Value)
                 .SelectMany(person => CountedMember.Of([.. person], new Instant(long.MaxValue)))
         );
         var on = period.Until(today ?? period.Last.AddDays(1)).Last;
@@ -91,7 +91,9 @@ internal sealed class AReport
             new PeriodBook(new(period, on, book, Tree, Bands)),
             new(
                 locked.ToDictionary(),
-                typed.Where(one => one.Entry.Period == period).ToLookup(one => one.Unit, one => one.Entry),
+                typed
+                    .Where(entered => entered.Entry.Period == period)
+                    .ToLookup(entered => entered.Unit, entered => entered.Entry),
                 closed
             )
         );

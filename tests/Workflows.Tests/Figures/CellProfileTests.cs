@@ -6,22 +6,22 @@ using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Figures;
 
-/// <summary>What the board counts of villages is what the secretaries of their cells have written down.</summary>
+/// <summary>The figures about villages come from the profiles that cell secretaries enter.</summary>
 public sealed class CellProfileTests
 {
     [Fact]
-    public void Heads_of_villages_are_counted_as_the_form_of_the_cell_says()
+    public void The_cell_profile_form_records_villages_and_their_heads()
     {
-        var told = Shipped.Scenarios().Single(one => one.Scenario.Procedure == "cell-profile").Scenario;
-        var run = told
+        var scenario = Shipped.Scenarios().Single(shipped => shipped.Scenario.Procedure == "cell-profile").Scenario;
+        var runs = scenario
             .Cases.Select(variant =>
-                ScenarioRun.Of(told, variant, Shipped.Tables, [Shipped.Definition("cell-profile")])
+                ScenarioRun.Of(scenario, variant, Shipped.Tables, [Shipped.Definition("cell-profile")])
             )
             .ToArray();
-        run.SelectMany(one => one.Failures).ShouldBeEmpty();
-        var profiles = run.Select(one =>
+        runs.SelectMany(run => run.Failures).ShouldBeEmpty();
+        var profiles = runs.Select(run =>
                 CellProfile.Read(
-                    one.Province.Register.Records(RecordKinds.Profile, null, one.Case!.State.Organisation)[^1].Data
+                    run.Province.Register.Records(RecordKinds.Profile, null, run.Case!.State.Organisation)[^1].Data
                 )
             )
             .ToArray();
@@ -34,15 +34,15 @@ public sealed class CellProfileTests
     }
 
     [Fact]
-    public void Whoever_dissolves_a_cell_is_told_which_villages_it_would_leave()
+    public void Dissolving_a_cell_warns_about_villages_left_without_one()
     {
-        var told = Scenario.Read(
+        var scenario = Scenario.Read(
             """
             { "specification": 0, "name": "Giải thể", "procedure": "cell-dissolve", "cases": [ { "name": "Giải thể", "steps": [ { "do": "open" } ], "given": { "clock": "2027-03-01",
               "records": [ { "of": "@cell", "record": "profile", "from": "2027-01-11", "values": { "villages": [ { "name": "Thôn 1", "headIsMember": true }, { "name": "Thôn 2" } ] } } ] } } ] }
             """
         );
-        var run = ScenarioRun.Of(told, told.Cases[0], Shipped.Tables, [Shipped.Definition("cell-dissolve")]);
+        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, [Shipped.Definition("cell-dissolve")]);
         var item = run.Case!.WorkItemOf("plan")!;
         run.Province.Look(
                 run.Case,

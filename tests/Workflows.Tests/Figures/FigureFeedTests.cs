@@ -22,7 +22,7 @@ public sealed class FigureFeedTests
         ];
 
     [Theory, MemberData(nameof(FedBeforeDrawingsSaidSo))]
-    public void A_stored_drawing_that_names_no_figure_keeps_feeding_its_own(string procedure)
+    public void An_older_workflow_without_a_feed_keeps_its_default_feed(string procedure)
     {
         var shipped = Read(procedure);
 
@@ -30,17 +30,17 @@ public sealed class FigureFeedTests
     }
 
     [Fact]
-    public void The_newest_version_decides()
+    public void The_newest_version_decides_the_feed()
     {
         var shipped = Read("admission");
-        var other = new FigureFeed(FigureFeed.Transfers);
+        var transfers = new FigureFeed(FigureFeed.Transfers);
 
-        FigureFeed.Of([shipped with { Feeds = other }, shipped]).ShouldBe(other);
+        FigureFeed.Of([shipped with { Feeds = transfers }, shipped]).ShouldBe(transfers);
         FigureFeed.Of([shipped with { Feeds = null }, shipped]).ShouldBeNull();
     }
 
     [Fact]
-    public void Another_procedure_feeds_only_what_it_names()
+    public void A_copied_procedure_has_no_default_feed()
     {
         var copy = Read("admission") with { Id = "our-admission" };
 

@@ -25,7 +25,7 @@ public sealed class FigurePeriodTests
         FigurePeriod.HalfYear(2022, 1).TargetYear.ShouldBe(FigurePeriod.Year(2022));
 
     [Fact]
-    public void A_period_is_called_as_reports_call_it()
+    public void A_period_is_named_as_in_official_reports()
     {
         FigurePeriod.HalfYear(2027, 1).Name.Vi.ShouldBe("6 tháng đầu năm 2027");
         FigurePeriod.HalfYear(2027, 2).Name.Vi.ShouldBe("6 tháng cuối năm 2027");
@@ -34,6 +34,6 @@ public sealed class FigurePeriodTests
     }
 
     [Fact]
-    public void There_is_none_that_ends_before_it_begins() =>
+    public void A_period_cannot_end_before_it_begins() =>
         FigurePeriod.Of(Day(2027, 2, 1), Day(2027, 1, 31)).ShouldBeNull();
 }

@@ -3,14 +3,14 @@ using Procedures.Figures.Forms;
 
 namespace Procedures.Workflows.Tests.Figures;
 
-/// <summary>The board as a report says it.</summary>
+/// <summary>Figures written as sentences for a report.</summary>
 public sealed class FigureSentencesTests
 {
     private static FigureLine Line(string figure, FigureNumber now, long? before = null) =>
         new(Figure.Find(figure)!, now, new(before));
 
     [Fact]
-    public void A_figure_is_said_with_its_share_and_with_what_changed_in_a_year()
+    public void A_sentence_gives_the_share_and_the_change_since_last_year()
     {
         FigureSentences
             .Of(Line(Figure.Admitted, new(787, 1_800), 702))
@@ -27,7 +27,7 @@ public sealed class FigureSentencesTests
     }
 
     [Fact]
-    public void What_nobody_knows_and_a_part_of_nothing_are_not_said() =>
+    public void Unknown_figures_and_shares_of_zero_get_no_sentence() =>
         FigureSentences
             .Of([
                 Line(Figure.Disciplined, FigureNumber.Unknown),

@@ -35,7 +35,7 @@ public sealed class FormTests
     [Fact]
     public void A_cell_that_comes_under_another_commune_takes_its_members_along()
     {
-        var moved = ATree.Everything.Single(one => one.Id == ATree.Id(12)) with
+        var moved = ATree.Units.Single(unit => unit.Id == ATree.Id(12)) with
         {
             Parents = [new(ATree.Id(11), new(2025, 7, 1), new(2026, 3, 31)), new(ATree.Id(2), new(2026, 4, 1))],
         };
@@ -51,7 +51,7 @@ public sealed class FormTests
     }
 
     [Fact]
-    public void An_organisation_is_counted_as_what_it_is_on_the_last_day()
+    public void An_organisation_is_counted_by_its_type_on_the_last_day()
     {
         // on 26-7-2026 the communes become the grassroots committees, and what was below them is no longer one
         var report = new AReport().Members(6, 5);
@@ -62,7 +62,7 @@ public sealed class FormTests
     }
 
     [Fact]
-    public void An_organisation_that_changed_its_kind_in_mid_year_stands_in_each_half_year_as_what_it_was()
+    public void An_organisation_that_changes_kind_is_counted_by_its_kind_in_each_half_year()
     {
         var tree = ATree.Directory();
         var police = (tree.Get(new(15)) with { Kind = OrganisationKinds.Army }).WithKind(
@@ -71,7 +71,7 @@ public sealed class FormTests
         );
         var report = new AReport { Tree = tree.Replacing([police], []) }.Members(15, 4);
         foreach (
-            var (period, was, other) in new[]
+            var (period, was, otherKind) in new[]
             {
                 (First, OrganisationKinds.Army, OrganisationKinds.Police),
                 (Second, OrganisationKinds.Police, OrganisationKinds.Army),
@@ -82,13 +82,13 @@ public sealed class FormTests
             (
                 book.At(1, $"kind-cells.{was}"),
                 book.At(1, $"kind-members.{was}"),
-                book.At(1, $"kind-members.{other}")
+                book.At(1, $"kind-members.{otherKind}")
             ).ShouldBe((1, 4, 0), period.Name.Vi);
         }
     }
 
     [Fact]
-    public void Of_days_before_the_register_began_nobody_knows_anything()
+    public void Figures_from_before_the_register_began_are_unknown()
     {
         var report = new AReport().Members(6, 5);
         var before = report.Of(FigurePeriod.HalfYear(2025, 1));
@@ -111,7 +111,7 @@ public sealed class FormTests
     }
 
     [Fact]
-    public void A_first_list_of_the_first_day_says_how_many_there_were_when_the_period_began()
+    public void An_import_on_the_first_day_of_a_period_gives_its_opening_count()
     {
         var report = new AReport()
             .Members(6, 5, First.First)
@@ -122,7 +122,7 @@ public sealed class FormTests
     }
 
     [Fact]
-    public void A_period_without_members_is_no_nought()
+    public void A_period_without_members_is_unknown_and_cannot_be_locked()
     {
         var empty = new AReport().Of(First);
         empty.At(1, Figure.Members).ShouldBeNull();
@@ -130,13 +130,13 @@ public sealed class FormTests
     }
 
     [Fact]
-    public void What_no_register_keeps_waits_for_a_person_and_what_nobody_is_has_no_line()
+    public void Figures_outside_the_register_stay_unknown_and_empty_groups_get_no_row()
     {
         var figures = new AReport().Members(6, 5).Of(First).Of(new(1));
         var look = new FormLook(
             AReport.Bands,
             [],
-            figures.Where(one => one.Value.N > 0).Select(one => one.Key).ToHashSet()
+            figures.Where(figure => figure.Value.N > 0).Select(figure => figure.Key).ToHashSet()
         );
         var rows = ReportForm.All.SelectMany(form => form.Rows(look)).ToArray();
         rows.Single(row => row.Figure == "members.work-farmer").In(figures).IsKnown.ShouldBeFalse();

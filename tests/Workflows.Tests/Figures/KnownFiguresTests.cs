@@ -8,7 +8,7 @@ public sealed class KnownFiguresTests
     private static readonly FigurePeriod Year = FigurePeriod.Year(2026);
 
     private static Dictionary<string, FigureNumber> Numbers(params (string Figure, long? N)[] all) =>
-        all.ToDictionary(one => one.Figure, one => new FigureNumber(one.N));
+        all.ToDictionary(number => number.Figure, number => new FigureNumber(number.N));
 
     private static FigureLine Line(
         string figure,
@@ -20,7 +20,7 @@ public sealed class KnownFiguresTests
     private static readonly KnownFigures Nothing = new(Year.YearBefore, Numbers());
 
     [Fact]
-    public void What_was_locked_stays_and_what_came_later_stands_beside_it()
+    public void A_locked_figure_stays_and_later_changes_are_shown_separately()
     {
         var line = Line(
             Figure.Members,
@@ -36,7 +36,7 @@ public sealed class KnownFiguresTests
     }
 
     [Fact]
-    public void The_year_before_is_written_down_where_the_register_did_not_exist()
+    public void The_previous_year_uses_an_entered_figure_if_the_register_has_none()
     {
         var line = Line(
             Figure.StruckOff,
@@ -48,7 +48,7 @@ public sealed class KnownFiguresTests
     }
 
     [Fact]
-    public void A_target_is_what_the_number_is_measured_by()
+    public void A_figure_is_shown_as_a_percentage_of_its_target()
     {
         var half = FigurePeriod.HalfYear(2022, 1);
         var line = Line(
@@ -61,7 +61,7 @@ public sealed class KnownFiguresTests
     }
 
     [Fact]
-    public void Of_several_entries_the_last_one_stands_and_one_that_was_taken_back_does_not()
+    public void The_latest_entry_counts_unless_it_was_cleared()
     {
         FigureEntry Entry(long? number) => new(FigureEntry.Target, Figure.Admitted, Year, number, "");
         FigureEntry.Standing([Entry(9), Entry(8)]).Single().Number.ShouldBe(8);

@@ -32,7 +32,7 @@ public sealed class MemberBookTests
         [.. book.Moves(period).Select(move => (move.Kind, move.Day)).Order()];
 
     [Fact]
-    public void Whom_the_first_list_brings_has_neither_come_nor_gone()
+    public void Members_of_the_first_import_count_as_no_movement()
     {
         var book = Book(Old);
         book.On(new(2026, 12, 31)).Count().ShouldBe(1);
@@ -43,14 +43,14 @@ public sealed class MemberBookTests
     }
 
     [Fact]
-    public void An_official_newcomer_of_a_later_list_has_arrived()
+    public void A_new_full_member_in_a_later_import_counts_as_an_arrival()
     {
         var book = Book(Old, Row(Member(2, MemberStates.Official, new(2010, 1, 5)), new(2027, 6, 30)));
         Moves(book, FigurePeriod.HalfYear(2027, 1)).ShouldBe([(MemberMoves.Arrived, new(2027, 6, 30))]);
     }
 
     [Fact]
-    public void A_probationer_of_a_later_list_was_admitted_on_the_day_of_his_ceremony()
+    public void A_probationary_member_in_a_later_import_counts_as_admitted_on_the_ceremony_date()
     {
         var joined = new DateOnly(2026, 11, 19);
         var book = Book(Old, Row(Member(2, MemberStates.Probationary, joined), joined, recorded: new(2027, 6, 30)));
@@ -78,7 +78,7 @@ public sealed class MemberBookTests
     }
 
     [Fact]
-    public void Who_is_struck_off_and_restored_comes_back_and_who_joins_anew_is_admitted_once_more()
+    public void A_struck_off_member_returns_as_restored_or_as_readmitted()
     {
         var joined = new DateOnly(1999, 9, 2);
         MemberRow[] gone = [Old, Row(Member(1, MemberStates.StruckOff, joined), new(2027, 2, 1))];
@@ -92,7 +92,7 @@ public sealed class MemberBookTests
     }
 
     [Fact]
-    public void Who_goes_from_cell_to_cell_is_counted_once_on_each_day()
+    public void A_member_who_changes_cell_is_counted_once_on_each_day()
     {
         var book = Book(Old, Row(Member(1, MemberStates.Official, new(1999, 9, 2), Other), new(2027, 3, 1)));
         book.On(new(2027, 2, 28)).Single().Cell.ShouldBe(Cell);
@@ -102,7 +102,7 @@ public sealed class MemberBookTests
     }
 
     [Fact]
-    public void Who_moves_out_of_the_province_has_departed_and_the_dead_are_counted_no_more()
+    public void Members_who_leave_the_province_or_die_are_no_longer_counted()
     {
         var book = Book(
             Old,
@@ -116,7 +116,7 @@ public sealed class MemberBookTests
     }
 
     [Fact]
-    public void A_later_correction_changes_what_was_counted_and_who_is_active_for_a_time_is_counted_elsewhere()
+    public void A_correction_applies_to_past_dates_and_temporary_members_are_not_counted()
     {
         var corrected = Row(
             Member(1, MemberStates.Official, new(1999, 9, 2), Other),
@@ -130,7 +130,7 @@ public sealed class MemberBookTests
     }
 
     [Fact]
-    public void Changed_histories_take_the_place_of_what_the_book_said_of_them()
+    public void Changed_histories_replace_the_old_ones_in_a_copy_of_the_book()
     {
         MemberRow[] rows =
         [
@@ -139,7 +139,7 @@ public sealed class MemberBookTests
                 .Select(person => Row(Member(person, MemberStates.Official, new(2000, 1, 1)), FirstList)),
         ];
         var book = Book(rows);
-        // one by one they lie beside the others, many at once make a new book
+        // a few changes are kept as an overlay, and many rebuild the book
         foreach (var count in new[] { 1, 3_000 })
         {
             PersonId[] people = [.. Enumerable.Range(1, count).Select(person => new PersonId(person))];
@@ -160,7 +160,7 @@ public sealed class MemberBookTests
     }
 
     [Fact]
-    public void Age_is_in_full_years_and_by_the_year_where_no_more_is_known()
+    public void Age_is_counted_in_full_years_or_from_the_birth_year_alone()
     {
         CountedMember Born(DateOnly day, KnownPart known) =>
             CountedMember

@@ -4,7 +4,7 @@ using Procedures.Workflows.Tests.Organisations;
 
 namespace Procedures.Workflows.Tests.Figures;
 
-/// <summary>Each number of the board opens as many lines.</summary>
+/// <summary>Each figure agrees with the list behind it.</summary>
 public sealed class RegisterFiguresTests
 {
     private static readonly FigurePeriod Year = FigurePeriod.Year(2026);
@@ -58,7 +58,7 @@ public sealed class RegisterFiguresTests
     }
 
     [Fact]
-    public void An_admission_counts_by_the_ceremony_and_beside_it_by_the_decision()
+    public void Admissions_are_counted_separately_by_ceremony_and_by_decision()
     {
         var register = Register();
         var next = FigurePeriod.Year(2027);
@@ -73,11 +73,14 @@ public sealed class RegisterFiguresTests
         register
             .People(Figure.AdmittedDecided, Province, Year)
             .Single()
-            .ShouldSatisfyAllConditions(one => one.Who.Person.Value.ShouldBe(10), one => one.Day.ShouldBe(Decided));
+            .ShouldSatisfyAllConditions(
+                admitted => admitted.Who.Person.Value.ShouldBe(10),
+                admitted => admitted.Day.ShouldBe(Decided)
+            );
     }
 
     [Fact]
-    public void Organisations_behind_a_number_are_as_many_as_it_says()
+    public void The_list_of_organisations_is_as_long_as_its_figure()
     {
         var register = Register();
         var figures = Register().Of(Province, Year);

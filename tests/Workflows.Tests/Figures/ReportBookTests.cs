@@ -17,7 +17,7 @@ public sealed class ReportBookTests
     private static AReport Province => new AReport().Members(6, 5).Members(14, 3).Members(15, 2);
 
     [Fact]
-    public void What_was_entered_after_the_lock_stands_beside_the_locked_number()
+    public void Entries_after_the_lock_are_shown_separately_from_the_locked_figure()
     {
         var report = Province
             .Lock(Period, 2, 11, 15, 1)
@@ -30,7 +30,7 @@ public sealed class ReportBookTests
     }
 
     [Fact]
-    public void The_one_above_is_the_sum_of_what_those_below_have_locked_and_of_what_the_others_have_now()
+    public void A_total_adds_the_locked_figures_and_the_current_figures_of_unlocked_units()
     {
         var report = Province.Lock(Period, 2).Admitted(6, new(2026, 11, 19)).Admitted(14, new(2026, 11, 19)).Of(Period);
         report.At(1, Figure.Members).ShouldBe(11, "5 locked, 4 and 2 as they are");
@@ -40,16 +40,16 @@ public sealed class ReportBookTests
     }
 
     [Fact]
-    public void Who_moved_between_two_locks_is_told_as_an_adjustment()
+    public void A_transfer_from_a_locked_unit_is_reported_as_an_adjustment()
     {
         var report = Province.Lock(Period, 2).Becomes(1, MemberStates.Official, 14, new(2026, 12, 1)).Of(Period);
-        report.At(1, Figure.Members).ShouldBe(11, "one commune still has him, the other has him already");
+        report.At(1, Figure.Members).ShouldBe(11, "both communes count the member");
         report.At(1, MovementForm.Adjusted).ShouldBe(1);
         MovementBalance.Of(report.Of(new(1))).Off.ShouldBe(0);
     }
 
     [Fact]
-    public void The_next_period_begins_with_what_was_reported_and_says_what_came_in_late()
+    public void The_next_period_opens_with_the_reported_count_and_adjusts_for_late_entries()
     {
         var report = Province.Closed(2, 5).Admitted(6, new(2026, 11, 19)).Admitted(6, new(2027, 2, 3)).Of(Next);
         (
@@ -69,7 +69,10 @@ public sealed class ReportBookTests
             .Decide(report, new(1), false, After)
             .Refusal!.Errors["below"][0]
             .Vi.ShouldBe("Còn 2/3 đơn vị cấp dưới chưa chốt. Chờ các đơn vị này, hoặc chọn chốt thay.");
-        FigureLocking.Decide(report, new(1), true, After).Units.Select(one => one.Unit.Value).ShouldBe([11, 15, 1]);
+        FigureLocking
+            .Decide(report, new(1), true, After)
+            .Units.Select(locked => locked.Unit.Value)
+            .ShouldBe([11, 15, 1]);
         FigureLocking.Decide(report, new(2), false, After).Refusal!.Code.ShouldBe("locked");
         FigureLocking.Decide(report, new(6), false, After).Refusal!.Code.ShouldBe("does-not-report");
         FigureLocking
@@ -78,7 +81,7 @@ public sealed class ReportBookTests
     }
 
     [Fact]
-    public void The_first_report_needs_the_number_with_which_the_last_one_closed()
+    public void The_first_report_locks_only_with_an_opening_count_that_balances()
     {
         var period = FigurePeriod.Year(2025);
         var report = new AReport().Members(15, 4);
@@ -94,7 +97,7 @@ public sealed class ReportBookTests
     }
 
     [Fact]
-    public void What_everybody_below_has_written_down_is_known_above()
+    public void An_entered_figure_has_a_total_once_every_unit_below_has_entered_it()
     {
         var period = FigurePeriod.Year(2025);
         var report = Province.Typed(2, "members.work-farmer", 3, period).Typed(11, "members.work-farmer", 1, period);
@@ -106,20 +109,20 @@ public sealed class ReportBookTests
     public void A_merge_after_the_lock_changes_no_sum()
     {
         var report = Province.Lock(Period, 2, 11, 15);
-        // as of a day of the period that was over: commune 11 had ended in November, its cells belong to commune 2
+        // a backdated merger: commune 11 ended in November, and its cells belong to commune 2
         var end = new DateOnly(2026, 11, 30);
-        Organisation Ended(int id) => ATree.Everything.Single(one => one.Id == ATree.Id(id));
+        Organisation Unit(int id) => ATree.Units.Single(unit => unit.Id == ATree.Id(id));
         report.Tree = ATree
             .Directory()
             .Replacing(
                 [
-                    Ended(11) with
+                    Unit(11) with
                     {
                         Dissolved = end,
                         Successor = ATree.Id(2),
                     },
                     .. new[] { 12, 13 }.Select(id =>
-                        Ended(id) with
+                        Unit(id) with
                         {
                             Parents = [new(ATree.Id(11), new(2025, 7, 1), end), new(ATree.Id(2), end.AddDays(1))],
                         }

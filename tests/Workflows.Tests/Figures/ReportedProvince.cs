@@ -19,7 +19,7 @@ internal static class ReportedProvince
         HeadedByMembers = 1_233,
         HeadedBySecretaries = 506;
 
-    /// <summary>By 21-1-2026 so many of those were in who were admitted in the half-year.</summary>
+    /// <summary>How many of the half-year's admissions took place by 21-1-2026.</summary>
     private const int AdmittedByJanuary = 739;
 
     public static readonly DateOnly FirstList = new(2025, 11, 20);
@@ -120,7 +120,7 @@ internal static class ReportedProvince
         var decided = new DateOnly(2026, 3, 3);
         for (var person = 1; person <= Listed; person++)
         {
-            var one = new CountedMember(
+            var member = new CountedMember(
                 new(person),
                 FirstList,
                 DateOnly.MaxValue,
@@ -132,14 +132,14 @@ internal static class ReportedProvince
             };
             if (person > StruckOff)
             {
-                yield return one;
+                yield return member;
                 continue;
             }
-            yield return one with
+            yield return member with
             {
                 To = decided.AddDays(-1),
             };
-            yield return one with
+            yield return member with
             {
                 From = decided,
                 State = MemberStates.StruckOff,

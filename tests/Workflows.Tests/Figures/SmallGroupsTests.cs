@@ -5,18 +5,18 @@ using Check = FsCheck.Check;
 
 namespace Procedures.Workflows.Tests.Figures;
 
-/// <summary>Figures below five are not said, and no subtraction gives them.</summary>
+/// <summary>Figures below five are hidden, and cannot be found by subtraction.</summary>
 public sealed class SmallGroupsTests
 {
     private const int Least = 5;
 
-    private static string[] Words(ToldFigures told, int column) =>
-        [.. told.Rows.Select(row => row[column].Words(Least).Vi)];
+    private static string[] Words(ToldFigures published, int column) =>
+        [.. published.Rows.Select(row => row[column].Words(Least).Vi)];
 
     [Fact]
-    public void A_small_figure_takes_a_second_one_with_it_and_the_total_stays()
+    public void Hiding_a_small_figure_hides_a_second_one_and_keeps_the_total()
     {
-        // khai trừ, cách chức, cảnh cáo, khiển trách of a half-year
+        // expulsions, removals, warnings and reprimands in a half-year
         Words(
                 SmallGroups.Tell(
                     [
@@ -33,7 +33,7 @@ public sealed class SmallGroupsTests
     }
 
     [Fact]
-    public void Two_small_figures_keep_each_other_where_their_sum_leaves_more_than_one_way()
+    public void Two_small_figures_hide_each_other_unless_their_sum_reveals_them()
     {
         Words(
                 SmallGroups.Tell(
@@ -47,7 +47,7 @@ public sealed class SmallGroupsTests
                 0
             )
             .ShouldBe(["dưới 5", "dưới 5", "48", "53"]);
-        // eight can only be four and four: a third one goes with them
+        // eight can only be four and four: a third one is hidden too
         Words(
                 SmallGroups.Tell(
                     [
@@ -63,58 +63,59 @@ public sealed class SmallGroupsTests
     }
 
     [Fact]
-    public void Where_nothing_can_keep_a_small_figure_the_total_alone_is_said()
+    public void Only_the_total_is_shown_if_a_small_figure_cannot_be_hidden()
     {
-        var told = SmallGroups.Tell(
+        var published = SmallGroups.Tell(
             [
                 [4],
                 [4],
             ],
             Least
         );
-        told.Total.Number.ShouldBe(8);
-        IsTotalAlone(told).ShouldBeTrue();
+        published.Total.Number.ShouldBe(8);
+        IsTotalAlone(published).ShouldBeTrue();
     }
 
     [Fact]
-    public void A_table_without_small_figures_is_said_as_it_is_and_nothing_is_no_secret()
+    public void A_table_without_small_figures_is_shown_in_full_including_zeros()
     {
-        var told = SmallGroups.Tell(
+        var published = SmallGroups.Tell(
             [
                 [0, 12],
                 [1465, 5],
             ],
             Least
         );
-        told.Rows.Select(row => string.Join(' ', row.Select(figure => figure.Words(Least).Vi)))
+        published
+            .Rows.Select(row => string.Join(' ', row.Select(figure => figure.Words(Least).Vi)))
             .ShouldBe(["0 12 12", "1.465 5 1.470", "1.465 17 1.482"]);
     }
 
-    /// <summary>Every table that would be printed with the same words is tried: each figure that is not said has another value in one of them.</summary>
+    /// <summary>Tries every table that would be published in the same way.</summary>
     [Fact]
-    public void Whoever_knows_all_that_is_said_is_left_with_two_values_for_each_figure_that_is_not()
+    public void Every_hidden_figure_has_at_least_two_possible_values()
     {
         var tables = Gen.Choose(0, 8).ArrayOf(3).ArrayOf(2);
         Check.One(
             Config.QuickThrowOnFailure.WithReplay(13, 7).WithMaxTest(100),
             Prop.ForAll(tables.ToArbitrary(), counted =>
             {
-                var told = SmallGroups.Tell(counted, Least);
-                if (IsTotalAlone(told))
+                var published = SmallGroups.Tell(counted, Least);
+                if (IsTotalAlone(published))
                     return true;
-                var found = told.Rows.Select(row => row.Select(_ => new HashSet<int>()).ToArray()).ToArray();
-                Try(told, [.. counted.Select(row => new int[row.Length])], 0, found);
-                return told
+                var found = published.Rows.Select(row => row.Select(_ => new HashSet<int>()).ToArray()).ToArray();
+                Try(published, [.. counted.Select(row => new int[row.Length])], 0, found);
+                return published
                     .Rows.Zip(found)
                     .All(row =>
-                        row.First.Zip(row.Second).All(one => one.Second.Count >= (one.First.Number is null ? 2 : 1))
+                        row.First.Zip(row.Second).All(pair => pair.Second.Count >= (pair.First.Number is null ? 2 : 1))
                     );
             })
         );
     }
 
     [Fact]
-    public void What_is_said_is_true_and_of_no_row_or_column_one_figure_alone_is_missing()
+    public void Published_figures_are_correct_and_no_row_or_column_hides_exactly_one()
     {
         var tables =
             from rows in Gen.Choose(1, 6)
@@ -128,30 +129,34 @@ public sealed class SmallGroupsTests
             Prop.ForAll(tables.ToArbitrary(), counted =>
             {
                 var table = SmallGroups.Tell(counted, Least);
-                var told = table.Rows;
+                var published = table.Rows;
                 var whole = WithSums(counted);
-                var said = told.Zip(whole)
+                var isAccurate = published
+                    .Zip(whole)
                     .All(row =>
                         row.First.Zip(row.Second)
-                            .All(one =>
-                                one.First.Number is { } number
-                                    ? number == one.Second && number is 0 or >= Least
-                                    : !one.First.IsSmall || one.Second is > 0 and < Least
+                            .All(pair =>
+                                pair.First.Number is { } number
+                                    ? number == pair.Second && number is 0 or >= Least
+                                    : !pair.First.IsSmall || pair.Second is > 0 and < Least
                             )
                     );
-                var lines = told.Select(row => row.ToArray())
+                var lines = published
+                    .Select(row => row.ToArray())
                     .Concat(
-                        Enumerable.Range(0, told[0].Length).Select(column => told.Select(row => row[column]).ToArray())
+                        Enumerable
+                            .Range(0, published[0].Length)
+                            .Select(column => published.Select(row => row[column]).ToArray())
                     );
-                return said
-                    && (told[^1][^1].Number is not null || whole[^1][^1] < Least)
+                return isAccurate
+                    && (published[^1][^1].Number is not null || whole[^1][^1] < Least)
                     && (IsTotalAlone(table) || lines.All(line => line.Count(figure => figure.Number is null) != 1));
             })
         );
     }
 
-    private static bool IsTotalAlone(ToldFigures told) =>
-        told.Rows.SelectMany(row => row).Count(figure => figure.Number is not null || figure.IsSmall) == 1;
+    private static bool IsTotalAlone(ToldFigures published) =>
+        published.Rows.SelectMany(row => row).Count(figure => figure.Number is not null || figure.IsSmall) == 1;
 
     private static int[][] WithSums(int[][] counted) =>
         [
@@ -162,13 +167,17 @@ public sealed class SmallGroupsTests
             ],
         ];
 
-    private static void Try(ToldFigures told, int[][] table, int at, HashSet<int>[][] found)
+    private static void Try(ToldFigures published, int[][] table, int at, HashSet<int>[][] found)
     {
         var columns = table[0].Length;
         if (at == table.Length * columns)
         {
             var whole = WithSums(table);
-            if (!told.Rows.Zip(whole).All(row => row.First.Zip(row.Second).All(one => Fits(one.First, one.Second))))
+            if (
+                !published
+                    .Rows.Zip(whole)
+                    .All(row => row.First.Zip(row.Second).All(pair => Fits(pair.First, pair.Second)))
+            )
                 return;
             foreach (var (figures, values) in whole.Zip(found))
             foreach (var (figure, seen) in figures.Zip(values))
@@ -178,18 +187,18 @@ public sealed class SmallGroupsTests
         var row = at / columns;
         var column = at % columns;
         foreach (
-            var value in told.Rows[row][column] is { Number: { } number }
+            var value in published.Rows[row][column] is { Number: { } number }
                 ? [number]
-                : Enumerable.Range(0, 11).Where(one => Fits(told.Rows[row][column], one))
+                : Enumerable.Range(0, 11).Where(candidate => Fits(published.Rows[row][column], candidate))
         )
         {
             table[row][column] = value;
-            Try(told, table, at + 1, found);
+            Try(published, table, at + 1, found);
         }
     }
 
-    private static bool Fits(ToldFigure told, int figure) =>
-        told.Number is { } number ? number == figure
-        : told.IsSmall ? figure is > 0 and < Least
+    private static bool Fits(ToldFigure published, int figure) =>
+        published.Number is { } number ? number == figure
+        : published.IsSmall ? figure is > 0 and < Least
         : figure is 0 or >= Least;
 }

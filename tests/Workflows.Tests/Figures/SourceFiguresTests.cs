@@ -3,7 +3,7 @@ using Procedures.Figures;
 
 namespace Procedures.Workflows.Tests.Figures;
 
-/// <summary>Scenario 26 of the figures: the numbers of the published reports as inputs, and what was printed of them, to the last figure.</summary>
+/// <summary>Takes the numbers of published reports as inputs, and expects exactly what those reports printed.</summary>
 public sealed class SourceFiguresTests
 {
     [Theory]
@@ -16,7 +16,7 @@ public sealed class SourceFiguresTests
     [InlineData(660, 4_558, "14,48 %")]
     [InlineData(4_102, 4_558, "89,99 %")]
     [InlineData(32, 64, "50,00 %")]
-    public void Scenario_26_a_share_is_cut_off_after_two_decimals(int part, int whole, string printed) =>
+    public void A_share_is_cut_off_after_two_decimals(int part, int whole, string printed) =>
         new FigureNumber(part, whole).Percent.ShouldBe(printed);
 
     [Fact]
@@ -28,16 +28,16 @@ public sealed class SourceFiguresTests
     }
 
     [Fact]
-    public void Scenario_26_what_the_reports_print_is_counted_from_as_many_organisations_and_members()
+    public void A_register_of_the_same_size_reproduces_the_published_figures()
     {
         var register = ReportedProvince.Register();
         var november = register.Of(ReportedProvince.Root, FigurePeriod.YearTo(ReportedProvince.FirstList));
         var january = register.Of(ReportedProvince.Root, FigurePeriod.YearTo(new(2026, 1, 21)));
-        string[] Said(params string[] figures) =>
+        string[] Printed(params string[] figures) =>
             [.. figures.Select(figure => $"{january[figure].Words.Vi} {january[figure].Percent}".TrimEnd())];
-        Said(Figure.Committees, Figure.Grassroots, Figure.Members).ShouldBe(["139", "1.950", "147.994"]);
+        Printed(Figure.Committees, Figure.Grassroots, Figure.Members).ShouldBe(["139", "1.950", "147.994"]);
         january[Figure.Members].ChangeSince(november[Figure.Members])!.Vi.ShouldBe("tăng 739");
-        Said(Figure.VillageCommittees, Figure.VillageHeads, Figure.VillageSecretaries)
+        Printed(Figure.VillageCommittees, Figure.VillageHeads, Figure.VillageSecretaries)
             .ShouldBe(["1.465/1.576 92,95 %", "1.233/1.576 78,23 %", "506/1.576 32,10 %"]);
 
         var kinds = january
@@ -50,7 +50,7 @@ public sealed class SourceFiguresTests
     }
 
     [Fact]
-    public void Scenario_26_a_half_year_is_measured_against_the_target_of_the_year_and_against_the_half_year_before()
+    public void A_half_year_is_compared_with_the_annual_target_and_the_same_half_of_last_year()
     {
         var half = FigurePeriod.HalfYear(2026, 1);
         var known = new KnownFigures(half, ReportedProvince.Register().Of(ReportedProvince.Root, half));
@@ -70,13 +70,13 @@ public sealed class SourceFiguresTests
         ).ShouldBe(("32", "giảm 32", "−50,00 %"));
     }
 
-    // the report names the growth alone; of whole numbers this is the one base from which it comes
+    // the report gives only the growth, and this is the only whole base that produces it
     [Fact]
     public void Growth_since_the_base_year_is_cut_off_as_well() =>
         new FigureNumber(29_738).GrowthSince(new(17_491)).ShouldBe("+70,01 %");
 
     [Fact]
-    public void Unknown_and_nothing_to_measure_by_and_zero_are_three_things()
+    public void Unknown_a_share_of_zero_and_zero_are_printed_differently()
     {
         FigureNumber.Unknown.Words.Vi.ShouldBe("chưa có");
         new FigureNumber(0, 0).Words.Vi.ShouldBe("–");

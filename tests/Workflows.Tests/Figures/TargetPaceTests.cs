@@ -8,7 +8,7 @@ public sealed class TargetPaceTests
     [InlineData(2027, 6, 14, 1742, 2034, 3853)]
     [InlineData(2027, 12, 31, 4400, 4500, 4400)]
     [InlineData(2028, 7, 1, 2000, 2250, 4000)]
-    public void The_plan_is_spread_over_the_days_and_the_pace_is_kept_to_the_end(
+    public void The_target_is_spread_evenly_and_the_forecast_continues_the_current_pace(
         int year,
         int month,
         int day,
@@ -24,7 +24,7 @@ public sealed class TargetPaceTests
     }
 
     [Fact]
-    public void One_admission_on_the_first_of_January_does_not_promise_365()
+    public void One_admission_on_the_first_of_January_does_not_forecast_365()
     {
         var pace = new TargetPace(1, 12, new(2027, 1, 1));
 

@@ -15,7 +15,7 @@ public sealed class TreeCountsTests
         Village = new(3),
         School = new(4);
 
-    private static Organisation One(
+    private static Organisation Unit(
         OrganisationId id,
         OrganisationId? above,
         string name,
@@ -26,9 +26,9 @@ public sealed class TreeCountsTests
     private static readonly OrganisationDirectory Tree = new(
         1,
         [
-            One(Province, null, "Đảng bộ tỉnh", null, new Dated<string>(OrganisationTypes.Province, Ever)),
-            // the commune was above the grassroots, and is a grassroots committee since the ladder of 26-7-2026
-            One(
+            Unit(Province, null, "Đảng bộ tỉnh", null, new Dated<string>(OrganisationTypes.Province, Ever)),
+            // the commune was above the grassroots, and is a grassroots committee since the reform of 26-7-2026
+            Unit(
                 Commune,
                 Province,
                 "Đảng bộ xã",
@@ -36,7 +36,7 @@ public sealed class TreeCountsTests
                 new(OrganisationTypes.DirectSuperior, Ever, Changed.AddDays(-1)),
                 new(OrganisationTypes.GrassrootsCommittee, Changed)
             ),
-            One(
+            Unit(
                 Village,
                 Commune,
                 "Chi bộ thôn 1",
@@ -44,7 +44,7 @@ public sealed class TreeCountsTests
                 new(OrganisationTypes.GrassrootsCell, Ever, Changed.AddDays(-1)),
                 new(OrganisationTypes.Cell, Changed)
             ),
-            One(
+            Unit(
                 School,
                 Commune,
                 "Chi bộ Trường Tiểu học",
@@ -76,7 +76,7 @@ public sealed class TreeCountsTests
     }
 
     [Fact]
-    public void A_cell_has_the_kind_of_the_organisation_above_where_nobody_has_said_its_own()
+    public void A_cell_without_a_kind_inherits_the_kind_of_its_parent()
     {
         var counted = On(new(2026, 12, 31));
         counted[Figure.Kinds + OrganisationKinds.Commune].ShouldBe(new(1, 2));
@@ -84,7 +84,7 @@ public sealed class TreeCountsTests
     }
 
     [Fact]
-    public void Cells_of_villages_are_known_by_their_name_or_by_what_they_say_of_themselves()
+    public void Village_cells_are_recognised_by_name_or_by_profile()
     {
         On(new(2026, 12, 31))[Figure.VillageCommittees].ShouldBe(new(1, 1), "the school is no village");
         var profiles = new Dictionary<OrganisationId, CellProfile> { [School] = new(CellProfile.Residential, []) };
@@ -92,7 +92,7 @@ public sealed class TreeCountsTests
     }
 
     [Fact]
-    public void Heads_of_villages_are_counted_from_profiles_and_are_no_zero_where_there_is_none()
+    public void Village_heads_are_counted_from_profiles_and_unknown_without_any()
     {
         On(new(2026, 12, 31))[Figure.VillageHeads].IsKnown.ShouldBeFalse();
         var profile = CellProfile.Read(
@@ -105,11 +105,11 @@ public sealed class TreeCountsTests
     }
 
     [Fact]
-    public void A_province_without_cells_has_nothing_to_measure_by()
+    public void A_province_without_cells_shows_a_dash_for_the_share()
     {
         var empty = new OrganisationDirectory(
             1,
-            [One(Province, null, "Đảng bộ tỉnh", null, new Dated<string>(OrganisationTypes.Province, Ever))],
+            [Unit(Province, null, "Đảng bộ tỉnh", null, new Dated<string>(OrganisationTypes.Province, Ever))],
             [],
             [],
             []
@@ -122,15 +122,15 @@ public sealed class TreeCountsTests
     }
 
     [Fact]
-    public void A_profile_that_says_something_else_is_read_as_far_as_it_can_be() =>
+    public void Malformed_parts_of_a_profile_are_ignored() =>
         CellProfile
             .Read(JsonElement.Parse("""{"cellKind":"office","villages":"Thôn 1"}"""))
             .ShouldBe(new("office", []), new ProfileComparer());
 
     private sealed class ProfileComparer : IEqualityComparer<CellProfile>
     {
-        public bool Equals(CellProfile? one, CellProfile? other) =>
-            one?.Kind == other?.Kind && one!.Villages.SequenceEqual(other!.Villages);
+        public bool Equals(CellProfile? left, CellProfile? right) =>
+            left?.Kind == right?.Kind && left!.Villages.SequenceEqual(right!.Villages);
 
         public int GetHashCode(CellProfile profile) => 0;
     }

@@ -79,7 +79,7 @@ public sealed partial class FileSchemaTests
     [InlineData("op", "opp")]
     [InlineData("addDays", "addDay")]
     [InlineData("root", "rot")]
-    public void A_misspelt_procedure_is_invalid_and_is_told_the_right_name(string right, string wrong)
+    public void A_misspelt_procedure_is_invalid_and_the_right_name_is_suggested(string right, string wrong)
     {
         var misspelt = Misspelt("transfer/workflow.json", right, wrong);
 
@@ -95,7 +95,7 @@ public sealed partial class FileSchemaTests
     [InlineData("expect", "expects")]
     [InlineData("waitsAt", "waitAt")]
     [InlineData("due", "deu")]
-    public void A_misspelt_scenario_is_invalid_and_is_told_the_right_name(string right, string wrong)
+    public void A_misspelt_scenario_is_invalid_and_the_right_name_is_suggested(string right, string wrong)
     {
         var misspelt = Misspelt("admission/scenarios/01-from-vote-to-recognition.json", right, wrong);
 

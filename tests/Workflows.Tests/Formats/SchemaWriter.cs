@@ -98,11 +98,15 @@ internal sealed class SchemaWriter
         new()
         {
             ["type"] = Types(["object", .. shape.PlainTypes]),
-            ["properties"] = Map(shape.Operators, each => each.Name, each => Described([], each.Description)),
+            ["properties"] = Map(
+                shape.Operators,
+                @operator => @operator.Name,
+                @operator => Described([], @operator.Description)
+            ),
             ["anyOf"] = new JsonArray([
-                .. shape.Operators.Select(each => new JsonObject { ["required"] = List([each.Name]) }),
+                .. shape.Operators.Select(@operator => new JsonObject { ["required"] = List([@operator.Name]) }),
             ]),
-            ["dependencies"] = Map(shape.Operators, each => each.Name, each => Of(each.Shape)),
+            ["dependencies"] = Map(shape.Operators, @operator => @operator.Name, @operator => Of(@operator.Shape)),
         };
 
     /// <summary>The value stands bare, as an expression, or as an input with an expression. An expression may hold it as text.</summary>

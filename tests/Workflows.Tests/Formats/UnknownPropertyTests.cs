@@ -23,11 +23,11 @@ public sealed class UnknownPropertyTests
     [InlineData("every-kind")]
     [InlineData("other-systems")]
     [InlineData("small-election")]
-    public void What_the_designer_draws_has_none(string name) =>
+    public void Workflows_from_the_designer_have_no_unknown_properties(string name) =>
         UnknownProperties.In(WorkflowDocument.Parse(Drawing(name))).ShouldBeEmpty();
 
     [Fact]
-    public void What_Elsa_and_its_Studio_write_gets_no_warning() =>
+    public void Properties_of_Elsa_and_Elsa_Studio_give_no_warning() =>
         In(
                 """
                 { "$id": "3", "id": "a", "nodeId": "Workflow1:root:a", "type": "Procedures.Task", "version": 1,
@@ -131,7 +131,7 @@ public sealed class UnknownPropertyTests
             .Sentence.En.ShouldStartWith("This is an Elsa 2 file.");
 
     [Fact]
-    public void A_scenario_may_name_its_schema_and_a_slip_in_a_short_form_is_only_a_warning()
+    public void A_scenario_may_name_its_schema_and_a_typo_in_a_short_form_is_only_a_warning()
     {
         const string json = """
             { "$schema": "../../scenario.schema.json", "name": "a", "procedure": "b", "cases": [{ "name": "c",

@@ -55,8 +55,10 @@ public sealed class GuardedDrawingsTests
     [InlineData("admission", false)]
     [InlineData("member-rating", true)]
     [InlineData("committee-supplement", true)]
-    public void A_new_procedure_needs_one_when_it_reads_sanctions_or_gives_posts(string copied, bool widens) =>
-        GuardedDrawings.CanWiden([], null, Shipped(copied)).ShouldBe(widens);
+    public void A_new_procedure_needs_a_second_person_when_it_reads_sanctions_or_gives_posts(
+        string copied,
+        bool widens
+    ) => GuardedDrawings.CanWiden([], null, Shipped(copied)).ShouldBe(widens);
 
     [Fact]
     public void Only_a_field_that_is_asked_because_of_a_sanction_loses_its_label()

@@ -10,7 +10,7 @@ public sealed class GuardedRecordsTests
     [InlineData("\"records.plan.title\"", true)]
     [InlineData("""{ "records": "tenure", "give": "count" }""", true)]
     [InlineData("""{ "records": "regulation", "give": "count" }""", false)]
-    public void A_drawing_that_reads_a_restricted_kind_needs_a_second_person(string term, bool isGuarded)
+    public void A_workflow_that_reads_a_restricted_kind_needs_a_second_person(string term, bool isGuarded)
     {
         var shipped = File.ReadAllText(Path.Combine(Shipped.Folder, "cell-profile", "workflow.json"));
         var changed = shipped.Replace("\"previous.profile.meetingDay\"", term, StringComparison.Ordinal);

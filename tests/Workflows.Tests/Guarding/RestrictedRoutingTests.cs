@@ -41,7 +41,7 @@ public sealed class RestrictedRoutingTests
     }
 
     [Fact]
-    public void An_administrator_cannot_hand_work_to_himself()
+    public void Administrators_cannot_reassign_a_task_to_themselves()
     {
         var @case = ACase.Of(OneStep("B", "cell-secretary"));
 
@@ -51,8 +51,8 @@ public sealed class RestrictedRoutingTests
         );
     }
 
-    private static Drawn OneStep(string @class, string role) =>
-        new Drawn()
+    private static WorkflowBuilder OneStep(string @class, string role) =>
+        new WorkflowBuilder()
             .Task("a", $$"""{"class":"{{@class}}","who":[{"role":"{{role}}","of":"cell"}]}""")
             .Finish("end")
             .Lines("a > end");

@@ -5,7 +5,7 @@ using Procedures.Workflows.Tests.Own;
 
 namespace Procedures.Workflows.Tests.Mails;
 
-/// <summary>The texts of the system's own mails, as an office may word them.</summary>
+/// <summary>The texts of the system's emails, which an office can override.</summary>
 public sealed class MailKindTests
 {
     private static readonly MailKind Mails = new();
@@ -26,7 +26,7 @@ public sealed class MailKindTests
     private sealed record OwnContentOf(JsonElement? Content, string[] Errors);
 
     [Fact]
-    public void A_text_is_said_with_its_values_and_in_English_one_is_one()
+    public void A_text_is_filled_with_its_values_and_has_an_English_singular()
     {
         Words().Say("tasks", ("count", 3)).ShouldBe("3 việc chờ đồng chí");
         Words(language: Language.English).Say("tasks", ("count", 3)).ShouldBe("3 tasks wait for you");
@@ -34,20 +34,20 @@ public sealed class MailKindTests
     }
 
     [Fact]
-    public void What_is_put_into_a_text_stays_text() =>
+    public void Placeholders_inside_a_value_are_not_expanded() =>
         Words()
             .Say("subject", ("step", "{case} <b>"), ("case", "{state}"), ("state", "Còn 3 ngày"))
             .ShouldBe("{case} <b>, {state}: Còn 3 ngày");
 
     [Fact]
-    public void Only_what_an_office_words_anew_is_kept_so_that_the_rest_follows_later_releases()
+    public void Only_changed_texts_are_stored_as_overrides()
     {
         var typed = Typed(("tasks", "Đồng chí có {count} việc"));
         typed.Errors.ShouldBeEmpty();
         typed
             .Content!.Value.EnumerateObject()
-            .Where(one => one.Value.ValueKind == JsonValueKind.Object)
-            .Select(one => one.Name)
+            .Where(property => property.Value.ValueKind == JsonValueKind.Object)
+            .Select(property => property.Name)
             .ShouldBe(["tasks"]);
         Words(typed.Content).Say("tasks", ("count", 3)).ShouldBe("Đồng chí có 3 việc");
         Words(typed.Content).Say("notices", ("count", 3)).ShouldBe("3 thông báo");
@@ -57,7 +57,7 @@ public sealed class MailKindTests
     }
 
     [Fact]
-    public void A_text_merges_its_own_fields_alone()
+    public void Unknown_fields_empty_texts_and_unknown_emails_are_refused()
     {
         Typed(("tasks", "{count} việc của {name}"))
             .Errors.ShouldBe([
@@ -81,7 +81,7 @@ public sealed class MailKindTests
     }
 
     [Fact]
-    public void Every_text_of_every_mail_merges_what_it_may_and_has_its_English()
+    public void Every_shipped_text_uses_only_its_own_fields_and_has_an_English_translation()
     {
         foreach (var mail in Office.AsDelivered.Shipped.Mails.Values)
         foreach (var text in mail.Texts)

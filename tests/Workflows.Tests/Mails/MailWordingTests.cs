@@ -3,7 +3,7 @@ using Procedures.Workflows.Tests.Own;
 
 namespace Procedures.Workflows.Tests.Mails;
 
-/// <summary>What the system's mails say as long as nobody words them anew: letter for letter what officials know.</summary>
+/// <summary>The exact default wording of the system's emails.</summary>
 public sealed class MailWordingTests
 {
     private static readonly (string Field, object? Value)[] Values =
@@ -194,7 +194,12 @@ public sealed class MailWordingTests
         "Thư này gửi vào ngày làm việc đầu tuần, khi đợt có thay đổi.",
         "This is sent on the first working day of a week in which something has changed."
     )]
-    public void It_is_letter_for_letter_as_before(string text, int count, string vietnamese, string english)
+    public void Each_default_text_has_the_expected_wording_in_both_languages(
+        string text,
+        int count,
+        string vietnamese,
+        string english
+    )
     {
         var mail = Office.AsDelivered.Shipped.Mails[text.Split('.')[0]];
         var id = text.Split('.')[1];

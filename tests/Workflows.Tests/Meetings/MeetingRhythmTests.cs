@@ -22,14 +22,14 @@ public sealed class MeetingRhythmTests
     }
 
     [Fact]
-    public void A_cell_that_did_not_owe_every_meeting_is_in_no_share()
+    public void A_cell_that_did_not_owe_every_meeting_is_left_out_of_the_share()
     {
         var rhythm = MeetingRhythm.Of([.. Met(1, FirstQuarter), new(new(2), "2027-03", "held")], FirstQuarter);
         rhythm.Owing.ShouldHaveSingleItem().Cell.ShouldBe(new OrganisationId(1));
     }
 
     [Fact]
-    public void Neither_a_reason_nor_silence_is_a_meeting_and_a_missing_topic_breaks_the_quarter()
+    public void One_missed_monthly_or_thematic_meeting_fails_the_quarter()
     {
         var rhythm = MeetingRhythm.Of(
             [
@@ -44,7 +44,7 @@ public sealed class MeetingRhythmTests
     }
 
     [Fact]
-    public void While_no_month_is_over_nothing_is_said() =>
+    public void No_cell_owes_a_meeting_before_the_first_month_ends() =>
         MeetingRhythm.Of(Met(1, "2027-01"), []).Owing.ShouldBeEmpty();
 
     /// <summary>These periods were held; those of the quarter that are left out were not entered.</summary>

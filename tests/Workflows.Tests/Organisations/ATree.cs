@@ -10,8 +10,8 @@ namespace Procedures.Workflows.Tests.Organisations;
 /// </summary>
 internal static class ATree
 {
-    public static readonly DateOnly Before = new(2026, 7, 25);
-    public static readonly DateOnly After = new(2026, 7, 26);
+    public static readonly DateOnly BeforeReform = new(2026, 7, 25);
+    public static readonly DateOnly AfterReform = new(2026, 7, 26);
     private static readonly DateOnly Founded = new(2025, 7, 1);
 
     public static OrganisationId Id(int value) => new(value);
@@ -22,39 +22,39 @@ internal static class ATree
         IEnumerable<Position>? positions = null,
         IEnumerable<Absence>? absences = null,
         IEnumerable<BodyMember>? bodies = null
-    ) => new(1, Everything, positions ?? Posts, absences ?? [], bodies ?? []);
+    ) => new(1, Units, positions ?? Posts, absences ?? [], bodies ?? []);
 
     public static CompetenceTable Competences() => CompetenceTable.Load(File.ReadAllText(RulesFile("competence.json")));
 
-    public static Organisation[] Everything =>
+    public static Organisation[] Units =>
         [
-            Made(1, null, OrganisationTypes.Province),
-            Made(2, 1, OrganisationTypes.DirectSuperior, OrganisationTypes.GrassrootsCommittee),
-            Made(3, 2, OrganisationTypes.GrassrootsCommittee, OrganisationTypes.SubGrassrootsCommittee),
-            Made(
+            Unit(1, null, OrganisationTypes.Province),
+            Unit(2, 1, OrganisationTypes.DirectSuperior, OrganisationTypes.GrassrootsCommittee),
+            Unit(3, 2, OrganisationTypes.GrassrootsCommittee, OrganisationTypes.SubGrassrootsCommittee),
+            Unit(
                 4,
                 2,
                 OrganisationTypes.GrassrootsCommittee,
                 OrganisationTypes.SubGrassrootsCommittee,
                 OrganisationFlags.DelegatedToAdmit
             ),
-            Made(5, 3, OrganisationTypes.SectionalCommittee),
-            Made(6, 3, OrganisationTypes.Cell),
-            Made(7, 3, OrganisationTypes.Cell),
-            Made(8, 5, OrganisationTypes.Cell),
-            Made(9, 4, OrganisationTypes.Cell),
-            Made(10, 2, OrganisationTypes.GrassrootsCell, OrganisationTypes.Cell),
-            Made(
+            Unit(5, 3, OrganisationTypes.SectionalCommittee),
+            Unit(6, 3, OrganisationTypes.Cell),
+            Unit(7, 3, OrganisationTypes.Cell),
+            Unit(8, 5, OrganisationTypes.Cell),
+            Unit(9, 4, OrganisationTypes.Cell),
+            Unit(10, 2, OrganisationTypes.GrassrootsCell, OrganisationTypes.Cell),
+            Unit(
                 11,
                 1,
                 OrganisationTypes.DirectSuperior,
                 OrganisationTypes.GrassrootsCommittee,
                 OrganisationFlags.NoStandingCommittee
             ),
-            Made(12, 11, OrganisationTypes.GrassrootsCell, OrganisationTypes.Cell),
-            Made(13, 11, OrganisationTypes.GrassrootsCommittee, OrganisationTypes.SubGrassrootsCommittee),
-            Made(14, 13, OrganisationTypes.Cell),
-            Made(15, 1, OrganisationTypes.GrassrootsCell),
+            Unit(12, 11, OrganisationTypes.GrassrootsCell, OrganisationTypes.Cell),
+            Unit(13, 11, OrganisationTypes.GrassrootsCommittee, OrganisationTypes.SubGrassrootsCommittee),
+            Unit(14, 13, OrganisationTypes.Cell),
+            Unit(15, 1, OrganisationTypes.GrassrootsCell),
         ];
 
     public static Position[] Posts =>
@@ -83,14 +83,16 @@ internal static class ATree
         DateOnly? to = null
     ) => new(id, Person(person), $"Đảng viên {person}", Id(organisation), role, from ?? Founded, to);
 
-    private static Organisation Made(int id, int? parent, string before, string? after = null, string? flag = null) =>
+    private static Organisation Unit(int id, int? parent, string before, string? after = null, string? flag = null) =>
         new(
             Id(id),
             $"{id}",
             $"Tổ chức {id}",
             $"Organisation {id}",
             Dated.Since<OrganisationId?>(parent is { } p ? Id(p) : null, Founded),
-            after is null ? Dated.Since(before, Founded) : [new(before, Founded, Before), new(after, After)],
+            after is null
+                ? Dated.Since(before, Founded)
+                : [new(before, Founded, BeforeReform), new(after, AfterReform)],
             flag is null ? [] : Dated.Since(flag, Founded),
             "rural",
             Founded

@@ -6,8 +6,8 @@ using Procedures.Running;
 namespace Procedures.Workflows.Tests.Organisations;
 
 /// <summary>
-/// A province in which so many things are done to the register in a year, by hand and by cases, typed on their day or weeks later, as the same seed always brings them. It decides
-/// with the product's own rules and writes what they say.
+/// A year of seeded random changes to the register, made by hand and by cases, and entered on time or weeks late.
+/// The product's own rules accept or refuse each change.
 /// </summary>
 internal sealed class AYearOfActs
 {
@@ -29,7 +29,9 @@ internal sealed class AYearOfActs
 
     public AYearOfActs(int seed, int communes, int cells, int members, int acts)
     {
-        (random, this.communes, perDay) = (new Random(seed), communes, acts / 365 + 1);
+        random = new Random(seed);
+        this.communes = communes;
+        perDay = acts / 365 + 1;
         var organisations = new List<Organisation> { Of(1, null, OrganisationTypes.Province) };
         for (var commune = 0; commune < communes; commune++)
             organisations.Add(Of(2 + commune, 1, OrganisationTypes.GrassrootsCommittee));
@@ -85,7 +87,7 @@ internal sealed class AYearOfActs
             Founded
         );
 
-    /// <summary>Everybody whom on some day no cell, or more than one, counts.</summary>
+    /// <summary>The members who are not counted by exactly one cell on some date.</summary>
     public IEnumerable<string> Uncounted() =>
         from history in histories
         let day = Counted.FirstDayWithout(history, Directory, now)
@@ -148,7 +150,7 @@ internal sealed class AYearOfActs
     private OrganisationId AnyCell() =>
         Directory.All.ElementAt(1 + communes + random.Next(Directory.All.Count() - communes - 1)).Id;
 
-    /// <summary>As an effect of a case is decided.</summary>
+    /// <summary>Applies a change as the effect of a case.</summary>
     private bool Case(List<MemberRow> history, Func<PersonId, MemberEffect> drawn)
     {
         var effect = drawn(history[0].Person);

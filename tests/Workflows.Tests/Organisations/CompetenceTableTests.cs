@@ -17,7 +17,7 @@ public class CompetenceTableTests
         int cell
     )
     {
-        var found = table.For(procedure, Id(cell), Before, tree);
+        var found = table.For(procedure, Id(cell), BeforeReform, tree);
         found.Case.ShouldBe("a");
         (found.Proposer, found.ProposerBody, found.ProposerRule).ShouldBe(
             (Id(3), "full-committee", "vote.grassroots.propose")
@@ -39,7 +39,7 @@ public class CompetenceTableTests
     [Fact]
     public void Case_c_the_resolution_of_a_grassroots_cell_goes_straight_up()
     {
-        var found = table.For("admission", Id(10), Before, tree);
+        var found = table.For("admission", Id(10), BeforeReform, tree);
         (found.Case, found.Proposer, found.Decider, found.DeciderBody, found.DeciderRule).ShouldBe(
             ("c", null, Id(2), "standing-committee", "vote.standing")
         );
@@ -48,18 +48,18 @@ public class CompetenceTableTests
     [Fact]
     public void Case_c_directly_under_the_province_the_permanent_members_decide()
     {
-        var found = table.For("admission", Id(15), Before, tree);
+        var found = table.For("admission", Id(15), BeforeReform, tree);
         (found.Case, found.Decider, found.DeciderBody).ShouldBe(("c", Id(1), "permanent-members"));
     }
 
     [Theory]
     [InlineData(6)]
     [InlineData(8)]
-    [InlineData(9)] // the delegation ended with the old rule (scenario 9)
+    [InlineData(9)] // the delegation ended with the old rule
     [InlineData(10)]
     public void Case_d_from_26_7_2026_the_standing_committee_of_the_commune_decides_for_every_cell(int cell)
     {
-        var found = table.For("admission", Id(cell), After, tree);
+        var found = table.For("admission", Id(cell), AfterReform, tree);
         (found.Case, found.Proposer, found.Decider, found.DeciderBody, found.DeciderRule).ShouldBe(
             ("d", null, Id(2), "standing-committee", "vote.standing")
         );
@@ -75,18 +75,18 @@ public class CompetenceTableTests
         int? proposer
     )
     {
-        var old = table.For("admission", Id(cell), Before, tree);
+        var old = table.For("admission", Id(cell), BeforeReform, tree);
         (old.Case, old.Proposer?.Value, old.Decider, old.DeciderBody, old.State).ShouldBe(
             (before, proposer, Id(11), "full-committee", "assumed")
         );
-        var now = table.For("admission", Id(cell), After, tree);
+        var now = table.For("admission", Id(cell), AfterReform, tree);
         (now.Case, now.Proposer, now.Decider, now.DeciderBody, now.DeciderRule, now.State).ShouldBe(
             ("d", null, Id(11), "full-committee", "vote.grassroots.delegated", "assumed")
         );
     }
 
     [Fact]
-    public void Whether_there_is_a_standing_committee_shows_from_who_was_elected_and_where_nobody_noted_that_from_the_mark()
+    public void Seats_decide_whether_a_standing_committee_exists_and_the_flag_is_the_fallback()
     {
         BodyMember Seat(int organisation, string body, int person, int year = 2025) =>
             new(Id(organisation), body, Person(person), "", new(year, 7, 1));
@@ -98,21 +98,23 @@ public class CompetenceTableTests
                 Seat(11, Bodies.StandingCommittee, 202, 2026),
             ]
         );
-        table.For("admission", Id(6), After, tree).DeciderBody.ShouldBe("standing-committee");
-        table.For("admission", Id(6), After, seated).DeciderBody.ShouldBe("full-committee", "nobody was elected to it");
+        table.For("admission", Id(6), AfterReform, tree).DeciderBody.ShouldBe("standing-committee");
         table
-            .For("admission", Id(12), Before, seated)
+            .For("admission", Id(6), AfterReform, seated)
+            .DeciderBody.ShouldBe("full-committee", "nobody was elected to it");
+        table
+            .For("admission", Id(12), BeforeReform, seated)
             .DeciderBody.ShouldBe("standing-committee", "the mark is from before its election");
         // a row that names only the standing committee
-        table.For("committee-congress", Id(13), After, tree).DeciderBody.ShouldBe("full-committee");
+        table.For("committee-congress", Id(13), AfterReform, tree).DeciderBody.ShouldBe("full-committee");
     }
 
     [Fact]
     public void A_procedure_or_day_without_a_row_is_refused_with_the_cell_and_the_day()
     {
-        table.Find("transfer", Id(6), Before, tree).ShouldBeNull();
+        table.Find("transfer", Id(6), BeforeReform, tree).ShouldBeNull();
         Should
-            .Throw<NobodyCompetent>(() => table.For("transfer", Id(6), Before, tree))
+            .Throw<NobodyCompetent>(() => table.For("transfer", Id(6), BeforeReform, tree))
             .Sentence.Vi.ShouldContain("25/07/2026");
         // the day before the first row
         table.Find("admission", Id(15), new(2016, 7, 24), tree).ShouldBeNull();
@@ -131,12 +133,12 @@ public class CompetenceTableTests
     [InlineData("\"to\": \"2026-07-25\"", "\"to\": \"2016-07-24\"", "ends before")]
     [InlineData("\"matters\": [\"admission\", ", "\"matters\": [\"dismissal\", ", "'dismissal' is no matter")]
     [InlineData("\"case\": \"a\"", "\"cases\": \"a\"", "cannot be read")]
-    public void A_table_with_a_mistake_is_refused_and_says_where(string right, string wrong, string said)
+    public void A_table_with_a_mistake_is_refused_and_says_where(string right, string wrong, string message)
     {
         var json = File.ReadAllText(RulesFile("competence.json"));
         json.ShouldContain(right);
         Should
             .Throw<FormatException>(() => CompetenceTable.Load(json.Replace(right, wrong, StringComparison.Ordinal)))
-            .Message.ShouldContain(said);
+            .Message.ShouldContain(message);
     }
 }

@@ -15,7 +15,7 @@ public sealed class CountedTests
         };
 
     [Fact]
-    public void A_member_of_a_cell_is_counted_every_day_also_when_he_moves()
+    public void A_member_who_changes_cell_is_counted_on_every_day()
     {
         Counted.FirstDayWithout([Row(6, Joined)], ATree.Directory(), Now).ShouldBeNull();
         Counted
@@ -30,7 +30,7 @@ public sealed class CountedTests
             .ShouldBe(new DateOnly(2027, 3, 2));
 
     [Fact]
-    public void Who_was_left_in_a_cell_that_has_ended_is_found_and_so_is_who_belongs_to_a_committee()
+    public void A_member_of_a_dissolved_cell_or_of_no_cell_is_found()
     {
         var directory = ATree.Directory();
         var ended = directory.With(

@@ -5,7 +5,7 @@ using static Procedures.Workflows.Tests.Organisations.ATree;
 namespace Procedures.Workflows.Tests.Organisations;
 
 /// <summary>
-/// Who may decide which form of discipline, as the specification has it in letters: khiển trách, cảnh cáo, cách chức, khai trừ; Q decides, Đ proposes, – is not on the ballot.
+/// Who may decide each sanction. The letters are for reprimand, warning, removal and expulsion: Q decides, Đ proposes, – is not on the ballot.
 /// </summary>
 public sealed class DisciplineCompetenceTests
 {
@@ -19,7 +19,7 @@ public sealed class DisciplineCompetenceTests
             Id(cell),
             on,
             tree,
-            one => one == target,
+            candidate => candidate == target,
             term => term == "duty" ? Value.Of(duty) : Value.Empty
         );
 
@@ -81,7 +81,7 @@ public sealed class DisciplineCompetenceTests
         string letters
     )
     {
-        var found = Of(6, target, duty, After);
+        var found = Of(6, target, duty, AfterReform);
         (found.Case, Letters(found)).ShouldBe((row, letters));
     }
 
@@ -101,32 +101,32 @@ public sealed class DisciplineCompetenceTests
         "own",
         "cell-meeting@10:QQĐĐ standing-committee@2:QQQQ inspection-commission@1:QQQQ standing-committee@1:QQQQ"
     )] // a grassroots cell has neither committee nor commission
-    public void Until_then_the_grassroots_committee_proposed_and_the_one_above_it_decided(
+    public void Before_26_July_2026_the_grassroots_committee_proposed_and_the_one_above_it_decided(
         int cell,
         string duty,
         string letters
     )
     {
-        var found = Of(cell, "member", duty, Before);
+        var found = Of(cell, "member", duty, BeforeReform);
         (found.Case, Letters(found)).ShouldBe(("m8", letters));
     }
 
     [Fact]
     public void Where_there_is_no_standing_committee_the_full_committee_acts() =>
-        Letters(Of(14, "member", "own", After)).ShouldContain("full-committee@11:QQQQ");
+        Letters(Of(14, "member", "own", AfterReform)).ShouldContain("full-committee@11:QQQQ");
 
     [Fact]
-    public void A_member_of_the_provincial_committee_has_no_case_here() =>
+    public void A_case_about_a_member_of_the_provincial_committee_is_refused() =>
         Should
-            .Throw<NotOpenedHere>(() => Of(6, "provincial-committee", "own", After))
+            .Throw<NotOpenedHere>(() => Of(6, "provincial-committee", "own", AfterReform))
             .Sentence.Vi.ShouldBe("Hồ sơ này lập trên giấy theo chế độ bảo mật.");
 
     [Theory]
     [InlineData("member", "expulsion", null, null, 2, "standing-committee")]
-    [InlineData("committee", "removal", 2, "standing-committee", 1, "inspection-commission")] // scenario 4: not his own committee
+    [InlineData("committee", "removal", 2, "standing-committee", 1, "inspection-commission")] // not the member's own committee
     [InlineData("managed-above", "removal", 2, "standing-committee", 1, "standing-committee")]
     [InlineData("member", null, null, null, 2, "standing-committee")] // the tally goes up without a form
-    public void What_the_cell_may_not_decide_goes_to_the_first_body_above_it_that_may(
+    public void A_sanction_beyond_the_powers_of_the_cell_goes_to_the_first_competent_body_above(
         string target,
         string? form,
         int? proposer,
@@ -135,7 +135,7 @@ public sealed class DisciplineCompetenceTests
         string deciding
     )
     {
-        var found = Of(6, target, "own", After)
+        var found = Of(6, target, "own", AfterReform)
             .After(new LastBallot(form, Id(6), Bodies.CellMeeting, IsDecided: false));
         (found.Proposer?.Value, found.ProposerBody, found.Decider.Value, found.DeciderBody).ShouldBe(
             (proposer, proposing, decider, deciding)
@@ -143,9 +143,9 @@ public sealed class DisciplineCompetenceTests
     }
 
     [Fact]
-    public void Nobody_is_above_the_last_body()
+    public void A_matter_stays_with_the_highest_body_or_the_body_that_decided_it()
     {
-        var found = Of(6, "member", "own", After);
+        var found = Of(6, "member", "own", AfterReform);
         found.After(new LastBallot(null, Id(1), Bodies.StandingCommittee, IsDecided: false)).Decider.ShouldBe(Id(1));
         found
             .After(new LastBallot("warning", Id(6), Bodies.CellMeeting, IsDecided: true))
@@ -153,7 +153,7 @@ public sealed class DisciplineCompetenceTests
     }
 
     [Theory]
-    [InlineData(6, "dissolution", "o1", "full-committee", 2, 1)] // scenario 16: the commune proposes, the province decides
+    [InlineData(6, "dissolution", "o1", "full-committee", 2, 1)] // the commune proposes, the province decides
     [InlineData(6, "warning", "o2", null, null, 2)]
     [InlineData(2, "warning", "o2", null, null, 1)]
     public void An_organisation_is_disciplined_by_the_committee_directly_above_it_and_dissolved_by_the_next(
@@ -165,7 +165,7 @@ public sealed class DisciplineCompetenceTests
         int decider
     )
     {
-        var found = table.For("organisation-discipline", Id(organisation), After, tree, null, term =>
+        var found = table.For("organisation-discipline", Id(organisation), AfterReform, tree, null, term =>
             term == "form" ? Value.Of(form) : Value.Empty
         );
         (found.Case, found.ProposerBody, found.Proposer?.Value, found.Decider.Value, found.DeciderBody).ShouldBe(
@@ -177,7 +177,7 @@ public sealed class DisciplineCompetenceTests
     }
 
     [Fact]
-    public void Who_is_several_things_is_the_highest_of_them()
+    public void A_member_with_several_seats_is_classed_by_the_highest()
     {
         BodyMember Seat(int organisation, string body, int person) =>
             new(Id(organisation), body, Person(person), "", new(2025, 7, 1));
@@ -193,7 +193,7 @@ public sealed class DisciplineCompetenceTests
             ]
         );
         string? Target(int person, string state = MemberStates.Official, bool isManagedAbove = false) =>
-            CompetenceTargets.Of(Person(person), state, isManagedAbove, After, seated);
+            CompetenceTargets.Of(Person(person), state, isManagedAbove, AfterReform, seated);
         (
             Target(200, MemberStates.Probationary),
             Target(200),
@@ -237,10 +237,10 @@ public sealed class DisciplineCompetenceTests
     [InlineData("""[{"of":"cell","body":"cell-meeting","rule":"x","may":"wish"}]""", "cannot be read")]
     [InlineData("""[{"of":"cell","body":"cell-meeting","rule":"x"}]""", "what it may do")]
     [InlineData("[]", "needs a decider")]
-    public void A_row_that_would_leave_a_grade_undecided_is_refused(string bodies, string said) =>
+    public void A_row_that_would_leave_a_grade_undecided_is_refused(string bodies, string message) =>
         Should
             .Throw<FormatException>(() => CompetenceTable.Load($"{Head}\"bodies\":{bodies}}}]}}"))
-            .Message.ShouldContain(said);
+            .Message.ShouldContain(message);
 
     [Fact]
     public void A_matter_without_rows_is_refused() =>

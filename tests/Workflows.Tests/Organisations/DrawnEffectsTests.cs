@@ -5,7 +5,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Workflows.Tests.Organisations;
 
-/// <summary>A procedure names the values of a register effect by the effect's own words: a wrong or missing one would only be seen when a case gets there.</summary>
+/// <summary>Without these checks, a wrong or missing value of a register effect would show only when a case reaches it.</summary>
 public class DrawnEffectsTests
 {
     private static readonly string[] DrawnBeside = ["kind", "on", "when", "each"];
@@ -16,8 +16,8 @@ public class DrawnEffectsTests
         var kinds = JsonSerializerOptions
             .Web.GetTypeInfo(typeof(RegisterEffect))
             .PolymorphismOptions!.DerivedTypes.ToDictionary(
-                t => (string)t.TypeDiscriminator!,
-                t => JsonSerializerOptions.Web.GetTypeInfo(t.DerivedType).Properties
+                kind => (string)kind.TypeDiscriminator!,
+                kind => JsonSerializerOptions.Web.GetTypeInfo(kind.DerivedType).Properties
             );
         var seen = 0;
         foreach (
@@ -33,11 +33,13 @@ public class DrawnEffectsTests
                 seen++;
                 kinds.ShouldContainKey((string)effect["kind"]!, file);
                 var properties = kinds[(string)effect["kind"]!];
-                var drawn = effect.Select(p => p.Key).Except(DrawnBeside).ToList();
-                drawn.Except(properties.Select(p => p.Name)).ShouldBeEmpty($"{file}: {effect.ToJsonString()}");
+                var drawn = effect.Select(property => property.Key).Except(DrawnBeside).ToList();
+                drawn
+                    .Except(properties.Select(property => property.Name))
+                    .ShouldBeEmpty($"{file}: {effect.ToJsonString()}");
                 properties
-                    .Where(p => p.IsRequired)
-                    .Select(p => p.Name)
+                    .Where(property => property.IsRequired)
+                    .Select(property => property.Name)
                     .Except(drawn)
                     .ShouldBeEmpty($"{file}: {effect.ToJsonString()}");
             }
@@ -58,7 +60,7 @@ public class DrawnEffectsTests
                 )
             )
         );
-        var offered = Objects(form).Single(o => o["id"] is JsonValue id && id.ToString() == "ethnicity")[
+        var offered = Objects(form).Single(owner => owner["id"] is JsonValue id && id.ToString() == "ethnicity")[
             "options"
         ]!.AsArray();
         foreach (var option in offered)
@@ -69,18 +71,20 @@ public class DrawnEffectsTests
     private static IEnumerable<JsonObject> Objects(JsonNode? node) =>
         node switch
         {
-            JsonObject o => o.SelectMany(p => Objects(p.Value)).Prepend(o),
-            JsonArray a => a.SelectMany(Objects),
+            JsonObject owner => owner.SelectMany(property => Objects(property.Value)).Prepend(owner),
+            JsonArray array => array.SelectMany(Objects),
             _ => [],
         };
 
     private static IEnumerable<JsonObject> Effects(JsonNode? node) =>
         node switch
         {
-            JsonObject o => o.SelectMany(p =>
-                p.Key == "effects" && p.Value is JsonArray list ? list.OfType<JsonObject>() : Effects(p.Value)
+            JsonObject owner => owner.SelectMany(property =>
+                property.Key == "effects" && property.Value is JsonArray list
+                    ? list.OfType<JsonObject>()
+                    : Effects(property.Value)
             ),
-            JsonArray a => a.SelectMany(Effects),
+            JsonArray array => array.SelectMany(Effects),
             _ => [],
         };
 }

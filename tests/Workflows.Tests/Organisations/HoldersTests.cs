@@ -24,7 +24,7 @@ public class HoldersTests
     }
 
     [Fact]
-    public void A_named_substitute_goes_before_the_deputy()
+    public void A_named_substitute_takes_priority_over_the_deputy()
     {
         var directory = Directory(absences: [new(Person(101), Day, Day, Person(103))]);
         directory
@@ -35,7 +35,7 @@ public class HoldersTests
     }
 
     [Fact]
-    public void A_substitute_who_is_away_passes_on_to_his_own_and_two_who_name_each_other_leave_the_deputy()
+    public void Substitutes_are_followed_in_a_chain_and_a_cycle_falls_back_to_the_deputy()
     {
         Directory(absences: [new(Person(101), Day, Day, Person(103)), new(Person(103), Day, Day, Person(104))])
             .Holders(Roles.CellSecretary, Id(6), Day)
@@ -48,7 +48,7 @@ public class HoldersTests
     }
 
     [Fact]
-    public void The_person_concerned_never_gets_the_work_of_his_own_case()
+    public void The_person_concerned_never_gets_the_work_of_their_own_case()
     {
         var holders = Directory().Holders(Roles.CellSecretary, Id(6), Day, new HashSet<PersonId> { Person(101) });
         holders.ShouldBe([new Holder(Person(102), "Đảng viên 102", Roles.CellDeputy, Id(6), "deputy", Person(101))]);
@@ -72,7 +72,7 @@ public class HoldersTests
     }
 
     [Fact]
-    public void The_secretary_of_a_grassroots_cell_stands_where_a_committee_has_its_own()
+    public void The_secretary_of_a_grassroots_cell_acts_as_committee_secretary()
     {
         Directory()
             .Holders(Roles.CommitteeSecretary, Id(10), Day)
@@ -81,7 +81,7 @@ public class HoldersTests
     }
 
     [Fact]
-    public void An_empty_commune_falls_to_the_province()
+    public void Tasks_of_a_commune_without_staff_go_to_the_province()
     {
         Directory()
             .Holders(Roles.CommitteeSecretary, Id(13), Day)
@@ -92,7 +92,7 @@ public class HoldersTests
     }
 
     [Fact]
-    public void What_the_inspection_commission_has_to_answer_never_goes_to_an_organisation_officer()
+    public void An_inspection_task_never_goes_to_an_organisation_officer()
     {
         foreach (var role in new[] { Roles.InspectionHead, Roles.InspectionOfficer })
         {
@@ -108,7 +108,7 @@ public class HoldersTests
     }
 
     [Fact]
-    public void Work_never_lacks_somebody_whatever_the_role_the_place_and_the_absences()
+    public void A_task_has_an_assignee_for_every_role_organisation_and_absence()
     {
         var concerned = new HashSet<PersonId> { Person(101), Person(106), Person(111) };
         var everybodyAway = Directory(
@@ -116,7 +116,7 @@ public class HoldersTests
         );
         foreach (var role in Roles.Shipped.All)
         {
-            foreach (var organisation in Everything)
+            foreach (var organisation in Units)
             {
                 Directory()
                     .Holders(role, organisation.Id, Day, concerned)

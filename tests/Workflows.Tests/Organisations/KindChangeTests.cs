@@ -3,24 +3,24 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Workflows.Tests.Organisations;
 
-/// <summary>An organisation that becomes one of another kind: the army's cell that is the police's from July on.</summary>
+/// <summary>An organisation changes its kind: an army cell becomes a police cell in July.</summary>
 public sealed class KindChangeTests
 {
     private static readonly DateOnly Changed = new(2026, 7, 1),
         Today = new(2026, 12, 17);
     private static readonly Organisation Army = ATree.Directory().Get(new(15)) with { Kind = OrganisationKinds.Army };
 
-    private static OrganisationDecision Edit(Organisation one, string? kind, DateOnly? from)
+    private static OrganisationDecision Edit(Organisation organisation, string? kind, DateOnly? from)
     {
-        var seen = OrganisationProfile.Of(one, Today);
+        var seen = OrganisationProfile.Of(organisation, Today);
         return OrganisationActs.Decide(
-            new EditOrganisation(one.Id, seen, seen with { Kind = kind }, from, Reason: "Ghi nhầm"),
-            new(ATree.Directory().Replacing([one], []), Today, Instant.StartOf(Today))
+            new EditOrganisation(organisation.Id, seen, seen with { Kind = kind }, from, Reason: "Ghi nhầm"),
+            new(ATree.Directory().Replacing([organisation], []), Today, Instant.StartOf(Today))
         );
     }
 
     [Fact]
-    public void It_keeps_the_kind_that_it_had_for_the_days_before()
+    public void A_change_of_kind_leaves_earlier_dates_unchanged()
     {
         var police = Edit(Army, OrganisationKinds.Police, Changed).Organisations.Single();
         (police.KindAt(Changed.AddDays(-1)), police.KindAt(Changed), police.Kind).ShouldBe(
@@ -38,7 +38,7 @@ public sealed class KindChangeTests
     }
 
     [Fact]
-    public void A_kind_that_was_wrong_or_had_not_been_said_holds_for_all_days()
+    public void A_corrected_or_first_kind_applies_to_all_dates()
     {
         Edit(Army, OrganisationKinds.Police, null)
             .Organisations.Single()
@@ -51,7 +51,7 @@ public sealed class KindChangeTests
     }
 
     [Fact]
-    public void A_list_changes_it_from_the_day_of_the_list_on()
+    public void An_import_changes_the_kind_from_the_date_of_the_list()
     {
         var followed = new ListedOrganisation(Army.Code, false, Army.Name, null, Kind: OrganisationKinds.Police).Follow(
             Army,

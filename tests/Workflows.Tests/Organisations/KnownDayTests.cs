@@ -19,7 +19,7 @@ public class KnownDayTests
     );
 
     [Fact]
-    public void A_record_written_before_anybody_asked_how_much_is_known_has_whole_days()
+    public void An_older_record_without_a_precision_has_exact_dates()
     {
         var read = JsonSerializer.Deserialize<MemberRecord>(
             """{"id":9,"name":"Trần Văn Mẫu 0009","birthDate":"1961-01-01","sex":"male","ethnicity":"kinh","state":"official","cell":6,"joinDate":"1988-04-01"}""",
@@ -32,7 +32,7 @@ public class KnownDayTests
     }
 
     [Fact]
-    public void What_is_known_only_in_part_is_kept_and_written_so()
+    public void A_partial_date_is_stored_and_printed_as_partial()
     {
         var known = Old with { BirthKnown = KnownPart.Year, JoinKnown = KnownPart.Month };
         var json = JsonSerializer.Serialize(known, CaseJson.Options);
@@ -43,7 +43,7 @@ public class KnownDayTests
     }
 
     [Fact]
-    public void A_condition_gets_no_day_out_of_a_year_and_a_form_shows_what_is_known()
+    public void A_year_alone_is_printed_but_gives_conditions_no_date()
     {
         var facts = SubjectFacts.Of(Old with { BirthKnown = KnownPart.Year });
 
@@ -53,7 +53,7 @@ public class KnownDayTests
     }
 
     [Fact]
-    public void An_applicant_who_types_his_whole_date_of_birth_completes_the_register()
+    public void An_applicant_who_types_a_full_date_of_birth_completes_the_register()
     {
         var known = Old with { State = MemberStates.Sympathiser, BirthKnown = KnownPart.Year, JoinDate = null };
 

@@ -61,7 +61,7 @@ public class MemberHistoryTests
     }
 
     [Fact]
-    public void The_former_cell_is_the_one_that_counted_him_before()
+    public void The_former_cell_is_the_one_before_the_latest_transfer()
     {
         var rows = Admitted();
         MemberHistory.FormerCell(rows, new(2026, 6, 1), At(2027, 1, 1)).ShouldBeNull();
@@ -82,7 +82,7 @@ public class MemberHistoryTests
     }
 
     [Fact]
-    public void A_late_recognition_is_official_from_the_end_of_probation_and_votes_from_the_signing()
+    public void After_a_late_recognition_full_membership_is_backdated_and_voting_starts_at_the_signing()
     {
         var rows = Admitted();
         Add(rows, new BecameOfficial(new(2027, 3, 26), new(2027, 4, 28), "12-QĐ/ĐU"), At(2027, 4, 29));
@@ -94,7 +94,7 @@ public class MemberHistoryTests
     }
 
     [Fact]
-    public void A_change_dated_before_a_later_one_does_not_swallow_it()
+    public void A_backdated_change_keeps_later_changes()
     {
         var rows = Admitted();
         Add(rows, new MovedToCell(Id(7), new(2027, 4, 10)), At(2027, 4, 10));
@@ -107,7 +107,7 @@ public class MemberHistoryTests
     }
 
     [Fact]
-    public void A_recognition_typed_after_the_members_death_does_not_bring_him_back()
+    public void A_recognition_entered_after_a_death_leaves_the_member_deceased()
     {
         var rows = Admitted();
         Add(rows, new MembershipEnded(MemberStates.Deceased, new(2027, 4, 1)), At(2027, 4, 2));
@@ -164,7 +164,7 @@ public class MemberHistoryTests
     }
 
     [Fact]
-    public void A_change_that_cannot_happen_from_the_state_is_refused_with_a_sentence()
+    public void A_change_that_the_state_does_not_allow_is_refused_with_a_message()
     {
         var official = Someone with { State = MemberStates.Official };
         Should
@@ -180,7 +180,7 @@ public class MemberHistoryTests
     }
 
     [Fact]
-    public void Who_is_not_admitted_stays_a_sympathiser_or_is_taken_off_the_list()
+    public void A_rejected_applicant_stays_a_sympathiser_or_is_taken_off_the_list()
     {
         var applicant = Someone with { State = MemberStates.Applicant, Helper = Person(8) };
         new ReturnedToSympathiser(new(2026, 3, 1)).Apply(applicant).ShouldBe(Someone);
@@ -192,7 +192,7 @@ public class MemberHistoryTests
     }
 
     [Fact]
-    public void An_effect_without_its_day_is_not_read() =>
+    public void An_effect_without_a_date_is_refused() =>
         Should.Throw<JsonException>(() =>
             JsonSerializer.Deserialize<RegisterEffect>(
                 """{"kind":"helper-assigned","helper":8}""",

@@ -19,7 +19,7 @@ public sealed class MemberSeatsTests
     [Theory]
     [InlineData(6)]
     [InlineData(7)]
-    public void It_ends_with_his_death_in_whatever_cell_he_is(int cell)
+    public void A_seat_ends_when_its_holder_dies_in_any_cell(int cell)
     {
         var record = new MemberRecord(
             Seat.Person,
@@ -47,7 +47,7 @@ public sealed class MemberSeatsTests
     }
 
     [Fact]
-    public void It_ends_with_the_cell()
+    public void A_seat_ends_when_the_cell_is_dissolved()
     {
         var lastDay = new DateOnly(2026, 3, 9);
         var tree = ATree.Directory(bodies: [Seat]);

@@ -16,7 +16,7 @@ public sealed class NameOrderTests
     [InlineData("Lê Hung|Lê Hùng|Lê Húng|Lê Hưng|Lê Hường", "letters before tones")]
     [InlineData("Lê Văn An|Lê Văn Án|Lê Văn Anh|Lê Văn Ăn|Lê Văn Ân", "a tone before a further letter, ă before â")]
     [InlineData("Bùi Thị Mai|Bùi Văn Mai|Trần Thị Mai", "then by family name, then by what is between")]
-    public void People_stand_in_the_order_of_a_Vietnamese_list(string names, string why)
+    public void Names_are_sorted_in_Vietnamese_order(string names, string why)
     {
         string.Join('|', names.Split('|').Reverse().OrderBy(NameOrder.Of, StringComparer.Ordinal)).ShouldBe(names, why);
     }
@@ -25,6 +25,6 @@ public sealed class NameOrderTests
     [InlineData("\u00D0ặng Văn Tìm")]
     [InlineData("Đa\u0323\u0306ng Văn Tìm")]
     [InlineData("ĐẶNG  VĂN TÌM")]
-    public void However_a_name_was_typed_it_stands_at_one_place(string typed) =>
+    public void Case_spacing_and_Unicode_form_do_not_affect_the_order(string typed) =>
         NameOrder.Of(typed).ShouldBe(NameOrder.Of("Đặng Văn Tìm"));
 }

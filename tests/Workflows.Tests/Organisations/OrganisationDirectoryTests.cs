@@ -11,11 +11,11 @@ public class OrganisationDirectoryTests
     [Fact]
     public void An_organisation_has_another_type_from_26_7_2026()
     {
-        tree.TypeAt(Id(2), Before).ShouldBe("direct-superior");
-        tree.TypeAt(Id(2), After).ShouldBe("grassroots-committee");
-        tree.TypeAt(Id(3), After).ShouldBe("sub-grassroots-committee");
-        tree.TypeAt(Id(10), Before).ShouldBe("grassroots-cell");
-        tree.TypeAt(Id(10), After).ShouldBe("cell");
+        tree.TypeAt(Id(2), BeforeReform).ShouldBe("direct-superior");
+        tree.TypeAt(Id(2), AfterReform).ShouldBe("grassroots-committee");
+        tree.TypeAt(Id(3), AfterReform).ShouldBe("sub-grassroots-committee");
+        tree.TypeAt(Id(10), BeforeReform).ShouldBe("grassroots-cell");
+        tree.TypeAt(Id(10), AfterReform).ShouldBe("cell");
     }
 
     [Fact]
@@ -25,25 +25,25 @@ public class OrganisationDirectoryTests
     [Fact]
     public void The_path_goes_from_the_province_to_the_cell_and_is_a_prefix_of_what_lies_below()
     {
-        tree.PathAt(Id(8), Before).ShouldBe("/1/2/3/5/8/");
-        tree.AncestorsAt(Id(8), Before).ShouldBe([Id(5), Id(3), Id(2), Id(1)]);
-        tree.IsWithin(Id(8), Id(3), Before).ShouldBeTrue();
-        tree.IsWithin(Id(3), Id(3), Before).ShouldBeTrue();
-        tree.IsWithin(Id(8), Id(4), Before).ShouldBeFalse();
-        tree.ChildrenAt(Id(3), Before).ShouldBe([Id(5), Id(6), Id(7)]);
-        tree.WithinAt(Id(3), Before).ShouldBe([Id(3), Id(5), Id(8), Id(6), Id(7)]);
+        tree.PathAt(Id(8), BeforeReform).ShouldBe("/1/2/3/5/8/");
+        tree.AncestorsAt(Id(8), BeforeReform).ShouldBe([Id(5), Id(3), Id(2), Id(1)]);
+        tree.IsWithin(Id(8), Id(3), BeforeReform).ShouldBeTrue();
+        tree.IsWithin(Id(3), Id(3), BeforeReform).ShouldBeTrue();
+        tree.IsWithin(Id(8), Id(4), BeforeReform).ShouldBeFalse();
+        tree.ChildrenAt(Id(3), BeforeReform).ShouldBe([Id(5), Id(6), Id(7)]);
+        tree.WithinAt(Id(3), BeforeReform).ShouldBe([Id(3), Id(5), Id(8), Id(6), Id(7)]);
     }
 
     [Fact]
-    public void A_cell_that_moves_lies_under_the_new_committee_from_that_day_only()
+    public void A_cell_that_moves_is_under_the_new_committee_from_that_day_only()
     {
-        var moved = Everything.Select(o =>
-            o.Id == Id(7)
-                ? o with
+        var moved = Units.Select(unit =>
+            unit.Id == Id(7)
+                ? unit with
                 {
                     Parents = [new(Id(3), new(2025, 7, 1), new(2026, 3, 31)), new(Id(4), new(2026, 4, 1))],
                 }
-                : o
+                : unit
         );
         var directory = new OrganisationDirectory(2, moved, [], [], []);
         directory.PathAt(Id(7), new(2026, 3, 31)).ShouldBe("/1/2/3/7/");
@@ -62,27 +62,27 @@ public class OrganisationDirectoryTests
     [InlineData("above", 8, 3, 2)] // sectional and sub-grassroots committees left out
     [InlineData("above", 10, 2, 2)]
     [InlineData("province", 8, 1, 1)]
-    public void A_place_of_a_case_depends_on_the_day(string of, int cell, int? before, int? after)
+    public void A_place_resolves_to_the_organisation_of_that_date(string of, int cell, int? before, int? after)
     {
-        tree.Place(of, Id(cell), Before)?.Value.ShouldBe(before ?? -1);
-        (tree.Place(of, Id(cell), Before) is null).ShouldBe(before is null);
-        tree.Place(of, Id(cell), After)?.Value.ShouldBe(after ?? -1);
-        (tree.Place(of, Id(cell), After) is null).ShouldBe(after is null);
+        tree.Place(of, Id(cell), BeforeReform)?.Value.ShouldBe(before ?? -1);
+        (tree.Place(of, Id(cell), BeforeReform) is null).ShouldBe(before is null);
+        tree.Place(of, Id(cell), AfterReform)?.Value.ShouldBe(after ?? -1);
+        (tree.Place(of, Id(cell), AfterReform) is null).ShouldBe(after is null);
     }
 
     [Fact]
     public void Above_is_the_next_committee_above_the_body_that_acted()
     {
-        tree.Place("above", Id(6), Before, actingBody: Id(3)).ShouldBe(Id(2));
-        tree.Place("above", Id(6), Before, actingBody: Id(2)).ShouldBe(Id(1));
-        tree.Place("above", Id(6), Before, actingBody: Id(1)).ShouldBe(Id(1));
-        tree.Place("decider", Id(6), Before, decider: Id(2)).ShouldBe(Id(2));
-        tree.Place("decider", Id(6), Before).ShouldBeNull();
-        Should.Throw<ArgumentException>(() => tree.Place("nowhere", Id(6), Before));
+        tree.Place("above", Id(6), BeforeReform, actingBody: Id(3)).ShouldBe(Id(2));
+        tree.Place("above", Id(6), BeforeReform, actingBody: Id(2)).ShouldBe(Id(1));
+        tree.Place("above", Id(6), BeforeReform, actingBody: Id(1)).ShouldBe(Id(1));
+        tree.Place("decider", Id(6), BeforeReform, decider: Id(2)).ShouldBe(Id(2));
+        tree.Place("decider", Id(6), BeforeReform).ShouldBeNull();
+        Should.Throw<ArgumentException>(() => tree.Place("nowhere", Id(6), BeforeReform));
     }
 
     [Fact]
-    public void A_tree_with_a_circle_a_missing_parent_or_two_roots_is_refused()
+    public void A_tree_with_a_cycle_a_missing_parent_or_two_roots_is_refused()
     {
         Should
             .Throw<ArgumentException>(() => With(3, Dated.Since<OrganisationId?>(Id(6), new(2025, 7, 1))))
@@ -95,11 +95,11 @@ public class OrganisationDirectoryTests
             .Message.ShouldContain("exactly one");
 
         static OrganisationDirectory With(int id, ImmutableArray<Dated<OrganisationId?>> parents) =>
-            new(1, Everything.Select(o => o.Id == Id(id) ? o with { Parents = parents } : o), [], [], []);
+            new(1, Units.Select(unit => unit.Id == Id(id) ? unit with { Parents = parents } : unit), [], [], []);
     }
 
     [Fact]
-    public void A_body_is_who_sits_in_it_that_day()
+    public void A_body_lists_its_members_on_the_given_date()
     {
         var directory = Directory(
             bodies:

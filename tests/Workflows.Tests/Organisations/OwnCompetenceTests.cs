@@ -7,7 +7,7 @@ using static Procedures.Workflows.Tests.Organisations.ATree;
 
 namespace Procedures.Workflows.Tests.Organisations;
 
-/// <summary>The competence table as an office keeps it: rows as sentences, a whole list of a matter from a day on.</summary>
+/// <summary>Overrides of the competence table. An override replaces all rows of a matter from a date.</summary>
 public sealed class OwnCompetenceTests
 {
     private static readonly OwnKind Kind = OwnKinds.Find("competence")!;
@@ -24,29 +24,29 @@ public sealed class OwnCompetenceTests
     private static JsonElement Now(string matter, DateOnly on) => Look().Find(Kind, matter)!.On(on)!.Content;
 
     [Fact]
-    public void A_row_is_a_sentence_who_proposes_who_decides_by_which_vote_for_whom_since_when_and_why()
+    public void A_row_is_described_with_its_bodies_thresholds_conditions_date_and_legal_basis()
     {
-        var rows = Kind.Words("admission", Now("admission", Before), Look()).Vi.Split('\n');
+        var rows = Kind.Words("admission", Now("admission", BeforeReform), Look()).Vi.Split('\n');
         rows[1]
             .ShouldBe(
                 "2. Ban chấp hành cấp cơ sở đề nghị (ít nhất 2/3), ban thường vụ cấp trên trực tiếp quyết định (trên 1/2); khi cấp cơ sở là đảng bộ cơ sở và cấp trên trực tiếp: có ban thường vụ."
                     + " Từ 25/07/2016. Căn cứ: Quy định số 29-QĐ/TW, ngày 25-7-2016 của Ban Chấp hành Trung ương, điểm 4.3.2b."
             );
-        Kind.Words("member-discipline", Now("member-discipline", After), Look())
+        Kind.Words("member-discipline", Now("member-discipline", AfterReform), Look())
             .Vi.ShouldContain(
                 "Hội nghị chi bộ (trên 1/2) quyết định cảnh cáo, khiển trách và đề nghị khai trừ, cách chức"
             );
     }
 
     [Fact]
-    public void What_ships_with_the_program_is_told_from_one_change_of_the_law_to_the_next() =>
+    public void The_shipped_table_has_one_period_for_each_change_of_regulation() =>
         Look()
             .Find(Kind, "admission")!
-            .Laid.Select(one => (one.From, one.To))
-            .ShouldBe([(new DateOnly(2016, 7, 25), Before), (After, null)]);
+            .Laid.Select(stretch => (stretch.From, stretch.To))
+            .ShouldBe([(new DateOnly(2016, 7, 25), BeforeReform), (AfterReform, null)]);
 
     [Fact]
-    public void A_form_that_nobody_changes_says_what_stood_there_before()
+    public void Saving_an_unchanged_form_keeps_the_content()
     {
         foreach (var thing in Look().All(Kind))
         foreach (var stretch in thing.Laid)
@@ -59,7 +59,7 @@ public sealed class OwnCompetenceTests
     }
 
     [Fact]
-    public void From_its_day_on_the_office_s_list_decides_and_an_earlier_case_is_judged_by_the_rows_of_its_day()
+    public void An_override_applies_from_its_start_date_and_only_to_its_matter()
     {
         var form = Kind.Fill("admission", Now("admission", NewYear), Look());
         var first = form["rows"]![0]!;
@@ -88,7 +88,7 @@ public sealed class OwnCompetenceTests
     }
 
     [Fact]
-    public void The_first_row_that_fits_answers_so_their_order_is_typed()
+    public void Rows_can_be_reordered_in_the_form()
     {
         var now = Now("commendation", NewYear);
         var form = Kind.Fill("commendation", now, Look());
@@ -105,13 +105,13 @@ public sealed class OwnCompetenceTests
     {
         var now = Now("member-discipline", NewYear);
         var form = Kind.Fill("member-discipline", now, Look());
-        var row = form["rows"]!.AsArray().Index().First(one => one.Item!["bodies"]!.AsArray().Count > 1);
+        var row = form["rows"]!.AsArray().Index().First(indexed => indexed.Item!["bodies"]!.AsArray().Count > 1);
         foreach (var body in row.Item!["bodies"]!.AsArray())
-            (body!["may"], body["decides"], body["proposes"]) = (
-                "by-grade",
-                new JsonArray("warning"),
-                new JsonArray("expulsion")
-            );
+        {
+            body!["may"] = "by-grade";
+            body["decides"] = new JsonArray("warning");
+            body["proposes"] = new JsonArray("expulsion");
+        }
         var error = Kind.Read("member-discipline", JsonSerializer.SerializeToElement(form), now, Look())
             .Errors.ShouldHaveSingleItem();
         error.Path.ShouldBe($"rows[{row.Index}].bodies");
@@ -128,8 +128,8 @@ public sealed class OwnCompetenceTests
         """{ "rows": [{ "case": "x", "matters": ["admission"], "when": [], "decider": { "of": "cell", "body": "cell-meeting", "rule": "vote.nowhere" }, "state": "assumed", "basis": "x" }] }""",
         "Dòng 1: không có tỷ lệ biểu quyết “vote.nowhere”."
     )]
-    public void What_another_office_hands_over_is_checked_the_same(string content, string said) =>
-        Kind.Fault("admission", JsonElement.Parse(content), Look())!.Vi.ShouldBe(said);
+    public void Imported_rows_are_validated_too(string content, string message) =>
+        Kind.Fault("admission", JsonElement.Parse(content), Look())!.Vi.ShouldBe(message);
 
     private static JsonElement Read(string matter, JsonElement now, JsonObject form)
     {

@@ -9,7 +9,7 @@ using static Procedures.Workflows.Tests.Organisations.ATree;
 
 namespace Procedures.Workflows.Tests.Organisations;
 
-/// <summary>Posts and bodies as data: what ships with the program, and what an office lays over it.</summary>
+/// <summary>The shipped posts and bodies, and an office's overrides of them.</summary>
 public sealed class PostBookTests
 {
     private const string Deputy = "pho-ban-tuyen-giao";
@@ -26,7 +26,7 @@ public sealed class PostBookTests
     };
 
     [Fact]
-    public void Every_post_and_body_on_which_the_program_rests_ships_with_it()
+    public void Every_post_and_body_that_the_code_names_is_shipped()
     {
         foreach (
             var (type, known) in new (Type, Func<string, bool>)[]
@@ -55,7 +55,7 @@ public sealed class PostBookTests
         string.Join(" ", Roles.Shipped.At(type)).ShouldBe(posts);
 
     [Fact]
-    public void Whoever_has_work_because_a_field_names_him_is_told_as_a_member_and_not_by_the_field() =>
+    public void An_assignee_named_by_a_field_has_the_title_Member() =>
         (
             Roles.Shipped.NameOfHolder(Roles.CellSecretary),
             Roles.Shipped.NameOfHolder("person"),
@@ -63,38 +63,40 @@ public sealed class PostBookTests
         ).ShouldBe(("Bí thư chi bộ", "Đảng viên", "Member"));
 
     [Fact]
-    public void A_post_that_an_office_adds_is_held_and_stood_in_for_like_any_other()
+    public void A_custom_post_has_holders_and_deputies_like_any_other()
     {
         var known = PostBook.Shipped.Over(Entered((Deputy, DeputyOfPropaganda)));
         Position held = Post(50, 150, 3, Deputy),
             officer = Post(51, 151, 3, Roles.PropagandaOfficer);
         OrganisationDirectory Tree(params Absence[] absences) =>
-            new(1, Everything, [.. Posts, held, officer], absences, [], known);
+            new(1, Units, [.. Posts, held, officer], absences, [], known);
 
         Tree().Roles.At(OrganisationTypes.GrassrootsCommittee)[^1].ShouldBe(Deputy);
         Tree()
-            .Holders(Deputy, Id(3), Before)
+            .Holders(Deputy, Id(3), BeforeReform)
             .ShouldHaveSingleItem()
             .ShouldBe(new Holder(Person(150), held.Name, Deputy, Id(3), Holder.AsHolder));
-        var away = Tree(new Absence(Person(150), Before, After)).Holders(Deputy, Id(3), Before).ShouldHaveSingleItem();
+        var away = Tree(new Absence(Person(150), BeforeReform, AfterReform))
+            .Holders(Deputy, Id(3), BeforeReform)
+            .ShouldHaveSingleItem();
         (away.Person, away.How, away.For).ShouldBe((Person(151), Holder.AsDeputy, Person(150)));
     }
 
     [Fact]
-    public void An_office_words_a_post_anew_and_what_is_stored_under_its_id_goes_on()
+    public void A_renamed_post_keeps_its_id_and_holders()
     {
         var clerk = Roles.Shipped.Find(Roles.Clerk)! with { Vi = "Văn thư – lưu trữ" };
         var known = PostBook.Shipped.Over(Entered((Roles.Clerk, clerk)));
         known.Roles.NameOf(Roles.Clerk).ShouldBe("Văn thư – lưu trữ");
         known.Roles.All.ShouldBe(Roles.Shipped.All);
-        new OrganisationDirectory(1, Everything, Posts, [], [], known)
-            .Holders(Roles.Clerk, Id(3), Before)
+        new OrganisationDirectory(1, Units, Posts, [], [], known)
+            .Holders(Roles.Clerk, Id(3), BeforeReform)
             .ShouldHaveSingleItem()
             .How.ShouldBe(Holder.AsHolder);
     }
 
     [Fact]
-    public void An_own_post_that_is_taken_back_is_given_no_more_and_known_to_who_holds_it()
+    public void A_removed_custom_post_is_no_longer_offered_but_keeps_its_name()
     {
         var known = PostBook.Shipped.Over(Entered((Deputy, DeputyOfPropaganda), (Deputy, null)));
         known.Roles.At(OrganisationTypes.GrassrootsCommittee).ShouldNotContain(Deputy);
@@ -102,7 +104,7 @@ public sealed class PostBookTests
     }
 
     [Fact]
-    public void A_drawing_may_name_a_post_of_the_office_and_who_tries_it_finds_somebody_there()
+    public void A_custom_post_passes_the_checks_and_has_a_holder_in_the_simulator()
     {
         var known = PostBook.Shipped.Over(Entered((Deputy, DeputyOfPropaganda)));
         var admission = Path.Combine(
@@ -124,13 +126,13 @@ public sealed class PostBookTests
 
         var scene = SceneTree.Build(new ScenarioScene(), Scenarios.Shipped.Tables with { Known = known });
         scene
-            .Organisations.Holders(Deputy, SceneTree.Grassroots, Before)
+            .Organisations.Holders(Deputy, SceneTree.Grassroots, BeforeReform)
             .ShouldHaveSingleItem()
             .How.ShouldBe(Holder.AsHolder);
     }
 
     [Fact]
-    public void Nobody_steps_in_for_himself_and_every_name_is_one_of_a_post()
+    public void A_post_that_stands_in_for_itself_or_has_unknown_references_is_refused()
     {
         PostBook
             .Shipped.FaultOf(DeputyOfPropaganda with { StandIns = [Deputy], Deputies = [] })!
@@ -146,14 +148,16 @@ public sealed class PostBookTests
     private static OwnLayer Entered(params (string Key, PostKind? Post)[] entries) =>
         OwnLayer.Empty.With(
             entries.Select(
-                (one, at) =>
+                (entry, at) =>
                     new OwnEntry(
                         at + 1,
                         "post",
-                        one.Key,
-                        Before.AddDays(at),
+                        entry.Key,
+                        BeforeReform.AddDays(at),
                         null,
-                        one.Post is { } post ? JsonSerializer.SerializeToElement(post, JsonSerializerOptions.Web) : null
+                        entry.Post is { } post
+                            ? JsonSerializer.SerializeToElement(post, JsonSerializerOptions.Web)
+                            : null
                     )
             )
         );

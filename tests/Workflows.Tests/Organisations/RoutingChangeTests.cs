@@ -3,7 +3,7 @@ using static Procedures.Workflows.Tests.Organisations.ATree;
 
 namespace Procedures.Workflows.Tests.Organisations;
 
-/// <summary>What of the routing differs between two days, or between the directory before and after somebody changed it.</summary>
+/// <summary>How the routing differs between two days, or between the directory before and after somebody changed it.</summary>
 public sealed class RoutingChangeTests
 {
     private static readonly DateOnly Monday = new(2026, 3, 2),
@@ -32,14 +32,14 @@ public sealed class RoutingChangeTests
     {
         var directory = Directory(absences: [new(Person(101), Monday, Friday, Person(103))]);
         var changes = RoutingChange.Between(directory, DateOnly.Parse(on), directory, DateOnly.Parse(then));
-        Where(changes.Where(one => one.Kind != RoutingChangeKind.Presence)).ShouldBe(kinds);
-        changes.Where(one => one.Kind == RoutingChangeKind.Presence).Count().ShouldBe(kinds.Length > 0 ? 1 : 0);
+        KindsAndUnits(changes.Where(change => change.Kind != RoutingChangeKind.Presence)).ShouldBe(kinds);
+        changes.Where(change => change.Kind == RoutingChangeKind.Presence).Count().ShouldBe(kinds.Length > 0 ? 1 : 0);
         if (words.Length > 0)
-            changes.ShouldAllBe(one => one.Reason.Vi == words);
+            changes.ShouldAllBe(change => change.Reason.Vi == words);
     }
 
     [Fact]
-    public void Who_had_the_work_before_is_named_the_substitute_too()
+    public void A_change_lists_the_previous_assignees_including_the_substitute()
     {
         var directory = Directory(absences: [new(Person(101), Monday, Friday, Person(103))]);
         RoutingChange
@@ -48,27 +48,27 @@ public sealed class RoutingChangeTests
     }
 
     [Fact]
-    public void A_substitute_who_goes_away_himself_changes_the_routing_of_the_other_one_too()
+    public void The_absence_of_a_substitute_also_reroutes_the_post_they_cover()
     {
         var directory = Directory(
             absences: [new(Person(101), Sunday, Friday, Person(103)), new(Person(103), Monday, Friday, Person(104))]
         );
         var changes = RoutingChange.Between(directory, Sunday, directory, Monday);
-        Where(changes.Where(one => one.Kind == RoutingChangeKind.Posts)).ShouldBe("Posts 6, Posts 10");
+        KindsAndUnits(changes.Where(change => change.Kind == RoutingChangeKind.Posts)).ShouldBe("Posts 6, Posts 10");
         changes
-            .First(one => one.Organisation == Id(6))
+            .First(change => change.Organisation == Id(6))
             .Reason.Vi.ShouldBe("Đồng chí Đảng viên 104 làm thay đồng chí Đảng viên 101 đang vắng mặt.");
     }
 
     [Fact]
-    public void Two_who_name_each_other_have_no_substitute_and_nothing_goes_round_for_ever()
+    public void Two_absent_people_who_name_each_other_have_no_substitute()
     {
         var directory = Directory(
             absences: [new(Person(101), Monday, Friday, Person(102)), new(Person(102), Monday, Friday, Person(101))]
         );
         RoutingChange
             .Between(directory, Sunday, directory, Monday)
-            .First(one => one.Kind == RoutingChangeKind.Posts)
+            .First(change => change.Kind == RoutingChangeKind.Posts)
             .Reason.Vi.ShouldBe(
                 "Đồng chí Đảng viên 102 vắng mặt từ 02/03/2026 đến 06/03/2026. Đồng chí Đảng viên 101 vắng mặt từ 02/03/2026 đến 06/03/2026."
             );
@@ -86,7 +86,7 @@ public sealed class RoutingChangeTests
             Post(20, 120, 6, Roles.CellSecretary, Tuesday),
         ]);
         var changes = RoutingChange.Between(directory, DateOnly.Parse(on), directory, DateOnly.Parse(then));
-        Where(changes).ShouldBe(kinds);
+        KindsAndUnits(changes).ShouldBe(kinds);
         if (kinds.Length > 0)
             changes[0]
                 .Reason.Vi.ShouldBe(
@@ -99,26 +99,26 @@ public sealed class RoutingChangeTests
     {
         var before = Directory();
         var after = before.With(posts: [.. Posts, Post(20, 120, 7, Roles.CellSecretary, Monday)]);
-        Where(RoutingChange.Between(before, Monday, after, Monday)).ShouldBe("Posts 7");
-        Where(RoutingChange.Between(before, Sunday, after, Sunday)).ShouldBe("", "from Monday on, not before");
+        KindsAndUnits(RoutingChange.Between(before, Monday, after, Monday)).ShouldBe("Posts 7");
+        KindsAndUnits(RoutingChange.Between(before, Sunday, after, Sunday)).ShouldBe("", "from Monday on, not before");
         RoutingChange.Between(before, Monday, before.With(), Monday).ShouldBeEmpty();
     }
 
     [Fact]
-    public void On_the_day_the_ladder_is_rebuilt_the_highest_that_changed_stands_for_all_below()
+    public void The_reform_is_reported_only_for_the_highest_changed_organisations()
     {
         var directory = Directory();
-        var changes = RoutingChange.Between(directory, Before, directory, After);
-        Where(changes).ShouldBe("Place 2, Place 11");
+        var changes = RoutingChange.Between(directory, BeforeReform, directory, AfterReform);
+        KindsAndUnits(changes).ShouldBe("Place 2, Place 11");
         changes[0].Reason.Vi.ShouldBe("Tổ chức 2 nay là đảng bộ cơ sở, từ 26/07/2026.");
-        RoutingChange.Between(directory, After, directory, After.AddDays(1)).ShouldBeEmpty();
+        RoutingChange.Between(directory, AfterReform, directory, AfterReform.AddDays(1)).ShouldBeEmpty();
     }
 
     [Fact]
-    public void An_organisation_that_hangs_elsewhere_is_named_with_what_it_hangs_below_now()
+    public void A_moved_organisation_is_reported_with_its_new_parent()
     {
-        var moved = Everything.Select(one =>
-            one.Id == Id(8) ? one with { Parents = [new(Id(5), new(2025, 7, 1), Monday), new(Id(3), Tuesday)] } : one
+        var moved = Units.Select(unit =>
+            unit.Id == Id(8) ? unit with { Parents = [new(Id(5), new(2025, 7, 1), Monday), new(Id(3), Tuesday)] } : unit
         );
         var directory = new OrganisationDirectory(1, moved, Posts, [], []);
         var change = RoutingChange.Between(directory, Monday, directory, Tuesday).ShouldHaveSingleItem();
@@ -128,7 +128,7 @@ public sealed class RoutingChangeTests
     }
 
     [Fact]
-    public void Somebody_without_a_post_who_goes_away_changes_only_the_cases_that_name_him()
+    public void Somebody_without_a_post_who_goes_away_changes_only_the_cases_that_name_them()
     {
         var directory = Directory(absences: [new(Person(150), Monday, Friday, Person(151), "Đảng viên 151")]);
         var change = RoutingChange.Between(directory, Sunday, directory, Monday).ShouldHaveSingleItem();
@@ -136,6 +136,6 @@ public sealed class RoutingChangeTests
         change.People.ShouldBe([Person(150)]);
     }
 
-    private static string Where(IEnumerable<RoutingChange> changes) =>
-        string.Join(", ", changes.Select(one => $"{one.Kind} {one.Organisation}"));
+    private static string KindsAndUnits(IEnumerable<RoutingChange> changes) =>
+        string.Join(", ", changes.Select(change => $"{change.Kind} {change.Organisation}"));
 }

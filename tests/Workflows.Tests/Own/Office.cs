@@ -1,11 +1,11 @@
 using System.Text.Json;
 using Procedures.Own;
 using Procedures.Rules;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Own;
 
-/// <summary>An office that has entered something over the shipped files.</summary>
+/// <summary>An office with overrides of the shipped files.</summary>
 internal static class Office
 {
     public static readonly Shipped Files = new(
@@ -25,10 +25,10 @@ internal static class Office
         return new(Files, layer, Files.Rules.Over(layer), Files.Competence.Over(layer), Day(today));
     }
 
-    /// <summary>An office that has entered nothing yet, with the procedures that it has.</summary>
+    /// <summary>An office with the shipped procedures and no overrides.</summary>
     public static readonly OwnLook AsDelivered = Look("02-03-2026") with { Drawn = Scenarios.Shipped.Definitions };
 
-    /// <summary>What somebody enters who opens the form of a rule and changes some fields.</summary>
+    /// <summary>Submits the form of a rule with some fields changed.</summary>
     public static OwnContent Change(
         OwnLook look,
         string rule,

@@ -1,6 +1,6 @@
 using Procedures.Own;
 using static Procedures.Workflows.Tests.Own.Office;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Own;
 
@@ -12,7 +12,7 @@ public sealed class OwnFileTests
         Entry(1, Admit, "01-09-2026", Change(Look("01-08-2026"), Admit, "01-09-2026", ("part", 3), ("whole", 4)));
 
     [Fact]
-    public void What_a_province_exports_a_commune_enters_and_knows_the_second_time()
+    public void An_exported_override_can_be_imported_and_is_recognised_the_second_time()
     {
         var file = OwnFile.Write(Look("01-10-2026", ThreeQuarters).Layer, "Tỉnh ủy", Day("01-10-2026"));
 
@@ -32,7 +32,7 @@ public sealed class OwnFileTests
     }
 
     [Fact]
-    public void Of_a_rule_file_that_was_changed_by_hand_only_what_was_changed_is_taken()
+    public void Importing_an_edited_rule_file_takes_only_the_changed_rules()
     {
         var shipped = Files.In("rules", ".json").First(file => file.Name == "deadlines").Text;
         OwnFile.Read("deadlines.json", shipped, Look("01-10-2026")).ShouldBeEmpty();
@@ -54,7 +54,7 @@ public sealed class OwnFileTests
     }
 
     [Fact]
-    public void Of_a_template_that_was_changed_by_hand_the_text_is_taken_and_its_name_stays()
+    public void Importing_an_edited_template_keeps_its_name()
     {
         var shipped = Files.In("templates", ".html").First(file => file.Name == "ballot").Text;
         OwnFile.Read("ballot.html", shipped, Look("01-10-2026")).ShouldBeEmpty();
@@ -72,11 +72,11 @@ public sealed class OwnFileTests
     [InlineData("quy-dinh.json", "[]")]
     [InlineData("quy-dinh.json", "{ \"entries\": [] }")]
     [InlineData("thu.txt", "Kính gửi")]
-    public void A_file_of_something_else_is_refused(string name, string text) =>
+    public void An_unrelated_file_is_refused(string name, string text) =>
         Should.Throw<FormatException>(() => OwnFile.Read(name, text, Look("01-10-2026")));
 
     [Fact]
-    public void A_line_that_a_drawing_could_not_use_says_why()
+    public void An_unusable_entry_is_reported_with_the_reason()
     {
         var file = OwnFile.Write(
             OwnLayer.Empty.With(

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Procedures.Own;
 using static Procedures.Workflows.Tests.Own.Office;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Own;
 
@@ -13,44 +13,45 @@ public sealed class OwnLayerTests
     private static OwnEntry Entry(int number, string from, JsonElement? content, string? to = null) =>
         new(number, "template", "ballot", Day(from), to is null ? null : Day(to), content);
 
-    private static string? Says(OwnLayer layer, string on) =>
+    private static string? ContentOn(OwnLayer layer, string on) =>
         layer.At("template", "ballot", Day(on))?.Content?.GetString();
 
     [Fact]
-    public void What_the_office_wrote_holds_from_its_day_to_the_next_entry()
+    public void An_override_applies_from_its_start_date_until_the_next_one()
     {
         var layer = OwnLayer.Empty.With(Entry(1, "01-03-2026", A), Entry(2, "01-05-2026", B));
-        Says(layer, "28-02-2026").ShouldBeNull();
-        Says(layer, "01-03-2026").ShouldBe("a");
-        Says(layer, "30-04-2026").ShouldBe("a");
-        Says(layer, "01-05-2026").ShouldBe("b");
+        ContentOn(layer, "28-02-2026").ShouldBeNull();
+        ContentOn(layer, "01-03-2026").ShouldBe("a");
+        ContentOn(layer, "30-04-2026").ShouldBe("a");
+        ContentOn(layer, "01-05-2026").ShouldBe("b");
     }
 
     [Fact]
-    public void Of_two_entries_of_one_day_the_later_counts_and_the_first_stays_in_the_history()
+    public void The_later_of_two_overrides_for_one_date_wins_and_both_stay_in_the_history()
     {
         var layer = OwnLayer.Empty.With(Entry(1, "01-03-2026", A)).With(Entry(2, "01-03-2026", B));
-        Says(layer, "01-03-2026").ShouldBe("b");
+        ContentOn(layer, "01-03-2026").ShouldBe("b");
         layer.Entries.Length.ShouldBe(2);
         layer.Standing("template", "ballot").Length.ShouldBe(1);
     }
 
     [Fact]
-    public void An_entry_that_ends_and_one_without_content_give_way_to_what_is_shipped()
+    public void The_shipped_value_returns_after_an_override_ends_or_is_cleared()
     {
-        Says(OwnLayer.Empty.With(Entry(1, "01-03-2026", A, "31-03-2026")), "01-04-2026").ShouldBeNull();
-        Says(OwnLayer.Empty.With(Entry(1, "01-03-2026", A), Entry(2, "10-03-2026", null)), "10-03-2026").ShouldBeNull();
+        ContentOn(OwnLayer.Empty.With(Entry(1, "01-03-2026", A, "31-03-2026")), "01-04-2026").ShouldBeNull();
+        ContentOn(OwnLayer.Empty.With(Entry(1, "01-03-2026", A), Entry(2, "10-03-2026", null)), "10-03-2026")
+            .ShouldBeNull();
     }
 
     [Fact]
-    public void After_a_passing_entry_the_one_before_it_holds_again()
+    public void The_previous_override_returns_after_a_temporary_one_ends()
     {
         var layer = OwnLayer.Empty.With(Entry(1, "01-01-2026", A), Entry(2, "01-03-2026", B, "31-03-2026"));
-        Says(layer, "31-03-2026").ShouldBe("b");
-        Says(layer, "01-04-2026").ShouldBe("a");
+        ContentOn(layer, "31-03-2026").ShouldBe("b");
+        ContentOn(layer, "01-04-2026").ShouldBe("a");
         Stretch
             .Lay([], layer.Standing("template", "ballot"))
-            .Select(one => (one.From, one.To))
+            .Select(stretch => (stretch.From, stretch.To))
             .ShouldBe([
                 (Day("01-01-2026"), Day("28-02-2026")),
                 (Day("01-03-2026"), Day("31-03-2026")),
@@ -59,11 +60,11 @@ public sealed class OwnLayerTests
     }
 
     [Fact]
-    public void The_history_of_a_thing_lays_its_own_stretch_over_the_shipped_ones()
+    public void The_history_shows_an_override_between_the_shipped_periods()
     {
         Stretch[] shipped = [new(Day("01-01-2020"), null, A), new(Day("01-01-2027"), null, A)];
         var laid = Stretch.Lay([.. shipped], [Entry(1, "01-09-2026", B, "31-12-2026")]);
-        laid.Select(one => (one.From, one.To, one.Content.GetString(), one.Entry?.Number))
+        laid.Select(stretch => (stretch.From, stretch.To, stretch.Content.GetString(), stretch.Entry?.Number))
             .ShouldBe([
                 (Day("01-01-2020"), Day("31-08-2026"), "a", null),
                 (Day("01-09-2026"), Day("31-12-2026"), "b", 1),
@@ -72,7 +73,7 @@ public sealed class OwnLayerTests
     }
 
     [Fact]
-    public void An_upgrade_that_changes_what_the_office_wrote_over_is_listed_until_somebody_has_looked()
+    public void An_upgrade_of_an_overridden_value_is_flagged_until_it_is_reviewed()
     {
         var look = Look(
             "01-10-2026",

@@ -4,7 +4,7 @@ using Procedures.Definitions;
 using Procedures.Own;
 using Procedures.Rules;
 using static Procedures.Workflows.Tests.Own.Office;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Own;
 
@@ -47,7 +47,7 @@ public sealed class OwnRuleTests
 
     /// <summary>Whatever a rule holds can be opened and entered again without a change.</summary>
     [Fact]
-    public void Every_shipped_rule_comes_out_of_its_form_as_it_went_in()
+    public void Every_shipped_rule_survives_a_round_trip_through_its_form()
     {
         foreach (var value in Files.Rules.All)
         {
@@ -85,7 +85,7 @@ public sealed class OwnRuleTests
             .ShouldBe(sentence);
 
     [Fact]
-    public void A_sentence_that_does_not_name_the_value_is_asked_for()
+    public void A_description_that_cannot_be_updated_automatically_must_be_rewritten()
     {
         var read = Change(Look("01-08-2026"), "return.pauses-span", "01-09-2026", ("on", true));
         read.Errors.ShouldHaveSingleItem().Sentence.Vi.ShouldBe("Đề nghị viết lại cho khớp giá trị mới.");
@@ -100,7 +100,7 @@ public sealed class OwnRuleTests
     }
 
     [Fact]
-    public void A_share_of_more_than_all_is_refused_at_its_field()
+    public void A_share_above_one_is_refused_at_its_field()
     {
         var error = Change(Look("01-08-2026"), Admit, "01-09-2026", ("part", 4)).Errors.ShouldHaveSingleItem();
         error.Path.ShouldBe("part");
@@ -108,7 +108,7 @@ public sealed class OwnRuleTests
     }
 
     [Fact]
-    public void It_is_said_where_a_rule_is_used_behind_others_too()
+    public void The_uses_of_a_rule_include_indirect_ones()
     {
         var look = Look("01-08-2026");
         var drawing = new Drawing(
@@ -120,7 +120,7 @@ public sealed class OwnRuleTests
         string[] Steps(string rule) =>
             [.. Office.Rules.UsedIn(drawing, rule).Select(use => use.Node).OfType<string>().Distinct()];
         Steps(Admit).ShouldNotBeEmpty();
-        // who counts in a vote of the cell stands behind its share; the share of a standing committee behind the table of competence
+        // the vote base is used through the threshold, and the standing committee's threshold through the competence table
         Steps("vote.base.cell").ShouldContain(Steps(Admit)[0]);
         Steps("vote.standing").ShouldNotBeEmpty();
         Steps("rating.bands").ShouldBeEmpty();

@@ -15,9 +15,9 @@ public sealed class PaperFieldsTests
             : default;
 
     [Theory, MemberData(nameof(Procedures))]
-    public void Everything_on_the_list_is_known_to_the_papers_that_use_the_template(string procedure)
+    public void Every_offered_field_is_available_to_its_paper(string procedure)
     {
-        var definition = Scenarios.Shipped.Definitions.Single(one => one.Id == procedure);
+        var definition = Scenarios.Shipped.Definitions.Single(shipped => shipped.Id == procedure);
         foreach (var paper in definition.Papers)
         foreach (var field in PaperFields.Of([(definition, paper)], Scenarios.Shipped.Tables.Rules))
         {
@@ -31,11 +31,11 @@ public sealed class PaperFieldsTests
         }
     }
 
-    /// <summary>What the delivered templates say, an office can say, too: nothing has to be known by heart.</summary>
+    /// <summary>An office can pick every field that the shipped templates use.</summary>
     [Theory, MemberData(nameof(Procedures))]
-    public void Everything_that_the_shipped_templates_say_of_a_procedure_is_on_the_list(string procedure)
+    public void Every_field_that_a_shipped_template_uses_is_offered(string procedure)
     {
-        var definition = Scenarios.Shipped.Definitions.Single(one => one.Id == procedure);
+        var definition = Scenarios.Shipped.Definitions.Single(shipped => shipped.Id == procedure);
         var missing =
             from papers in definition.Papers.GroupBy(paper => paper.Template ?? TemplateTexts.Plain)
             let offered = PaperFields
@@ -49,7 +49,7 @@ public sealed class PaperFieldsTests
     }
 
     [Fact]
-    public void Numbers_and_days_of_papers_issued_before_are_on_it_by_the_names_of_the_papers()
+    public void Numbers_and_dates_of_earlier_papers_are_offered_under_their_names()
     {
         var fields = PaperFields.Of([Paper("admission", "admission-decision")], Scenarios.Shipped.Tables.Rules);
         fields
@@ -59,7 +59,7 @@ public sealed class PaperFieldsTests
     }
 
     [Fact]
-    public void Two_entries_of_one_step_never_read_the_same()
+    public void Labels_are_unique_within_a_step()
     {
         foreach (
             var (definition, paper) in Scenarios.Shipped.Definitions.SelectMany(definition =>
@@ -75,20 +75,23 @@ public sealed class PaperFieldsTests
     }
 
     [Fact]
-    public void What_one_of_its_papers_does_not_know_is_not_offered_for_a_shared_template()
+    public void A_shared_template_offers_only_fields_that_all_its_papers_have()
     {
-        var own = Paper("admission", "vote-minutes");
-        var other = Paper("recognition", "vote-minutes");
-        var shared = PaperFields.Of([own, other], Scenarios.Shipped.Tables.Rules).Select(field => field.Path).ToArray();
+        var ofAdmission = Paper("admission", "vote-minutes");
+        var ofRecognition = Paper("recognition", "vote-minutes");
+        var shared = PaperFields
+            .Of([ofAdmission, ofRecognition], Scenarios.Shipped.Tables.Rules)
+            .Select(field => field.Path)
+            .ToArray();
         shared.ShouldContain("step.vote.needed");
         shared.ShouldNotContain("open-dossier.birthDate");
         PaperFields
-            .Of([own], Scenarios.Shipped.Tables.Rules)
+            .Of([ofAdmission], Scenarios.Shipped.Tables.Rules)
             .ShouldContain(field => field.Path == "open-dossier.birthDate");
     }
 
     [Fact]
-    public void Rows_are_put_into_a_text_with_all_their_columns_and_a_question_with_its_end()
+    public void A_list_is_inserted_as_a_loop_and_a_yes_no_field_as_an_if_block()
     {
         PaperFields
             .Of([], Scenarios.Shipped.Tables.Rules)

@@ -8,7 +8,7 @@ public class PaperLedgerTests
     private static readonly PaperBook Book = new(new OrganisationId(5), "QĐ/ĐU", 20250815);
 
     [Fact]
-    public void Scenario_22_a_gap_stays_until_it_has_a_word_and_a_cancelled_number_is_never_given_again()
+    public void A_gap_stays_until_it_is_explained_and_a_cancelled_number_is_never_reused()
     {
         var book = Of(before: 27, (28, PaperStates.Issued), (30, PaperStates.Outside));
         book.Next.ShouldBe(31);
@@ -19,7 +19,7 @@ public class PaperLedgerTests
     }
 
     [Fact]
-    public void Numbers_that_are_missing_are_told_as_ranges()
+    public void Missing_numbers_are_listed_as_ranges()
     {
         Gaps(
                 Of(
@@ -34,19 +34,19 @@ public class PaperLedgerTests
     }
 
     [Fact]
-    public void A_number_that_was_held_too_long_needs_a_word()
+    public void An_expired_reservation_becomes_a_gap()
     {
         Gaps(Of(before: 0, Held(1, until: Today))).ShouldBe("");
         Gaps(Of(before: 0, Held(1, until: Today.AddDays(-1)))).ShouldBe("01");
     }
 
     [Fact]
-    public void Whoever_asks_for_a_number_that_is_given_hears_to_which_paper()
+    public void A_used_or_implausible_number_is_refused_with_the_reason()
     {
         var book = Of(
             before: 27,
-            One(28, PaperStates.Issued, "quyết định kết nạp đảng viên: Trần Thị Mẫu"),
-            One(29, PaperStates.Issued, null)
+            Booked(28, PaperStates.Issued, "quyết định kết nạp đảng viên: Trần Thị Mẫu"),
+            Booked(29, PaperStates.Issued, null)
         );
         Refuses(book, "28")
             .ShouldBe("Số 28-QĐ/ĐU đã cấp cho quyết định kết nạp đảng viên: Trần Thị Mẫu ngày 17/12/2026.");
@@ -59,7 +59,7 @@ public class PaperLedgerTests
     }
 
     [Fact]
-    public void The_first_numbers_of_a_book_may_be_of_before_the_program()
+    public void A_book_can_start_after_the_numbers_issued_on_paper()
     {
         var book = Of(before: 0, (28, PaperStates.Issued));
         Gaps(book).ShouldBe("01–27");
@@ -68,7 +68,7 @@ public class PaperLedgerTests
     }
 
     [Fact]
-    public void A_book_closes_without_a_gap_and_once_another_one_is_open()
+    public void A_book_closes_only_without_gaps_and_after_the_next_one_opens()
     {
         Of(before: 0, (1, PaperStates.Issued)).Closes(Today, isOpen: true)!.Code.ShouldBe("book-in-use");
         Of(before: 0, (1, PaperStates.Issued), (3, PaperStates.Issued))
@@ -82,29 +82,29 @@ public class PaperLedgerTests
     }
 
     [Fact]
-    public void Its_last_line_counts_what_stands_in_it()
+    public void The_summary_counts_all_numbers_and_lists_cancelled_ones()
     {
         var numbers = Enumerable
             .Range(1, 37)
-            .Select(serial => One(serial, serial is 14 or 19 ? PaperStates.Cancelled : PaperStates.Issued));
+            .Select(serial => Booked(serial, serial is 14 or 19 ? PaperStates.Cancelled : PaperStates.Issued));
         new PaperLedger(Book, 0, null, [.. numbers])
             .InAll()
             .Vi.ShouldBe("Sổ này có 37 số, từ 01 đến 37; hủy 2 số: 14, 19.");
     }
 
     [Fact]
-    public void A_day_before_that_of_the_number_before_is_told_and_refused_to_nobody()
+    public void A_date_earlier_than_that_of_the_previous_number_gives_a_warning()
     {
         var book = new PaperLedger(
             Book,
             27,
             null,
             [
-                One(28, PaperStates.Issued) with
+                Booked(28, PaperStates.Issued) with
                 {
                     Date = new(2026, 3, 15),
                 },
-                One(29, PaperStates.Outside) with
+                Booked(29, PaperStates.Outside) with
                 {
                     Date = new(2026, 3, 12),
                 },
@@ -135,15 +135,15 @@ public class PaperLedgerTests
         book.Notes(BookNumber.Read(typed, Book.Series), PaperStates.Outside, isSure: false)?.Sentence.Vi ?? "";
 
     private static PaperLedger Of(int before, params (int Serial, string State)[] numbers) =>
-        Of(before, [.. numbers.Select(one => One(one.Serial, one.State))]);
+        Of(before, [.. numbers.Select(number => Booked(number.Serial, number.State))]);
 
     private static PaperLedger Of(int before, params BookedNumber[] numbers) => new(Book, before, null, [.. numbers]);
 
-    private static BookedNumber One(int serial, string state, string? of = "quyết định") =>
+    private static BookedNumber Booked(int serial, string state, string? of = "quyết định") =>
         new(PaperNumbers.Written(serial, Book.Series), serial, state, Today, of is null ? null : new(of));
 
     private static BookedNumber Held(int serial, DateOnly until) =>
-        One(serial, PaperStates.Held) with
+        Booked(serial, PaperStates.Held) with
         {
             HeldUntil = until,
         };

@@ -11,6 +11,6 @@ public class PaperNumbersTests
     [InlineData("1-QĐ/ĐU", "10-QĐ/ĐU", false)]
     [InlineData("1a-QĐ/ĐU", "1-QĐ/ĐU", false)]
     [InlineData("1-NQ/ĐU", "1-QĐ/ĐU", false)]
-    public void A_number_is_the_same_however_an_office_writes_it(string one, string other, bool same) =>
-        PaperNumbers.AreSame(one, other, "QĐ/ĐU").ShouldBe(same);
+    public void A_number_is_the_same_however_an_office_writes_it(string first, string second, bool same) =>
+        PaperNumbers.AreSame(first, second, "QĐ/ĐU").ShouldBe(same);
 }

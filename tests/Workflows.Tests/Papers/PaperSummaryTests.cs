@@ -5,7 +5,7 @@ namespace Procedures.Workflows.Tests.Papers;
 public class PaperSummaryTests
 {
     [Fact]
-    public void A_register_reads_what_a_paper_is_from_the_paper_itself() =>
+    public void The_summary_is_extracted_from_the_text_of_the_paper() =>
         PaperSummary
             .Of(
                 """
@@ -37,7 +37,7 @@ public class PaperSummaryTests
             .Signer.ShouldBeNull();
 
     [Fact]
-    public void What_a_paper_does_not_say_is_left_out() =>
+    public void Parts_missing_from_the_paper_are_null_in_the_summary() =>
         PaperSummary
             .Of("""<h1>Công văn</h1><ul class="to"><li>Nơi nhận:</li><li>- Như trên;</li><li>- Lưu.</li></ul>""")
             .ShouldBe(new PaperSummary("Công văn", null, null, "Như trên", null));

@@ -33,7 +33,7 @@ public sealed class PaperTemplateTests
     )]
     [InlineData("<p>\n{{subject.name}</p>", "Dòng 2: thiếu một dấu ngoặc nhọn. Trường viết là {{…}}.")]
     [InlineData("{{else}}", "Dòng 1: {{else}} không nằm trong chỗ nào đã mở. Bỏ đi.")]
-    public void A_mark_that_cannot_be_read_is_told_with_its_line_and_what_to_do(string text, string expected) =>
+    public void A_malformed_placeholder_is_reported_with_its_line_and_a_fix(string text, string expected) =>
         Faults(text).ShouldContain(expected);
 
     [Theory]
@@ -46,11 +46,11 @@ public sealed class PaperTemplateTests
     [InlineData("<div>\n<p>a\n</div>", "Dòng 2: <p> chưa đóng. Thêm </p> trước </div> ở dòng 3.")]
     [InlineData("<p>a</p></p>", "Dòng 1: </p> không đóng thẻ nào. Bỏ đi.")]
     [InlineData("<p>2 < 3</p>", "Dòng 1: dấu < đứng một mình. Viết &lt;.")]
-    public void What_belongs_in_no_paper_is_refused_with_its_line_and_what_to_do(string text, string expected) =>
+    public void Forbidden_or_malformed_HTML_is_reported_with_its_line_and_a_fix(string text, string expected) =>
         Faults(text).ShouldBe([expected]);
 
     [Fact]
-    public void A_place_knows_the_repeats_around_it_and_its_line()
+    public void A_placeholder_records_its_line_and_enclosing_loops()
     {
         var places = PaperTemplate.Read("<p>\n{{#each count.rows}}\n{{name}}{{/each}}</p>").Places;
         places
@@ -59,7 +59,7 @@ public sealed class PaperTemplateTests
     }
 
     [Fact]
-    public void A_part_that_does_not_exist_or_stands_within_itself_keeps_a_template_from_being_printed()
+    public void A_missing_recursive_or_faulty_partial_is_an_error()
     {
         var texts = new TemplateTexts(
             new Dictionary<string, string>

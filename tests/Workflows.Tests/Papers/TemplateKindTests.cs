@@ -5,12 +5,12 @@ using Procedures.Workflows.Tests.Own;
 
 namespace Procedures.Workflows.Tests.Papers;
 
-/// <summary>What an office may write into a template, and what it is told.</summary>
+/// <summary>Validation of the templates that an office edits.</summary>
 public sealed class TemplateKindTests
 {
     private static readonly TemplateKind Templates = new();
 
-    private static IEnumerable<string> Typed(string key, string html) =>
+    private static IEnumerable<string> ErrorsOf(string key, string html) =>
         Templates
             .Read(
                 key,
@@ -37,37 +37,37 @@ public sealed class TemplateKindTests
 
     [Fact]
     public void A_field_that_its_papers_do_not_have_is_refused_with_the_line() =>
-        Typed("admission-decision", "<h1>Quyết định</h1>\n<p>{{subject.nickname}}</p>")
+        ErrorsOf("admission-decision", "<h1>Quyết định</h1>\n<p>{{subject.nickname}}</p>")
             .ShouldBe([
                 "html: Dòng 2: văn bản “Quyết định kết nạp đảng viên” (Kết nạp đảng viên) không có trường {{subject.nickname}}. Chọn trường khác trong danh sách.",
             ]);
 
     [Fact]
-    public void A_shared_part_is_checked_with_every_paper_that_takes_it_in() =>
-        Typed("_head", "<p>{{open-dossier.birthDate}}</p>")
+    public void A_shared_part_is_checked_with_every_paper_that_includes_it() =>
+        ErrorsOf("_head", "<p>{{open-dossier.birthDate}}</p>")
             .ShouldContain(error => error.StartsWith("html: Dòng 1: văn bản “", StringComparison.Ordinal));
 
     [Fact]
-    public void A_part_cannot_take_in_itself() =>
-        Typed("_head", "<p>{{> _restricted}}</p>")
+    public void A_part_cannot_include_itself() =>
+        ErrorsOf("_head", "<p>{{> _restricted}}</p>")
             .ShouldContain(
                 "html: Dòng 1: phần chung “_restricted” có lỗi (Dòng 2: phần chung “_head” nằm trong chính nó. Bỏ {{> _head}})."
             );
 
     [Fact]
-    public void Every_template_has_a_name_of_its_own_and_none_is_called_by_its_file()
+    public void Every_template_has_a_unique_name_in_both_languages()
     {
         var names = Office
             .AsDelivered.Shipped.Of(Templates)
             .Select(template => (template.Key, Name: Templates.NameOf(template.Key, template.Value[0].Content)))
             .ToArray();
-        names.Where(one => one.Name.Vi == one.Key || one.Name.English is null).ShouldBeEmpty();
-        names.Select(one => one.Name.Vi).ShouldBeUnique();
-        names.Select(one => one.Name.En).ShouldBeUnique();
+        names.Where(template => template.Name.Vi == template.Key || template.Name.English is null).ShouldBeEmpty();
+        names.Select(template => template.Name.Vi).ShouldBeUnique();
+        names.Select(template => template.Name.En).ShouldBeUnique();
     }
 
     [Fact]
-    public void An_office_s_text_holds_from_its_day_and_until_it_goes_back_to_the_shipped_one()
+    public void A_template_override_applies_from_its_start_date_until_it_is_cleared()
     {
         OwnEntry Entered(int number, DateOnly from, string? html) =>
             new(
@@ -86,7 +86,7 @@ public sealed class TemplateKindTests
     }
 
     [Fact]
-    public void A_file_that_was_edited_by_hand_is_taken_over()
+    public void A_file_that_was_edited_by_hand_is_imported()
     {
         Templates
             .ReadFile("ballot.html", "<p>a</p>\r\n")!["ballot"][0]

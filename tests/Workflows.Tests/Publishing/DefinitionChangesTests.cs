@@ -6,7 +6,7 @@ using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Publishing;
 
-/// <summary>What changed between two versions, in words: each row edits one thing of the same drawing.</summary>
+/// <summary>What changed between two versions, in words: each row edits one thing of the same workflow.</summary>
 public sealed class DefinitionChangesTests
 {
     private const string Drawing = """
@@ -36,7 +36,7 @@ public sealed class DefinitionChangesTests
         return
         [
             .. DefinitionChanges
-                .Between(before, after, Shelf.Book, Shelf.Day("02-03-2026"))
+                .Between(before, after, ShippedRules.Book, ShippedRules.Day("02-03-2026"))
                 .Select(change => english ? change.Sentence.En : change.Sentence.Vi),
         ];
     }
@@ -248,7 +248,7 @@ public sealed class DefinitionChangesTests
 
     /// <summary>Whatever kind has such a list: motions of a meeting, milestones of a campaign.</summary>
     [Fact]
-    public void Of_a_list_of_named_things_those_that_changed_are_named()
+    public void Added_and_removed_list_items_are_named()
     {
         var drawing = File.ReadAllText(Path.Combine(Shipped.Folder, "cell-meeting", "workflow.json"));
         var after = JsonNode.Parse(drawing)!.AsObject();
@@ -262,8 +262,8 @@ public sealed class DefinitionChangesTests
             .Between(
                 WorkflowDocument.Parse(drawing),
                 WorkflowDocument.Parse(after.ToJsonString()),
-                Shelf.Book,
-                Shelf.Day("02-03-2026")
+                ShippedRules.Book,
+                ShippedRules.Day("02-03-2026")
             )
             .ShouldHaveSingleItem()
             .Sentence.Vi.ShouldEndWith(
@@ -272,12 +272,12 @@ public sealed class DefinitionChangesTests
     }
 
     [Fact]
-    public void Naming_the_matter_that_was_asked_for_anyway_is_no_change() =>
+    public void Setting_the_default_matter_explicitly_is_no_change() =>
         Changes(drawing => drawing["customProperties"]!["procedure"]!["matter"] = (string)drawing["definitionId"]!)
             .ShouldBeEmpty();
 
     [Fact]
-    public void The_same_drawing_stored_in_another_order_and_moved_on_the_canvas_has_no_changes() =>
+    public void The_same_workflow_stored_in_another_order_and_moved_on_the_canvas_has_no_changes() =>
         Changes(drawing =>
             {
                 var steps = drawing["root"]!["activities"]!.AsArray();
@@ -288,12 +288,14 @@ public sealed class DefinitionChangesTests
                 first["nodeId"] = "Workflow1:root:check";
                 first["checks"] = new JsonArray();
                 first["deadline"]!["statutory"] = false;
-                (drawing["id"], drawing["version"], drawing["toolVersion"]) = ("p-2", 2, "3.8.2.0");
+                drawing["id"] = "p-2";
+                drawing["version"] = 2;
+                drawing["toolVersion"] = "3.8.2.0";
             })
             .ShouldBeEmpty();
 
     [Fact]
-    public void Steps_that_come_and_go_and_lines_that_lead_elsewhere_are_named() =>
+    public void Added_and_removed_steps_and_redirected_lines_are_listed() =>
         Changes(drawing =>
             {
                 var steps = drawing["root"]!["activities"]!.AsArray();

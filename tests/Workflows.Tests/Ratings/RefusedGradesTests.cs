@@ -3,7 +3,7 @@ using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Ratings;
 
-/// <summary>Why a grade is not open, in the words of the shipped rules; whoever chooses it all the same reads them.</summary>
+/// <summary>The messages with which the shipped rules refuse a grade.</summary>
 public sealed class RefusedGradesTests
 {
     private const string Best = "không xếp được mức Hoàn thành xuất sắc nhiệm vụ, vì ",
@@ -24,12 +24,12 @@ public sealed class RefusedGradesTests
         Best + "chức vụ được xếp Hoàn thành tốt nhiệm vụ.",
         """[{ "record": "rating", "from": "2026-10-20", "values": { "year": 2026, "object": "leader", "grade": "good" } }]"""
     )]
-    public void A_member_who_calls_himself_excellent_is_told_what_stands_in_the_way(
+    public void An_unearned_excellent_self_rating_is_refused_with_the_reason(
         string typed,
         string refused,
         string records = "[]"
     ) =>
-        Tell(
+        ShouldPass(
             "member-rating",
             """{ "official": 5 }""",
             records,
@@ -43,8 +43,8 @@ public sealed class RefusedGradesTests
         );
 
     [Fact]
-    public void Who_hands_in_no_review_has_completed_his_tasks_at_most() =>
-        Tell(
+    public void A_member_without_a_self_review_cannot_be_rated_above_completed() =>
+        ShouldPass(
             "member-rating",
             """{ "official": 5 }""",
             "[]",
@@ -58,7 +58,7 @@ public sealed class RefusedGradesTests
 
     [Fact]
     public void A_leader_whose_area_falls_short_is_not_excellent() =>
-        Tell(
+        ShouldPass(
             "leader-rating",
             Leader,
             "[]",
@@ -70,8 +70,8 @@ public sealed class RefusedGradesTests
         );
 
     [Fact]
-    public void Who_is_being_rated_again_is_not_commended_meanwhile() =>
-        Tell(
+    public void A_member_whose_rating_is_under_review_cannot_be_commended() =>
+        ShouldPass(
             "commendation",
             """{ "official": 7 }""",
             """[{ "record": "rating", "from": "2026-12-20", "values": { "year": 2026, "object": "member", "grade": "excellent", "state": "under-review" } }]""",
@@ -83,7 +83,7 @@ public sealed class RefusedGradesTests
             "2026-12-28"
         );
 
-    private static void Tell(
+    private static void ShouldPass(
         string procedure,
         string subject,
         string records,

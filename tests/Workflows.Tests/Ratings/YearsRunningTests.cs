@@ -2,16 +2,16 @@ using Procedures.Ratings;
 
 namespace Procedures.Workflows.Tests.Ratings;
 
-/// <summary>Scenario 12: who is due for an award for five years running.</summary>
+/// <summary>Who is due an award after five consecutive excellent years.</summary>
 public sealed class YearsRunningTests
 {
     private const int Needed = 5;
 
     [Fact]
-    public void Excellent_from_2022_to_2026_is_due() => Of(2022, 2026).ShouldBe(new(AwardStanding.Due, 5));
+    public void Five_consecutive_excellent_years_earn_the_award() => Of(2022, 2026).ShouldBe(new(AwardStanding.Due, 5));
 
     [Fact]
-    public void Without_a_row_for_2024_he_is_off_the_list_and_the_year_is_named_until_it_is_added()
+    public void A_missing_year_is_reported_and_blocks_the_award_until_it_is_added()
     {
         var rows = Years(2022, 2026).Where(rated => rated.Year != 2024).ToList();
         YearsRunning.Of(rows, null, 2026, Needed).ShouldBe(new(AwardStanding.Incomplete, 2, 2024));
@@ -20,7 +20,7 @@ public sealed class YearsRunningTests
     }
 
     [Fact]
-    public void Years_that_an_award_for_2021_to_2025_has_used_count_again_from_2026_to_2030()
+    public void Years_used_for_one_award_do_not_count_towards_the_next()
     {
         Of(2021, 2026, lastAward: 2025).ShouldBe(new(AwardStanding.No, 1));
         YearsRunning.Of(Years(2021, 2029), 2025, 2029, Needed).Standing.ShouldBe(AwardStanding.No);
@@ -28,7 +28,7 @@ public sealed class YearsRunningTests
     }
 
     [Fact]
-    public void While_a_year_is_under_review_he_waits() =>
+    public void While_a_year_is_under_review_the_award_waits() =>
         YearsRunning
             .Of(
                 Years(2022, 2026).Select(rated => rated with { IsUnderReview = rated.Year == 2026 }),
@@ -39,7 +39,7 @@ public sealed class YearsRunningTests
             .Standing.ShouldBe(AwardStanding.Waits);
 
     [Fact]
-    public void Another_grade_or_a_year_without_one_ends_the_run_and_who_is_new_lacks_nothing()
+    public void A_lower_grade_an_unrated_year_or_too_few_years_earn_no_award()
     {
         YearsRunning
             .Of(

@@ -19,7 +19,7 @@ public sealed class RecordFigureTests
     private readonly List<BodyMember> seats = [];
 
     [Fact]
-    public void Scenario_2_of_planning_counts_women_and_the_young_by_person()
+    public void Planning_figures_count_each_woman_and_young_member_once()
     {
         for (var number = 1; number <= 20; number++)
         {
@@ -58,7 +58,7 @@ public sealed class RecordFigureTests
     }
 
     [Fact]
-    public void Scenario_2_of_working_regulations_120_of_139_committees_have_current_ones()
+    public void Coverage_counts_the_committees_with_current_working_regulations()
     {
         var congress = Record("2027-03-15", null, new { });
         for (var committee = 2; committee <= 133; committee++)
@@ -76,7 +76,7 @@ public sealed class RecordFigureTests
     }
 
     [Fact]
-    public void Scenario_1_of_visits_each_member_counts_up_to_his_due()
+    public void Visits_count_only_up_to_the_number_that_each_member_owes()
     {
         Assign(1, "2026-06-01", "2027-01-03", "2027-02-03", "2027-03-03", "2027-04-03");
         Assign(2, "2027-03-01", "2027-04-03", "2027-04-03");

@@ -8,9 +8,9 @@ public sealed class RegulationTests
     [Fact]
     public void An_amendment_ends_its_predecessor_which_still_counts_for_earlier_periods()
     {
-        var story = Shipped.Scenarios().Single(found => found.File == "02-amendment").Scenario;
+        var scenario = Shipped.Scenarios().Single(found => found.File == "02-amendment").Scenario;
 
-        var run = ScenarioRun.Of(story, story.Cases[0], Shipped.Tables, Shipped.Definitions);
+        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, Shipped.Definitions);
 
         var regulations = run.Province.Register.Records("regulation", null, SceneTree.Commune);
         regulations.Select(record => record.To).ShouldBe([AProvince.Day("2027-09-05"), null]);

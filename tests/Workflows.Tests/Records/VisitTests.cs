@@ -28,7 +28,7 @@ public sealed class VisitTests
     }
 
     [Fact]
-    public void Scenario_2_of_visits_only_a_held_meeting_of_an_assigned_cell_counts()
+    public void A_visit_counts_only_at_a_held_meeting_of_the_assigned_cell()
     {
         province.On("2027-01-06");
         var meeting = Convened(SceneTree.Cell);
@@ -78,7 +78,7 @@ public sealed class VisitTests
             data: new { visitors = new[] { new { member = 2209 } } }
         );
 
-        AProvince.Sentence(answer).ShouldBe("Người dự: không thuộc danh sách được chọn.");
+        AProvince.RefusalText(answer).ShouldBe("Người dự: không thuộc danh sách được chọn.");
     }
 
     private static object Row(int member) => new { member, cell = SceneTree.Cell.Value };
@@ -86,7 +86,7 @@ public sealed class VisitTests
     private void Decide(object proposal)
     {
         var assignment = province.Of("cell-assignment", SceneTree.Commune);
-        province.Does(assignment, "propose", data: proposal).Goes(assignment, "assigned");
+        province.Does(assignment, "propose", data: proposal).RunsTo(assignment, "assigned");
     }
 
     private IEnumerable<int> Assigned() =>

@@ -13,9 +13,9 @@ internal sealed class PaletteDrawing(Random dice, IReadOnlyList<StepKind> kinds)
     ];
 
     /// <param name="edits">false: nothing is changed in any step, and every line leads to the next one</param>
-    public Drawn Draw(string subject, bool edits)
+    public WorkflowBuilder Draw(string subject, bool edits)
     {
-        var drawn = new Drawn().With("subject", $"\"{subject}\"").With("matter", "\"own\"");
+        var drawn = new WorkflowBuilder().With("subject", $"\"{subject}\"").With("matter", "\"own\"");
         foreach (var (at, kind) in kinds.Index())
         {
             var content = JsonNode.Parse(kind.Fresh ?? "{}")!.AsObject();

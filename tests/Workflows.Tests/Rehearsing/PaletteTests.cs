@@ -15,7 +15,7 @@ public sealed class PaletteTests
 
     private static readonly string[] Subjects = [Subject.Member, Subject.Applicant, Subject.OrganisationKind];
 
-    /// <summary>No default can say what these are about.</summary>
+    /// <summary>These kinds have settings without a sensible default.</summary>
     private static readonly string[] NeedFillingIn =
     [
         "Election",
@@ -80,7 +80,7 @@ public sealed class PaletteTests
                 continue;
             var drawing = drawn.Read();
             var isBlocked = Rehearsed.Of(drawing)!.Findings.Any(finding => finding.Kind == FindingKind.DeadEnd);
-            // a block must be true too, but chance needs many cases to meet a rare path
+            // a reported dead end must be real, but random play needs many cases to reach a rare path
             var fault = Enumerable
                 .Range(0, isBlocked ? 500 : CasesOfEach)
                 .Select(_ => new RandomOfficials(drawing, dice).Process())
@@ -102,6 +102,6 @@ public sealed class PaletteTests
 
     private static StepKind Kind(string name) => PaletteDrawing.Palette.Single(kind => kind.ShortName == name);
 
-    private static DefinitionProblem[] ErrorsOf(Drawn drawn) =>
+    private static DefinitionProblem[] ErrorsOf(WorkflowBuilder drawn) =>
         [.. DefinitionChecks.Errors(WorkflowDocument.Parse(drawn.Json), CheckExamples.Facts)];
 }

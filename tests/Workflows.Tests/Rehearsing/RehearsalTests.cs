@@ -48,7 +48,7 @@ public sealed class RehearsalTests
     }
 
     [Fact]
-    public void A_day_that_the_register_lacks_only_warns() =>
+    public void A_date_that_the_register_lacks_only_warns() =>
         ShouldFind(Waiting(Days, "subject.joinDate"), FindingKind.Stop, "wait");
 
     [Fact]
@@ -86,7 +86,7 @@ public sealed class RehearsalTests
              "checks":[{"id":"known","path":"code","that":{"field":"code","op":"is","value":"A7"}}]}
             """;
 
-        ShouldFind(new Drawn().Task("ask", form).Finish("end").Lines("ask > end"), FindingKind.Stop, "ask");
+        ShouldFind(new WorkflowBuilder().Task("ask", form).Finish("end").Lines("ask > end"), FindingKind.Stop, "ask");
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public sealed class RehearsalTests
         ShouldFind(LoopingTo("check"), FindingKind.DeadEnd, "long");
         Rehearsed.Of(LoopingTo("ask").Read())!.Findings.ShouldBeEmpty();
 
-        static Drawn LoopingTo(string step) =>
+        static WorkflowBuilder LoopingTo(string step) =>
             Asking(Days)
                 .Task("check")
                 .Decision("long", IsLong)
@@ -125,7 +125,7 @@ public sealed class RehearsalTests
     [Theory]
     [InlineData("{}", FindingKind.DeadEnd)]
     [InlineData("""{"day":"2027-02-01"}""", FindingKind.Stop)]
-    public void A_move_is_a_dead_end_only_if_a_real_case_lacks_the_value(string entered, FindingKind kind)
+    public void A_migration_is_a_dead_end_only_if_a_real_case_lacks_the_value(string entered, FindingKind kind)
     {
         var before = Waiting(OptionalDay, "today").Read();
         var after = Waiting(RequiredDay, "ask.day").Read(version: 2);
@@ -143,7 +143,7 @@ public sealed class RehearsalTests
         );
         var move = new MoveRehearsal(before, "check", ImmutableSortedDictionary<string, string>.Empty, [real]);
 
-        var rehearsal = move.Run(new(Rehearsed.Today), Rehearsed.Ground(), [after], Rehearsed.Cancel)!;
+        var rehearsal = move.Run(new(Rehearsed.Today), Rehearsed.Ground(), [after], Rehearsed.Cancellation)!;
 
         rehearsal.Findings.ShouldHaveSingleItem().Kind.ShouldBe(kind);
         Rehearsed.Of(after)!.Findings.ShouldBeEmpty();
@@ -169,17 +169,17 @@ public sealed class RehearsalTests
         rehearsal.Reached.Count.ShouldBeGreaterThanOrEqualTo(75);
     }
 
-    private static Drawn Asking(params string[] fields) =>
-        new Drawn().Task("ask", $$"""{"fields":[{{string.Join(',', fields)}}]}""");
+    private static WorkflowBuilder Asking(params string[] fields) =>
+        new WorkflowBuilder().Task("ask", $$"""{"fields":[{{string.Join(',', fields)}}]}""");
 
-    private static Drawn Waiting(string field, string until) =>
+    private static WorkflowBuilder Waiting(string field, string until) =>
         Asking(field)
             .Task("check")
             .Wait("wait", $"\"{until}\"")
             .Finish("end")
             .Lines("ask > check, check > wait, wait > end");
 
-    private static RehearsalFinding ShouldFind(Drawn drawing, FindingKind kind, string node)
+    private static RehearsalFinding ShouldFind(WorkflowBuilder drawing, FindingKind kind, string node)
     {
         var finding = Rehearsed.Of(drawing.Read())!.Findings.ShouldHaveSingleItem();
         (finding.Kind, finding.Node).ShouldBe((kind, node), finding.Sentence.En);

@@ -9,12 +9,14 @@ internal static class Rehearsed
 {
     public static readonly DateOnly Today = new(2027, 1, 5);
 
-    public static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    public static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     public static Rehearsal? Of(Definition drawing) =>
         RehearsalPlaces
             .SampleSubjects(drawing, Shipped.Tables, Today)
-            .Select(subject => Rehearsal.Of(drawing, new(Today, Subject: subject), Ground(subject), [drawing], Cancel))
+            .Select(subject =>
+                Rehearsal.Of(drawing, new(Today, Subject: subject), Ground(subject), [drawing], Cancellation)
+            )
             .FirstOrDefault(rehearsal => rehearsal is not null);
 
     public static ScenarioGround Ground(ScenarioSubject? subject = null) =>

@@ -7,9 +7,9 @@ public sealed class CapRuleTests
     [Theory]
     [InlineData(20, 4)]
     [InlineData(24, 4)]
-    [InlineData(4, 1)] // a fifth of four is nobody: one all the same
+    [InlineData(4, 1)] // a fifth of four rounds down to zero, but one is allowed
     [InlineData(0, 1)]
-    public void A_fifth_is_cut_off_to_whole_people_and_one_is_always_allowed(int count, int allowed) =>
+    public void A_fifth_is_rounded_down_to_whole_people_and_one_is_always_allowed(int count, int allowed) =>
         new CapRule(1, 5, AtLeast: 1).Allowed(count).ShouldBe(allowed);
 
     [Theory]
@@ -17,7 +17,7 @@ public sealed class CapRuleTests
     [InlineData(23)]
     [InlineData(24)]
     [InlineData(57)]
-    public void Of_the_others_it_allows_the_greatest_number_that_is_no_more_than_the_share_of_the_rest(int count)
+    public void A_cap_relative_to_the_others_allows_the_largest_number_within_that_share(int count)
     {
         var allowed = new CapRule(1, 5, Of: CapRule.Others).Allowed(count);
         (allowed * 5).ShouldBeLessThanOrEqualTo(count - allowed);

@@ -1,37 +1,32 @@
 using Procedures.Deadlines;
 using Procedures.Rules;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Rules;
 
-/// <summary>The rule values of a congress, against the dates and numbers of its specification.</summary>
+/// <summary>The shipped rule values for congresses.</summary>
 public sealed class CongressRulesTests
 {
     private static readonly DateOnly Congress = Day("15-05-2027");
 
     [Theory]
-    [InlineData("scenario 1: the day is named", "sla.congress.schedule", "01-03-2027", "15-03-2027")]
-    [InlineData("scenario 1: the dossier is sent", "sla.congress.submission", "15-05-2027", "22-04-2027")]
-    [InlineData("scenario 1: the congress is approved", "sla.congress.approval", "22-04-2027", "10-05-2027")]
-    [InlineData("scenario 1: it is convened", "congress.notice.cell", "15-05-2027", "10-05-2027")]
-    [InlineData("scenario 1: the result is reported", "result.report", "15-05-2027", "25-05-2027")]
-    [InlineData("scenario 1: and ratified", "result.ratify", "24-05-2027", "14-06-2027")]
-    [InlineData("scenario 1: the first meeting", "sla.congress.first-meeting", "11-06-2027", "25-06-2027")]
-    [InlineData("scenario 1: the ballots are sealed", "ballots.keep", "15-05-2027", "15-11-2027")]
-    [InlineData("scenario 13: a late report is ratified", "result.ratify", "28-05-2027", "18-06-2027")]
-    [InlineData("scenario 15: complaints are possible", "result.complaint", "15-05-2027", "04-06-2027")]
-    [InlineData("scenario 15: ratified after the conclusion", "result.ratify", "18-06-2027", "09-07-2027")]
-    [InlineData("scenario 16: the congress is held again", "congress.again", "07-06-2027", "19-07-2027")]
-    [InlineData("scenario 18: held on the last day, reported", "result.report", "30-06-2027", "09-07-2027")]
-    [InlineData("scenario 18: and ratified", "result.ratify", "09-07-2027", "02-08-2027")]
-    [InlineData("scenario 20: the latest shift", "congress.shift.cell", "20-06-2027", "20-12-2027")]
-    [InlineData(
-        "scenario 20: a committee's congress is announced",
-        "congress.notice.committee",
-        "18-05-2027",
-        "01-04-2027"
-    )]
-    public void A_limit_of_a_congress_ends_on_the_specified_day(string what, string id, string from, string due)
+    [InlineData("the day is named", "sla.congress.schedule", "01-03-2027", "15-03-2027")]
+    [InlineData("the dossier is sent", "sla.congress.submission", "15-05-2027", "22-04-2027")]
+    [InlineData("the congress is approved", "sla.congress.approval", "22-04-2027", "10-05-2027")]
+    [InlineData("it is convened", "congress.notice.cell", "15-05-2027", "10-05-2027")]
+    [InlineData("the result is reported", "result.report", "15-05-2027", "25-05-2027")]
+    [InlineData("the result is ratified", "result.ratify", "24-05-2027", "14-06-2027")]
+    [InlineData("the first meeting", "sla.congress.first-meeting", "11-06-2027", "25-06-2027")]
+    [InlineData("the ballots are sealed", "ballots.keep", "15-05-2027", "15-11-2027")]
+    [InlineData("a late report is ratified", "result.ratify", "28-05-2027", "18-06-2027")]
+    [InlineData("complaints are possible", "result.complaint", "15-05-2027", "04-06-2027")]
+    [InlineData("ratified after the conclusion", "result.ratify", "18-06-2027", "09-07-2027")]
+    [InlineData("the congress is held again", "congress.again", "07-06-2027", "19-07-2027")]
+    [InlineData("held on the last day, reported", "result.report", "30-06-2027", "09-07-2027")]
+    [InlineData("the result is ratified", "result.ratify", "09-07-2027", "02-08-2027")]
+    [InlineData("the latest shift", "congress.shift.cell", "20-06-2027", "20-12-2027")]
+    [InlineData("a committee's congress is announced", "congress.notice.committee", "18-05-2027", "01-04-2027")]
+    public void Each_congress_deadline_falls_on_the_expected_date(string what, string id, string from, string due)
     {
         var limit = Book.At(id, Day(from)).Duration.Duration;
         // what has to be done before a day is written as a notice of so many days
@@ -45,7 +40,7 @@ public sealed class CongressRulesTests
     }
 
     [Fact]
-    public void Scenario_18_a_campaign_reminds_twenty_ten_and_five_working_days_before_on_the_day_and_after_it() =>
+    public void A_campaign_reminds_twenty_ten_and_five_working_days_before_on_the_day_and_after_it() =>
         Book.At("ladder.congress", Congress)
             .Ladder.Reminders(Day("30-06-2027"), Calendar)
             .Select(rung => rung.On)
@@ -74,10 +69,11 @@ public sealed class CongressRulesTests
     [InlineData("committee.seats.max", 7)]
     [InlineData("election.secretary.rounds", 3)]
     [InlineData("congress.delegates-from", 200)]
-    public void A_count_is_the_specified_one(string id, int count) => Book.At(id, Congress).Count.ShouldBe(count);
+    public void Each_congress_count_has_the_expected_value(string id, int count) =>
+        Book.At(id, Congress).Count.ShouldBe(count);
 
     [Fact]
-    public void An_election_counts_neither_the_suspended_nor_who_is_excused_from_the_whole_congress()
+    public void The_election_base_is_the_congress_base_without_excused_members()
     {
         Book.At("vote.base.election", Congress)
             .Items.ShouldBe([.. Book.At("vote.base.congress", Congress).Items, "minus-excused"]);

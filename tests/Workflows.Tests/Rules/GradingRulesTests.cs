@@ -15,7 +15,7 @@ public sealed class GradingRulesTests
             .All.Single();
 
     [Fact]
-    public void Grades_stand_in_the_order_in_which_votes_are_added_up()
+    public void Grades_are_kept_in_the_order_in_which_votes_are_added_up()
     {
         var rule = Read(
             """
@@ -41,7 +41,7 @@ public sealed class GradingRulesTests
     }
 
     [Fact]
-    public void Gates_and_criteria_ask_the_conditions_of_drawings()
+    public void Gates_and_criteria_use_workflow_conditions()
     {
         Read(
             """{"kind":"gates","gates":[{"id":"tasks","blocks":["excellent"],"unless":{"field":"terms.allDone","op":"is","value":true},"vi":"còn nhiệm vụ chưa xong","en":"a task is undone"}]}"""
@@ -68,6 +68,6 @@ public sealed class GradingRulesTests
     [InlineData("""{"kind":"criteria","criteria":[{"id":"a","vi":"A","en":"A","max":5,"by":"computed"}]}""")]
     [InlineData("""{"kind":"criteria","criteria":[{"id":"a","vi":"A","en":"A","max":5,"worth":[[1]]}]}""")]
     [InlineData("""{"kind":"criteria","criteria":[{"id":"a","vi":"A","en":"A","max":5,"weight":2}]}""")]
-    public void What_would_grade_wrongly_is_refused_when_it_is_read(string content) =>
+    public void An_invalid_grading_rule_is_refused_on_loading(string content) =>
         Should.Throw<FormatException>(() => Read(content));
 }

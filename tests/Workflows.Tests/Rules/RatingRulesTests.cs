@@ -1,26 +1,26 @@
 using Procedures.Deadlines;
 using Procedures.Rules;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Rules;
 
-/// <summary>The rule values of the yearly ratings, against the dates and numbers of their specification.</summary>
+/// <summary>The shipped rule values for the yearly ratings.</summary>
 public sealed class RatingRulesTests
 {
     private static readonly DateOnly Year2026 = Day("31-12-2026"),
         Year2027 = Day("31-12-2027");
 
     [Theory]
-    [InlineData("scenario 8: the former cell comments", "sla.rating.former-cell", "05-11-2026", "12-11-2026")]
-    [InlineData("scenario 9: the cell of residence answers", "rating.residence.answer", "09-11-2026", "23-11-2026")]
-    [InlineData("scenario 11: one may complain", "rating.complaint", "13-12-2026", "25-01-2027")]
-    [InlineData("scenario 11: and is answered", "rating.complaint.answer", "05-01-2027", "23-02-2027")]
-    [InlineData("scenario 13: a quarter is decided", "leader.quarter.due", "30-09-2026", "14-10-2026")]
-    public void A_limit_of_a_rating_ends_on_the_specified_day(string what, string id, string from, string due) =>
+    [InlineData("the former cell comments", "sla.rating.former-cell", "05-11-2026", "12-11-2026")]
+    [InlineData("the cell of residence answers", "rating.residence.answer", "09-11-2026", "23-11-2026")]
+    [InlineData("one may complain", "rating.complaint", "13-12-2026", "25-01-2027")]
+    [InlineData("the complaint is answered", "rating.complaint.answer", "05-01-2027", "23-02-2027")]
+    [InlineData("a quarter is decided", "leader.quarter.due", "30-09-2026", "14-10-2026")]
+    public void Each_rating_deadline_falls_on_the_expected_date(string what, string id, string from, string due) =>
         DeadlineArithmetic.Due(Day(from), Book.At(id, Day(from)).Duration.Duration, Calendar).ShouldBe(Day(due), what);
 
     [Fact]
-    public void Scenario_14_78_points_are_good_in_2026_and_completed_from_2027()
+    public void A_score_of_78_is_good_in_2026_and_completed_from_2027()
     {
         Book.At("rating.bands", Year2026).Bands.Of(78)!.Id.ShouldBe("good");
         Book.At("rating.bands", Year2027).Bands.Of(78)!.Id.ShouldBe("completed");
@@ -28,7 +28,7 @@ public sealed class RatingRulesTests
     }
 
     [Fact]
-    public void Scenarios_5_and_6_a_fifth_of_the_good_may_be_excellent_and_small_groups_join()
+    public void A_fifth_of_those_rated_good_may_be_excellent_and_small_groups_are_combined()
     {
         var quota = Book.At("rating.quota", Year2026).Cap;
         quota.Allowed(63).ShouldBe(12);
@@ -54,7 +54,7 @@ public sealed class RatingRulesTests
     }
 
     [Fact]
-    public void A_cell_rates_with_more_than_half_of_all_who_count_whoever_is_rated_among_them()
+    public void A_rating_needs_a_majority_of_a_base_that_includes_the_rated_member()
     {
         var vote = Book.At("vote.rating.cell", Year2026).Threshold;
         vote.Threshold.VotesNeeded(20).ShouldBe(11);

@@ -1,5 +1,5 @@
 using Procedures.Rules;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Rules;
 
@@ -22,7 +22,7 @@ public sealed class RegulationsTests
     [InlineData("01-QĐ", "01-01-2024", "01-01-2025", null)]
     [InlineData("01-QĐ", "01-01-2024", "01-01-2023", null)] // an older text replaces nothing
     [InlineData("09-QĐ", "01-01-2020", "01-01-2025", null)]
-    public void Only_a_later_text_that_is_in_force_replaces_a_basis(
+    public void Only_a_later_regulation_in_force_replaces_a_legal_basis(
         string number,
         string date,
         string on,

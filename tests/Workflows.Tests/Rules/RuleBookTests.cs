@@ -3,7 +3,7 @@ using System.Text.Json;
 using Procedures.Deadlines;
 using Procedures.Rules;
 using Procedures.Votes;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Rules;
 
@@ -28,14 +28,14 @@ public sealed class RuleBookTests
             .Version.ShouldBe("b");
 
     [Fact]
-    public void A_value_that_has_ended_does_not_come_back_to_life()
+    public void An_older_value_does_not_return_when_its_successor_ends()
     {
         var book = RuleBook.Of([Value("x", "a", "01-01-2020"), Value("x", "b", "01-01-2026", "31-01-2026")]);
         book.TryAt("x", Day("01-02-2026"), out _).ShouldBeFalse();
     }
 
     [Fact]
-    public void The_province_goes_before_the_country_and_only_for_itself()
+    public void A_provincial_value_overrides_the_national_one_only_in_that_province()
     {
         var book = RuleBook.Of([Value("x", "country", "01-01-2020"), Value("x", "ours", "01-01-2026", scope: "64")]);
         book.At("x", Day("01-02-2026"), "64").Version.ShouldBe("ours");
@@ -45,7 +45,7 @@ public sealed class RuleBookTests
     }
 
     [Fact]
-    public void A_rule_that_nobody_knows_is_named_with_its_day()
+    public void An_unknown_rule_throws_with_its_id_and_date()
     {
         var unknown = Should.Throw<UnknownRule>(() => Book.At("vote.cell.admitt", Day("03-02-2026")));
         unknown.RuleId.ShouldBe("vote.cell.admitt");
@@ -94,7 +94,7 @@ public sealed class RuleBookTests
         Should.Throw<FormatException>(() => RuleBook.Load([json]));
 
     [Fact]
-    public void A_step_that_asks_for_another_kind_of_value_is_told_which_rule() =>
+    public void Reading_a_rule_as_the_wrong_kind_throws_with_its_id() =>
         Should
             .Throw<UnfitRule>(() => Book.At("vote.cell.admit", Day("03-02-2026")).Count)
             .Message.ShouldContain("vote.cell.admit");

@@ -9,7 +9,7 @@ internal static class SampleGrades
         """ "basis": null, "scope": "country", "state": "assumed", "vi": "x", "en": "x", "from": """;
 
     public static readonly RuleBook Book = RuleBook.Of([
-        .. Shelf.Book.All,
+        .. ShippedRules.Book.All,
         .. RuleBook
             .Load([
                 $$"""

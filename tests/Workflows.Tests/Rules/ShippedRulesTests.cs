@@ -2,11 +2,11 @@ using System.Text.Json;
 using Procedures.Deadlines;
 using Procedures.Rules;
 using Procedures.Votes;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Rules;
 
-/// <summary>The rule values that the product ships, against the specification of admission and recognition.</summary>
+/// <summary>The shipped rule values for admission, recognition and meetings.</summary>
 public sealed class ShippedRulesTests
 {
     private static readonly DateOnly Before = Day("03-02-2026");
@@ -45,7 +45,7 @@ public sealed class ShippedRulesTests
     [InlineData("thematic.frequency", 1)]
     [InlineData("meeting.minutes", 90)]
     [InlineData("meeting.minutes-combined", 120)]
-    public void A_count_is_the_specified_one(string id, int count)
+    public void Each_count_has_the_expected_value(string id, int count)
     {
         Book.At(id, Before).Count.ShouldBe(count);
         Book.At(id, After).Count.ShouldBe(count);
@@ -103,12 +103,12 @@ public sealed class ShippedRulesTests
     [Theory]
     [InlineData("return.pauses-span", false)]
     [InlineData("recognition.course-required", true)]
-    public void A_flag_is_the_specified_one(string id, bool on) => Book.At(id, Before).On.ShouldBe(on);
+    public void Each_flag_has_the_expected_value(string id, bool on) => Book.At(id, Before).On.ShouldBe(on);
 
     [Theory]
     [InlineData("party-age.from", "decisionDate")]
     [InlineData("official.from", "probationEnd")]
-    public void A_date_of_the_case_is_the_specified_one(string id, string date) =>
+    public void Each_date_rule_names_the_expected_field(string id, string date) =>
         Book.At(id, After).Date.ShouldBe(date);
 
     [Theory]
@@ -123,7 +123,7 @@ public sealed class ShippedRulesTests
     [Fact]
     public void The_internal_limits_of_an_admission_fit_into_its_statutory_span()
     {
-        string[] way =
+        string[] steps =
         [
             "sectional-appraisal",
             "grassroots-check",
@@ -132,7 +132,7 @@ public sealed class ShippedRulesTests
             "submit-to-body",
             "decision",
         ];
-        var sum = way.Sum(step => Book.At("sla.admission." + step, Before).Duration.Duration.Amount);
+        var sum = steps.Sum(step => Book.At("sla.admission." + step, Before).Duration.Duration.Amount);
         sum.ShouldBe(58);
         sum.ShouldBeLessThanOrEqualTo(Book.At("admission.decide", Before).Duration.Duration.Amount);
     }
@@ -140,8 +140,8 @@ public sealed class ShippedRulesTests
     [Fact]
     public void The_internal_limits_of_a_recognition_fit_into_its_statutory_span()
     {
-        string[] way = ["sectional-appraisal", "grassroots-check", "dossier-appraisal", "decision-vote", "decision"];
-        var sum = way.Sum(step => Book.At("sla.recognition." + step, After).Duration.Duration.Amount);
+        string[] steps = ["sectional-appraisal", "grassroots-check", "dossier-appraisal", "decision-vote", "decision"];
+        var sum = steps.Sum(step => Book.At("sla.recognition." + step, After).Duration.Duration.Amount);
         sum.ShouldBe(29);
         sum.ShouldBeLessThanOrEqualTo(Book.At("recognition.decide", After).Duration.Duration.Amount);
     }
@@ -151,7 +151,7 @@ public sealed class ShippedRulesTests
         Book.All.Where(value => value.State == Confidence.Confirmed).ShouldAllBe(value => value.Basis!.Article != null);
 
     [Fact]
-    public void A_value_that_was_read_names_its_document_and_an_assumed_one_says_why_it_has_none()
+    public void A_sourced_value_has_a_legal_basis_and_an_assumed_value_has_a_note()
     {
         foreach (var value in Book.All)
         {
@@ -171,7 +171,7 @@ public sealed class ShippedRulesTests
     }
 
     [Fact]
-    public void Every_rule_has_a_value_for_every_day_since_the_oldest_text_we_know_of()
+    public void Every_rule_has_a_value_for_every_day_since_the_oldest_known_regulation()
     {
         foreach (var id in Book.All.Select(value => value.Id).Distinct())
             for (var day = Day("25-07-2016"); day <= Day("31-12-2028"); day = day.AddDays(1))

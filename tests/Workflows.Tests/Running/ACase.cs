@@ -26,13 +26,15 @@ internal sealed class ACase
     public static readonly Actor Administrator = new(new PersonId(113), "Đảng viên 113", Administrator: true);
     public const int Applicant = 500;
 
-    private readonly Dictionary<int, string> given = [];
+    private readonly Dictionary<int, string> kindsById = [];
     private readonly IEnumerable<Position>? posts;
     private readonly IEnumerable<Absence>? absences;
 
     private ACase(Definition definition, IEnumerable<Position>? posts, IEnumerable<Absence>? absences, int subject)
     {
-        (Definition, this.posts, this.absences) = (definition, posts, absences);
+        Definition = definition;
+        this.posts = posts;
+        this.absences = absences;
         Subject = new Subject(
             Procedures.Running.Subject.Applicant,
             new PersonId(subject),
@@ -51,7 +53,7 @@ internal sealed class ACase
 
     /// <summary>A case opened by its cell secretary on Monday 2-3-2026.</summary>
     public static ACase Of(
-        Drawn drawn,
+        WorkflowBuilder drawn,
         IEnumerable<Position>? posts = null,
         IEnumerable<Absence>? absences = null,
         int subject = Applicant,
@@ -66,20 +68,21 @@ internal sealed class ACase
     public Definition Definition { get; private set; }
 
     /// <summary>The procedure of the case that has opened this one.</summary>
-    public Definition? Others { get; set; }
+    public Definition? ParentDefinition { get; set; }
     public Subject Subject { get; }
     public Instant Now { get; private set; } = Instant.StartOf(new DateOnly(2026, 3, 2)) + TimeSpan.FromHours(8);
     public DateOnly Today => Now.Day;
-    public RuleBook Rules { get; set; } = Shelf.Book;
+    public RuleBook Rules { get; set; } = ShippedRules.Book;
     public CaseState State { get; private set; } = null!;
     public List<CaseEntry> Entries { get; } = [];
 
-    /// <summary>Who votes in the cell: twenty official members, of whom the secretary 101 and the deputy 102 have accounts.</summary>
-    /// <summary>What another case of the body has typed of its meeting that day.</summary>
+    /// <summary>The details that another case has entered for the same meeting.</summary>
     public SharedMeeting? SameMeeting { get; set; }
 
-    /// <summary>Who has read what the case had to tell.</summary>
+    /// <summary>The people who have read the case's notices.</summary>
     public ImmutableHashSet<PersonId> NoticeReaders { get; set; } = [];
+
+    /// <summary>The voters of the cell: twenty full members. Only the secretary 101 and the deputy 102 have accounts.</summary>
     public ImmutableArray<RollMember> Roll { get; set; } =
     [
         .. Enumerable
@@ -120,7 +123,7 @@ internal sealed class ACase
         );
 
     /// <summary>The steps at which somebody has to do something, in alphabetical order.</summary>
-    public string Waiting =>
+    public string OpenSteps =>
         string.Join(" ", State.WorkItems.Values.Select(item => item.Step).Order(StringComparer.Ordinal));
 
     public WorkItem Item(string step) => State.WorkItems.Values.Single(item => item.Step == step);
@@ -167,7 +170,7 @@ internal sealed class ACase
         string? ticked = null
     ) => Does(Completing(step, outcome, by, data, comment, returnTo, null, ticked));
 
-    /// <summary>The version to which the next commands come, as the host picks it for a case that is carried over or back.</summary>
+    /// <summary>Sets the version for the next commands, as the host does for a migration or its undo.</summary>
     public ACase With(Definition definition)
     {
         Definition = definition;
@@ -218,7 +221,7 @@ internal sealed class ACase
         return refusal;
     }
 
-    /// <summary>The sentence in English that is shown at the path of a form.</summary>
+    /// <summary>Expects a validation error at the path, and returns its English message.</summary>
     public string RefusesAt(string path, Command done)
     {
         var errors = Refuses(done, "invalid").Errors;
@@ -226,19 +229,19 @@ internal sealed class ACase
         return errors[path].Single().En;
     }
 
-    /// <param name="state">as an earlier version of the product may have left it; null: as it stands</param>
+    /// <param name="state">a state as an earlier release may have stored it; null: the current state</param>
     public Decision Decide(Command command, CaseState? state = null)
     {
         var facts = new Facts(
             ATree.Directory(posts, absences, Seats),
             ATree.Competences(),
             Rules,
-            Calendars.Of(Shelf.Calendar)
+            Calendars.Of(ShippedRules.Calendar)
         )
         {
             Drawings = version =>
                 version == Definition.VersionId ? Definition
-                : version == Others?.VersionId ? Others
+                : version == ParentDefinition?.VersionId ? ParentDefinition
                 : null,
         };
         for (; ; )
@@ -250,14 +253,14 @@ internal sealed class ACase
         }
     }
 
-    /// <summary>What the open work item offers for a form filled like this.</summary>
-    public Offer Looks(string step, string typed)
+    /// <summary>Previews the task's form with these values.</summary>
+    public Offer Preview(string step, string typed)
     {
         var facts = new Facts(
             ATree.Directory(posts, absences, Seats),
             ATree.Competences(),
             Rules,
-            Calendars.Of(Shelf.Calendar)
+            Calendars.Of(ShippedRules.Calendar)
         );
         for (; ; )
         {
@@ -284,12 +287,12 @@ internal sealed class ACase
 
     public ACase On(string day)
     {
-        Now = Instant.StartOf(Shelf.Day(day)) + TimeSpan.FromHours(8);
+        Now = Instant.StartOf(ShippedRules.Day(day)) + TimeSpan.FromHours(8);
         return this;
     }
 
-    /// <summary>Everything that is due by now comes, in order, as the host sends it.</summary>
-    public ACase TimePasses()
+    /// <summary>Fires all due timers in order, as the host does.</summary>
+    public ACase FireDueTimers()
     {
         for (var round = 0; round < 100; round++)
         {
@@ -331,15 +334,15 @@ internal sealed class ACase
             ),
             RecordsFact => ImmutableArray<RegisterRecord>.Empty,
             LaunchedFact launched => Events
-                .Select(one =>
-                    one switch
+                .Select(@event =>
+                    @event switch
                     {
                         MilestoneMoved moved => moved.Launch,
                         CampaignLaunched first => first,
                         _ => null,
                     }
                 )
-                .LastOrDefault(one => one?.Step == launched.Step),
+                .LastOrDefault(launch => launch?.Step == launched.Step),
             StaysInsideFact inside => StaysInsideFact.Of(Entries[inside.Entry - 1]),
             HistoryFact => Entries.ToImmutableArray(),
             MemberRowsFact => ImmutableArray<MemberRow>.Empty,
@@ -369,8 +372,8 @@ internal sealed class ACase
 
     private void Note(int id, string kind, bool mayRepeat = false)
     {
-        if (given.TryGetValue(id, out var before))
+        if (kindsById.TryGetValue(id, out var before))
             (mayRepeat && before == kind).ShouldBeTrue($"{id} was a {before} and is given to a {kind}");
-        given[id] = kind;
+        kindsById[id] = kind;
     }
 }

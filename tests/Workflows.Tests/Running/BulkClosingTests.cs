@@ -12,8 +12,8 @@ public sealed class BulkClosingTests
 
     public static TheoryData<string> Reasons => [.. ClosingReasons.All];
 
-    /// <summary>The story of the fixture of these events.</summary>
-    internal static ACase Story()
+    /// <summary>The case from which the fixture "format-1-closed" was written.</summary>
+    internal static ACase FixtureCase()
     {
         var @case = Waiting();
         @case.Does(Close() with { Note = "Tồn từ năm trước" });
@@ -29,7 +29,7 @@ public sealed class BulkClosingTests
 
         var closed = @case.Does(Close(reason));
 
-        (@case.State.Status, @case.State.Outcome, @case.Waiting).ShouldBe((CaseStatus.Withdrawn, reason, ""));
+        (@case.State.Status, @case.State.Outcome, @case.OpenSteps).ShouldBe((CaseStatus.Withdrawn, reason, ""));
         @case.State.Deadlines.ShouldBeEmpty();
         closed
             .Events.Select(@event => @event.GetType())
@@ -38,9 +38,9 @@ public sealed class BulkClosingTests
     }
 
     [Fact]
-    public void The_undo_brings_back_the_same_work_and_late_work_stays_late()
+    public void Undo_restores_the_same_tasks_and_overdue_ones_stay_overdue()
     {
-        var @case = Waiting().On("20-04-2026").TimePasses();
+        var @case = Waiting().On("20-04-2026").FireDueTimers();
         var before = @case.State;
         @case.Does(Close());
 
@@ -50,15 +50,17 @@ public sealed class BulkClosingTests
     }
 
     [Fact]
-    public void A_day_that_passed_while_the_case_was_closed_is_late_and_sends_no_old_reminder()
+    public void A_deadline_missed_while_the_case_was_closed_is_overdue_without_old_reminders()
     {
         var @case = Waiting();
         @case.Does(Close());
 
         @case.On("04-05-2026").Does(Undo());
-        @case.TimePasses();
+        @case.FireDueTimers();
 
-        (@case.DeadlineOf("check").Due, @case.DeadlineOf("check").Passed).ShouldBe((Shelf.Day("09-03-2026"), true));
+        (@case.DeadlineOf("check").Due, @case.DeadlineOf("check").Passed).ShouldBe(
+            (ShippedRules.Day("09-03-2026"), true)
+        );
         @case.Events.OfType<Reminded>().ShouldBeEmpty();
     }
 
@@ -76,13 +78,13 @@ public sealed class BulkClosingTests
     }
 
     [Fact]
-    public void Work_changes_the_mark_and_a_reminder_does_not()
+    public void A_completed_task_makes_a_closing_stale_but_a_reminder_does_not()
     {
         var @case = Of(Procedure());
         var first = MarkOf(@case);
         @case.Completes("ask");
         var second = MarkOf(@case);
-        @case.On("20-04-2026").TimePasses();
+        @case.On("20-04-2026").FireDueTimers();
 
         @case.Events.OfType<Reminded>().ShouldNotBeEmpty();
         @case.Refuses(Close() with { Mark = first }, "changed-meanwhile");
@@ -90,7 +92,7 @@ public sealed class BulkClosingTests
     }
 
     [Fact]
-    public void Only_a_responsible_officer_closes_and_an_administrator_only_what_is_retired()
+    public void Only_a_responsible_officer_closes_a_case_or_an_administrator_if_its_procedure_is_retired()
     {
         var @case = Waiting();
 
@@ -103,10 +105,10 @@ public sealed class BulkClosingTests
     }
 
     [Fact]
-    public void A_case_that_wrote_into_the_register_is_no_mistake_and_keeps_its_entries_when_it_lapses()
+    public void A_case_that_changed_the_register_cannot_close_as_a_mistake_and_keeps_its_entries_on_lapsing()
     {
         const string Effects = """[{"kind":"person-became-applicant","from":"today","cell":"case.organisation"}]""";
-        var drawn = new Drawn().Task("ask").Register("note", Effects).Task("check").Finish("done");
+        var drawn = new WorkflowBuilder().Task("ask").Register("note", Effects).Task("check").Finish("done");
         var @case = Of(drawn.Lines("ask > note, note > check, check > done"));
         @case.Completes("ask");
 
@@ -118,9 +120,9 @@ public sealed class BulkClosingTests
     }
 
     [Fact]
-    public void A_case_that_waits_only_at_a_secret_step_stays_open_with_the_words_of_its_page()
+    public void Closing_at_a_restricted_step_is_refused_with_its_neutral_label()
     {
-        var drawn = new Drawn().Task("names", """{"class":"C","neutral":{"vi":"Chuẩn bị"}}""").Finish("done");
+        var drawn = new WorkflowBuilder().Task("names", """{"class":"C","neutral":{"vi":"Chuẩn bị"}}""").Finish("done");
 
         Of(drawn.Lines("names > done")).Refuses(Close(), "cannot-close").Sentence.Vi.ShouldBe("Chuẩn bị");
     }
@@ -144,7 +146,7 @@ public sealed class BulkClosingTests
     }
 
     [Fact]
-    public void A_secret_step_is_corrected_only_after_the_undo_so_that_no_refusal_tells_of_it()
+    public void A_restricted_step_can_be_corrected_only_after_the_closing_is_undone()
     {
         var @case = ReviewedAbove("C");
         var reviewer = new Actor(@case.State.Visits["review"].By, "Người xem xét");
@@ -158,7 +160,7 @@ public sealed class BulkClosingTests
     }
 
     [Fact]
-    public void The_undo_of_one_closing_leaves_a_case_that_another_has_closed()
+    public void Undoing_one_closing_does_not_reopen_a_case_closed_by_another()
     {
         var @case = Waiting();
         @case.Does(Close());
@@ -172,7 +174,7 @@ public sealed class BulkClosingTests
     }
 
     [Fact]
-    public void A_case_does_not_come_back_after_the_death_of_its_person()
+    public void A_closing_cannot_be_undone_after_the_subject_has_died()
     {
         var @case = Waiting();
         @case.Does(Close());
@@ -183,7 +185,7 @@ public sealed class BulkClosingTests
     }
 
     [Fact]
-    public void The_undo_voids_no_correction()
+    public void A_closing_cannot_be_undone_after_a_correction()
     {
         var @case = Waiting();
         @case.Does(Close(ClosingReasons.DoneOnPaper));
@@ -194,8 +196,8 @@ public sealed class BulkClosingTests
         @case.Refuses(Undo(), "cannot-undo-closing").Sentence.En.ShouldContain("corrected");
     }
 
-    private static Drawn Procedure() =>
-        new Drawn()
+    private static WorkflowBuilder Procedure() =>
+        new WorkflowBuilder()
             .Task("ask", """{"fields":[{"id":"text","type":"text","vi":"Nội dung"}]}""")
             .Task("check", """{"deadline":{"lasts":{"amount":5,"unit":"working-days"},"remind":[-1,2]}}""")
             .Finish("done")
@@ -214,7 +216,7 @@ public sealed class BulkClosingTests
             { "class": "{{@class}}", "who": [{"role":"provincial-organisation-officer","of":"province"}],
               "fields": [{"id":"text","type":"text","vi":"Nội dung"}] }
             """;
-        var drawn = new Drawn().Task("ask").Task("review", review).Task("check").Finish("done");
+        var drawn = new WorkflowBuilder().Task("ask").Task("review", review).Task("check").Finish("done");
         var @case = Of(drawn.Lines("ask > review, review > check, check > done"));
         @case.Completes("ask");
         var reviewer = @case.State.WorkItems.Values.Single().Assignees[0];

@@ -7,45 +7,57 @@ public class CancelPaperTests
     private const string Decision = """{"document":{"code":"QĐ","vi":"Quyết định","series":"QĐ/CB","issuer":"cell"}}""";
 
     [Fact]
-    public void A_paper_that_has_not_gone_out_is_cancelled_and_its_step_is_due_again_with_another_number()
+    public void Cancelling_an_unsent_paper_reopens_its_step_with_a_new_number()
     {
         var @case = Issued(
-            new Drawn().Document("decide", Decision).Task("send").Finish("done").Lines("decide > send, send > done")
+            new WorkflowBuilder()
+                .Document("decide", Decision)
+                .Task("send")
+                .Finish("done")
+                .Lines("decide > send, send > done")
         );
-        @case.Waiting.ShouldBe("send");
+        @case.OpenSteps.ShouldBe("send");
         @case.Does(Cancelling(@case));
-        @case.Waiting.ShouldBe("decide");
+        @case.OpenSteps.ShouldBe("decide");
         @case.State.Papers.Single().Lapsed.ShouldBeTrue();
         @case.Completes("decide", "issued");
         @case
             .State.Papers.Select(paper => (paper.Number, paper.Lapsed))
             .ShouldBe([("01-QĐ/CB", true), ("02-QĐ/CB", false)]);
-        @case.Waiting.ShouldBe("send");
+        @case.OpenSteps.ShouldBe("send");
     }
 
     [Fact]
-    public void The_same_number_of_another_year_does_not_cancel_it()
+    public void The_same_number_of_another_year_does_not_cancel_a_paper()
     {
         var @case = Issued(
-            new Drawn().Document("decide", Decision).Task("send").Finish("done").Lines("decide > send, send > done")
+            new WorkflowBuilder()
+                .Document("decide", Decision)
+                .Task("send")
+                .Finish("done")
+                .Lines("decide > send, send > done")
         );
         @case.Refuses(Cancelling(@case) with { Date = @case.Today.AddYears(1) }, "already-done");
     }
 
     [Fact]
-    public void It_takes_a_reason()
+    public void Cancelling_a_paper_needs_a_reason()
     {
         var @case = Issued(
-            new Drawn().Document("decide", Decision).Task("send").Finish("done").Lines("decide > send, send > done")
+            new WorkflowBuilder()
+                .Document("decide", Decision)
+                .Task("send")
+                .Finish("done")
+                .Lines("decide > send, send > done")
         );
         @case.Refuses(Cancelling(@case) with { Reason = " " }, "reason-missing");
     }
 
     [Fact]
-    public void One_that_has_gone_out_is_revoked_by_another_paper()
+    public void A_sent_paper_cannot_be_cancelled()
     {
         var sent = Issued(
-            new Drawn()
+            new WorkflowBuilder()
                 .Document("decide", Decision)
                 .Task("send")
                 .Task("file")
@@ -55,16 +67,16 @@ public class CancelPaperTests
         sent.Completes("send");
         sent.Refuses(Cancelling(sent), "paper-is-out");
 
-        var closed = Issued(new Drawn().Document("decide", Decision).Finish("done").Lines("decide > done"));
+        var closed = Issued(new WorkflowBuilder().Document("decide", Decision).Finish("done").Lines("decide > done"));
         closed.State.IsClosed.ShouldBeTrue();
         closed.Refuses(Cancelling(closed), "paper-is-out");
     }
 
     [Fact]
-    public void One_that_has_changed_the_register_stays()
+    public void A_paper_that_changed_the_register_cannot_be_cancelled()
     {
         var @case = Issued(
-            new Drawn()
+            new WorkflowBuilder()
                 .Document("decide", Decision)
                 .Register(
                     "record",
@@ -77,7 +89,7 @@ public class CancelPaperTests
         @case.Refuses(Cancelling(@case), "paper-is-out");
     }
 
-    private static ACase Issued(Drawn drawn)
+    private static ACase Issued(WorkflowBuilder drawn)
     {
         var @case = ACase.Of(drawn);
         @case.Completes("decide", "issued");

@@ -8,14 +8,14 @@ using Procedures.Workflows.Tests.Organisations;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>Asking others: who answers how, until when, and what is made of silence.</summary>
+/// <summary>Consultations: answers, deadlines, and units that do not reply.</summary>
 public sealed class ConsultationTests
 {
     private static readonly CaseId Asking = new(new Guid("00000000-0000-0000-0000-000000000002")),
         Asked = new(new Guid("00000000-0000-0000-0000-000000000001"));
 
-    private static Drawn Asks(string more = "", string extension = "\"consultation.extension\"") =>
-        new Drawn()
+    private static WorkflowBuilder Asks(string more = "", string extension = "\"consultation.extension\"") =>
+        new WorkflowBuilder()
             .Task(
                 "need",
                 """{"fields":[{"id":"draft","type":"longText","vi":"Dự thảo","en":"Draft"},{"id":"asked","type":"repeat","vi":"Hỏi ai","en":"Who is asked","fields":[{"id":"organisation","type":"organisation","vi":"Đơn vị","en":"Unit"}]}]}"""
@@ -54,7 +54,7 @@ public sealed class ConsultationTests
                     ["changes"] = changes,
                     ["disagree"] = disagree,
                 }
-                    .Where(one => one.Value > 0)
+                    .Where(count => count.Value > 0)
                     .ToImmutableSortedDictionary(),
             }
         )
@@ -62,12 +62,12 @@ public sealed class ConsultationTests
             By = Actor.Clock,
         };
 
-    /// <summary>The case of one who is asked, as the first one has launched it.</summary>
+    /// <summary>Opens the sub-case in which a consulted cell answers.</summary>
     private static ACase Answering(ACase asking, CampaignLaunched launched)
     {
         var step = (Consultation)asking.Definition.Nodes["ask"];
         var @case = ACase.Unopened(step.Opened.Opens[0].Drawn!);
-        @case.Others = asking.Definition;
+        @case.ParentDefinition = asking.Definition;
         @case
             .On("04-01-2027")
             .Does(
@@ -109,7 +109,7 @@ public sealed class ConsultationTests
     }
 
     [Fact]
-    public void Seventeen_of_thirty_are_too_few_so_the_time_is_extended_once_and_then_it_ends_with_the_gap_named()
+    public void Too_few_answers_extend_the_deadline_once_and_then_end_it_as_incomplete()
     {
         var asking = Launched();
         var moved = asking.On("19-01-2027").Does(Counted(30, 17)).Events.OfType<MilestoneMoved>().Single();
@@ -121,7 +121,7 @@ public sealed class ConsultationTests
     }
 
     [Fact]
-    public void It_ends_as_soon_as_everybody_has_answered() =>
+    public void A_consultation_ends_as_soon_as_everybody_has_answered() =>
         Launched().Does(Counted(2, 1, disagree: 1)).Answer.Outcome.ShouldBe("complete");
 
     [Fact]
@@ -129,21 +129,21 @@ public sealed class ConsultationTests
     {
         var asking = Launched(extension: "null");
         asking.On("19-01-2027").Does(Counted(30, 0)).Answer.Outcome.ShouldBe("incomplete");
-        asking.Waiting.ShouldBe("summary");
+        asking.OpenSteps.ShouldBe("summary");
     }
 
     [Fact]
-    public void Who_is_asked_reads_the_draft_and_answers_under_the_number_of_the_question_within_its_time()
+    public void A_consulted_unit_gets_the_draft_number_and_deadline_of_the_consultation()
     {
         var (asking, answer) = Both();
         answer.State.Number.ShouldBe($"{asking.State.Number}-12");
         answer.DeadlineOf("answer").Due.ShouldBe(new(2027, 1, 18));
-        Value.At(answer.Looks("answer", "{}").Prefill, "draft").Print().ShouldBe("Quy chế mới");
-        answer.On("11-01-2027").TimePasses().Events.OfType<Reminded>().Single().Due.ShouldBe(new(2027, 1, 18));
+        Value.At(answer.Preview("answer", "{}").Prefill, "draft").Print().ShouldBe("Quy chế mới");
+        answer.On("11-01-2027").FireDueTimers().Events.OfType<Reminded>().Single().Due.ShouldBe(new(2027, 1, 18));
     }
 
     [Fact]
-    public void Who_wants_changes_says_which()
+    public void An_answer_that_asks_for_changes_must_describe_them()
     {
         var (_, answer) = Both();
         answer.RefusesAt("text", answer.Completing("answer", "changes")).ShouldBe("Say what should be changed.");
@@ -168,14 +168,14 @@ public sealed class ConsultationTests
     }
 
     [Fact]
-    public void Who_has_not_answered_when_it_is_summed_up_is_silent()
+    public void A_unit_without_an_answer_at_the_end_is_recorded_as_silent()
     {
         var (_, answer) = Both();
         answer.On("20-01-2027").Does(new EndAsking(false) { By = Actor.Clock }).State.Outcome.ShouldBe("silent");
     }
 
     [Fact]
-    public void With_more_time_for_all_each_has_more_time()
+    public void Extending_a_consultation_extends_each_sub_case()
     {
         var (_, answer) = Both();
         answer.Does(
@@ -219,18 +219,18 @@ public sealed class ConsultationTests
         ""","receipts":[{"id":"at-home","vi":"Tại nhà","en":"At home"},{"id":"phone","vi":"Điện thoại","en":"By telephone"}]""";
 
     [Fact]
-    public void With_receipts_whoever_was_absent_stays_a_name_until_somebody_has_told_him()
+    public void With_receipts_absent_members_stay_listed_until_they_are_informed()
     {
         var (_, answer) = Both(Receipts);
-        Told().ShouldBe((0, 20), "the cell has not said yet that it was told");
+        ReachedAndExpected().ShouldBe((0, 20), "the cell has not said yet that it was told");
         answer.Completes(
             "answer",
             data: """{"toldOn":"2027-01-04","roll":[{"member":203,"state":"present"},{"member":204,"state":"exempt"},{"member":205,"state":"excused"},{"member":206,"state":"absent"},{"member":207,"state":"elsewhere"}]}"""
         );
-        Told().ShouldBe((16, 19));
-        answer.Waiting.ShouldBe("absentees");
+        ReachedAndExpected().ShouldBe((16, 19));
+        answer.OpenSteps.ShouldBe("absentees");
         Value
-            .At(answer.Looks("absentees", "{}").Prefill, "members.member")
+            .At(answer.Preview("absentees", "{}").Prefill, "members.member")
             .Items.Select(member => member.Whole)
             .ShouldBe([205, 206, 207]);
         const string two =
@@ -239,15 +239,15 @@ public sealed class ConsultationTests
             .RefusesAt("members[2].how", answer.Completing("absentees", "done", data: two))
             .ShouldContain("has not heard it");
         answer.Completes("absentees", "left", data: two);
-        Told().ShouldBe((18, 19));
+        ReachedAndExpected().ShouldBe((18, 19));
         answer.Completes(
             "absentees",
             "done",
             data: two.Replace("""207}""", """207,"how":"phone"}""", StringComparison.Ordinal)
         );
-        (answer.State.Outcome, Told()).ShouldBe(("reached", (19, 19)));
+        (answer.State.Outcome, ReachedAndExpected()).ShouldBe(("reached", (19, 19)));
 
-        (decimal?, decimal?) Told() =>
+        (decimal?, decimal?) ReachedAndExpected() =>
             (
                 Value.At(answer.State.Parent!.Progress!.Shown!.Value, "reached").Number,
                 Value.At(answer.State.Parent.Progress.Shown.Value, "expected").Number

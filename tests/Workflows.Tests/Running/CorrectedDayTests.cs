@@ -4,7 +4,7 @@ using static Procedures.Workflows.Tests.Running.ACase;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>The day of a finished step is corrected only where it has decided nothing.</summary>
+/// <summary>The date of a completed step can be corrected only if no result depends on the change.</summary>
 public sealed class CorrectedDayTests
 {
     private const string Dated = """ "eventDate":"day","fields":[{"id":"day","type":"date","vi":"Ngày"}] """;
@@ -15,7 +15,7 @@ public sealed class CorrectedDayTests
     private static ACase Sent(string day, string deadline = "")
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("first", $$"""{ {{Dated}} {{deadline}} }""")
                 .Task("second", $$"""{ {{Dated}} }""")
                 .Task("last")
@@ -27,7 +27,7 @@ public sealed class CorrectedDayTests
     }
 
     [Fact]
-    public void The_step_and_the_case_get_the_right_day()
+    public void A_correction_changes_the_date_of_the_step_and_the_case()
     {
         var @case = Sent("2026-03-10");
 
@@ -38,7 +38,7 @@ public sealed class CorrectedDayTests
     }
 
     [Fact]
-    public void A_day_is_not_moved_behind_that_of_a_later_step()
+    public void A_date_cannot_be_moved_past_that_of_a_later_step()
     {
         var @case = Sent("2026-03-04");
         @case.Completes("second", data: """{"day":"2026-03-06"}""");

@@ -9,8 +9,8 @@ public sealed class DeadlineTests
 {
     private const string FifteenDays = """ "deadline":{"rule":"sla.admission.opinions","ladder":"ladder.internal"} """;
 
-    private static Drawn WithOverdueRoad =>
-        new Drawn()
+    private static WorkflowBuilder WithOverduePath =>
+        new WorkflowBuilder()
             .Task("host", $$"""{ {{FifteenDays}} }""")
             .Task(
                 "escalate",
@@ -25,10 +25,10 @@ public sealed class DeadlineTests
             );
 
     [Fact]
-    public void A_supplement_comes_straight_back_with_the_rest_of_the_time_and_votes_stand()
+    public void After_a_supplement_the_step_resumes_with_its_remaining_time_and_votes_stay_valid()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Vote("vote")
                 .Approval(
                     "check",
@@ -39,14 +39,14 @@ public sealed class DeadlineTests
                 .Lines("vote > check, check > done, check.supplement > bring, bring > check")
         );
         @case.Completes("vote", data: VoteTests.Sheet(14, 6));
-        @case.DeadlineOf("check").Due.ShouldBe(Shelf.Day("23-03-2026"));
+        @case.DeadlineOf("check").Due.ShouldBe(ShippedRules.Day("23-03-2026"));
         @case.On("09-03-2026").Completes("check", "supplement", comment: "Thiếu bản sao");
         @case.DeadlineOf("check").RestingWith.ShouldBe(10);
-        @case.On("27-03-2026").TimePasses();
+        @case.On("27-03-2026").FireDueTimers();
         @case.Item("bring").Returned.ShouldNotBeNull().Reason.ShouldBe("Thiếu bản sao");
         @case.On("30-03-2026").Completes("bring");
-        @case.Waiting.ShouldBe("check");
-        @case.DeadlineOf("check").Due.ShouldBe(Shelf.Day("13-04-2026"));
+        @case.OpenSteps.ShouldBe("check");
+        @case.DeadlineOf("check").Due.ShouldBe(ShippedRules.Day("13-04-2026"));
         @case.DeadlineOf("check").WorkItem.ShouldBe(@case.Item("check").Id);
         @case.State.Visits["vote"].Lapsed.ShouldBeFalse();
         @case.Completes("check", "approve");
@@ -54,20 +54,20 @@ public sealed class DeadlineTests
     }
 
     [Fact]
-    public void A_deadline_that_passes_opens_its_side_road_and_leaves_the_host_alone()
+    public void A_missed_deadline_opens_the_side_path_and_keeps_the_overdue_task()
     {
-        var @case = Of(WithOverdueRoad);
+        var @case = Of(WithOverduePath);
         var host = @case.Item("host");
-        @case.On("23-03-2026").TimePasses().Waiting.ShouldBe("host");
-        @case.On("24-03-2026").TimePasses().Waiting.ShouldBe("escalate host");
+        @case.On("23-03-2026").FireDueTimers().OpenSteps.ShouldBe("host");
+        @case.On("24-03-2026").FireDueTimers().OpenSteps.ShouldBe("escalate host");
         @case.Item("host").Id.ShouldBe(host.Id);
         @case.State.Tokens[@case.Item("escalate").Token].Host.ShouldBe(host.Id);
     }
 
     [Fact]
-    public void A_deadline_that_fires_twice_or_late_settles_once()
+    public void A_deadline_that_fires_twice_or_late_takes_effect_once()
     {
-        var @case = Of(WithOverdueRoad).On("15-04-2026");
+        var @case = Of(WithOverduePath).On("15-04-2026");
         var deadline = @case.DeadlineOf("host").Id;
         @case.Does(new TimePassed(deadline) { By = Actor.Clock }).Events.OfType<Reminded>().Count().ShouldBe(1);
         @case.Does(new TimePassed(deadline) { By = Actor.Clock }).Events.ShouldBeEmpty();
@@ -77,14 +77,14 @@ public sealed class DeadlineTests
     [Fact]
     public void A_deadline_that_fires_before_its_time_finds_nothing_to_do()
     {
-        var @case = Of(WithOverdueRoad).On("03-03-2026");
+        var @case = Of(WithOverduePath).On("03-03-2026");
         @case.Does(new TimePassed(@case.DeadlineOf("host").Id) { By = Actor.Clock }).Events.ShouldBeEmpty();
     }
 
     [Fact]
     public void A_deadline_that_fires_after_the_step_was_done_finds_nothing_to_do()
     {
-        var @case = Of(WithOverdueRoad);
+        var @case = Of(WithOverduePath);
         var deadline = @case.DeadlineOf("host").Id;
         @case.Completes("host");
         @case.On("24-03-2026").Does(new TimePassed(deadline) { By = Actor.Clock }).Events.ShouldBeEmpty();
@@ -93,54 +93,58 @@ public sealed class DeadlineTests
     }
 
     [Fact]
-    public void Every_rung_of_the_ladder_is_sent_once()
+    public void Each_scheduled_reminder_is_sent_once()
     {
-        var @case = Of(WithOverdueRoad);
+        var @case = Of(WithOverduePath);
         foreach (
             var day in new[] { "19-03-2026", "20-03-2026", "23-03-2026", "24-03-2026", "25-03-2026", "26-03-2026" }
         )
-            @case.On(day).TimePasses();
+            @case.On(day).FireDueTimers();
         @case
             .Events.OfType<Reminded>()
             .Select(mail => (mail.Rung, mail.On))
-            .ShouldBe([(0, Shelf.Day("19-03-2026")), (1, Shelf.Day("23-03-2026")), (2, Shelf.Day("25-03-2026"))]);
+            .ShouldBe([
+                (0, ShippedRules.Day("19-03-2026")),
+                (1, ShippedRules.Day("23-03-2026")),
+                (2, ShippedRules.Day("25-03-2026")),
+            ]);
     }
 
     [Fact]
-    public void A_side_token_that_comes_to_its_host_is_absorbed()
+    public void A_side_path_that_returns_to_the_overdue_step_adds_no_second_task()
     {
-        var @case = Of(WithOverdueRoad).On("24-03-2026").TimePasses();
+        var @case = Of(WithOverduePath).On("24-03-2026").FireDueTimers();
         @case.Completes("escalate", "back");
-        @case.Waiting.ShouldBe("host");
+        @case.OpenSteps.ShouldBe("host");
         @case.State.Tokens.Count.ShouldBe(1);
         @case.Completes("host");
-        @case.Waiting.ShouldBe("next");
+        @case.OpenSteps.ShouldBe("next");
     }
 
     [Fact]
-    public void A_side_road_may_end_in_nothing()
+    public void A_side_path_can_end_without_affecting_the_overdue_task()
     {
-        var @case = Of(WithOverdueRoad).On("24-03-2026").TimePasses();
+        var @case = Of(WithOverduePath).On("24-03-2026").FireDueTimers();
         @case.Completes("escalate", "note");
-        @case.Waiting.ShouldBe("host");
+        @case.OpenSteps.ShouldBe("host");
     }
 
     [Fact]
-    public void A_side_road_may_give_its_host_more_time_and_opens_again_when_that_has_passed()
+    public void A_side_path_can_extend_the_deadline_and_reopens_if_it_is_missed_again()
     {
-        var @case = Of(WithOverdueRoad).On("24-03-2026").TimePasses();
+        var @case = Of(WithOverduePath).On("24-03-2026").FireDueTimers();
         @case.Completes("escalate", "extend");
-        @case.DeadlineOf("host").Due.ShouldBe(Shelf.Day("31-03-2026"));
+        @case.DeadlineOf("host").Due.ShouldBe(ShippedRules.Day("31-03-2026"));
         @case.DeadlineOf("host").Passed.ShouldBeFalse();
-        @case.On("01-04-2026").TimePasses().Waiting.ShouldBe("escalate host");
+        @case.On("01-04-2026").FireDueTimers().OpenSteps.ShouldBe("escalate host");
     }
 
     [Fact]
-    public void A_side_road_may_close_its_host_and_takes_its_place()
+    public void A_side_path_can_close_and_replace_the_overdue_task()
     {
-        var @case = Of(WithOverdueRoad).On("24-03-2026").TimePasses();
+        var @case = Of(WithOverduePath).On("24-03-2026").FireDueTimers();
         @case.Completes("escalate", "close");
-        @case.Waiting.ShouldBe("instead");
+        @case.OpenSteps.ShouldBe("instead");
         @case.State.Tokens.Single().Value.Host.ShouldBeNull();
         @case.State.Deadlines.ShouldBeEmpty();
         @case.Completes("instead");
@@ -148,18 +152,18 @@ public sealed class DeadlineTests
     }
 
     [Fact]
-    public void When_the_host_is_done_its_side_road_closes()
+    public void Completing_the_overdue_task_closes_its_side_path()
     {
-        var @case = Of(WithOverdueRoad).On("24-03-2026").TimePasses();
+        var @case = Of(WithOverduePath).On("24-03-2026").FireDueTimers();
         @case.Completes("host");
-        @case.Waiting.ShouldBe("next");
+        @case.OpenSteps.ShouldBe("next");
     }
 
     [Fact]
-    public void A_side_road_that_forks_joins_itself_and_not_the_main_road()
+    public void A_fork_on_a_side_path_joins_independently_of_the_main_path()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Fork("main", "x", "y")
                 .Task("host", $$"""{ {{FifteenDays}} }""")
                 .Task("b")
@@ -175,21 +179,21 @@ public sealed class DeadlineTests
                     "main.x > host, main.y > b, host > join, b > join, join > done, host.overdue > aside, aside.p > p, aside.q > q, p > together, q > together, together > report, report > end"
                 )
         );
-        @case.On("24-03-2026").TimePasses().Waiting.ShouldBe("b host p q");
+        @case.On("24-03-2026").FireDueTimers().OpenSteps.ShouldBe("b host p q");
         @case.Completes("p");
-        @case.Waiting.ShouldBe("b host q");
+        @case.OpenSteps.ShouldBe("b host q");
         @case.Completes("q");
-        @case.Waiting.ShouldBe("b host report");
+        @case.OpenSteps.ShouldBe("b host report");
         @case.Completes("b");
         @case.Completes("host");
         @case.State.IsClosed.ShouldBeTrue();
     }
 
     [Fact]
-    public void While_a_case_is_suspended_its_deadlines_rest_and_its_waits_go_on()
+    public void Suspension_pauses_deadlines_but_not_waits()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Fork("fork", "x", "y")
                 .Task("a", $$"""{ {{FifteenDays}} }""")
                 .Wait("rest", """{"value":"2026-03-12"}""")
@@ -202,12 +206,12 @@ public sealed class DeadlineTests
         @case.DeadlineOf("a").RestingWith.ShouldBe(10);
         @case.DeadlineOf("a").Next.ShouldBeNull();
         @case.On("16-03-2026").Does(new Resume("Đã có kết luận", @case.Today) { By = Secretary });
-        @case.DeadlineOf("a").Due.ShouldBe(Shelf.Day("30-03-2026"));
-        @case.Waiting.ShouldBe("a b");
+        @case.DeadlineOf("a").Due.ShouldBe(ShippedRules.Day("30-03-2026"));
+        @case.OpenSteps.ShouldBe("a b");
     }
 
-    private static Drawn OneStep(string deadline) =>
-        new Drawn()
+    private static WorkflowBuilder OneStep(string deadline) =>
+        new WorkflowBuilder()
             .Approval(
                 "check",
                 $$"""{ {{deadline}},"outcomes":["approve",{"id":"supplement","supplement":true,"commentRequired":true}]}"""
@@ -218,7 +222,7 @@ public sealed class DeadlineTests
 
     private static void Pause(ACase @case, string from, string to)
     {
-        @case.On(from).TimePasses().Does(new Suspend("Chờ kết luận", @case.Today) { By = Secretary });
+        @case.On(from).FireDueTimers().Does(new Suspend("Chờ kết luận", @case.Today) { By = Secretary });
         @case.On(to).Does(new Resume("Đã có kết luận", @case.Today) { By = Secretary });
     }
 
@@ -226,33 +230,33 @@ public sealed class DeadlineTests
     [InlineData("09-03-2026", "09-03-2026", "23-03-2026")]
     [InlineData("31-03-2026", "31-03-2026", "23-03-2026")]
     [InlineData("31-03-2026", "07-04-2026", "30-03-2026")]
-    public void What_was_late_when_the_case_was_suspended_is_as_late_when_it_goes_on(string from, string to, string due)
+    public void An_overdue_task_is_equally_overdue_after_a_suspension(string from, string to, string due)
     {
         var @case = Of(OneStep(FifteenDays));
         Pause(@case, from, to);
-        @case.DeadlineOf("check").Due.ShouldBe(Shelf.Day(due));
+        @case.DeadlineOf("check").Due.ShouldBe(ShippedRules.Day(due));
         var reminded = @case.Events.OfType<Reminded>().Count();
-        @case.TimePasses();
-        @case.Events.OfType<Reminded>().Count().ShouldBe(reminded, "nobody is told again of what he was told before");
+        @case.FireDueTimers();
+        @case.Events.OfType<Reminded>().Count().ShouldBe(reminded, "no reminder is sent twice");
     }
 
     [Theory]
     [InlineData("16-03-2026", "10-04-2026")]
     [InlineData("24-03-2026", "14-04-2026")]
-    public void A_rest_before_a_deadline_begins_takes_nothing_from_it(string resumed, string due)
+    public void A_pause_before_a_deadline_starts_does_not_shorten_it(string resumed, string due)
     {
         var @case = Of(
             OneStep(FifteenDays.Replace("{", """{"from":{"value":"2026-03-20"},""", StringComparison.Ordinal))
         );
-        @case.DeadlineOf("check").Due.ShouldBe(Shelf.Day("10-04-2026"));
+        @case.DeadlineOf("check").Due.ShouldBe(ShippedRules.Day("10-04-2026"));
         Pause(@case, "09-03-2026", resumed);
-        @case.DeadlineOf("check").Due.ShouldBe(Shelf.Day(due));
+        @case.DeadlineOf("check").Due.ShouldBe(ShippedRules.Day(due));
     }
 
     [Fact]
-    public void Late_work_that_was_suspended_before_lateness_was_kept_is_late_again()
+    public void An_overdue_task_suspended_by_an_older_release_resumes_as_overdue()
     {
-        var @case = Of(OneStep(FifteenDays)).On("31-03-2026").TimePasses();
+        var @case = Of(OneStep(FifteenDays)).On("31-03-2026").FireDueTimers();
         @case.Does(new Suspend("Chờ", @case.Today) { By = Secretary });
         var resting = @case.DeadlineOf("check");
         resting.RestingWith.ShouldBe(-6);
@@ -264,28 +268,28 @@ public sealed class DeadlineTests
             .Decide(new Resume("Tiếp", @case.Today) { By = Secretary }, old)
             .ShouldBeOfType<Accepted>()
             .State.Deadlines[resting.Id]
-            .Due.ShouldBe(Shelf.Day("23-03-2026"));
+            .Due.ShouldBe(ShippedRules.Day("23-03-2026"));
     }
 
     [Theory]
     [InlineData("20-03-2026")]
     [InlineData("31-03-2026")]
-    public void A_fixed_day_stays_whatever_rests(string from)
+    public void A_fixed_due_date_ignores_suspensions_and_supplements(string from)
     {
         var @case = Of(OneStep(""" "deadline":{"due":{"value":"2026-03-25"},"ladder":"ladder.internal"} """));
         Pause(@case, from, "07-04-2026");
-        @case.DeadlineOf("check").Due.ShouldBe(Shelf.Day("25-03-2026"));
-        @case.TimePasses().DeadlineOf("check").Passed.ShouldBeTrue();
+        @case.DeadlineOf("check").Due.ShouldBe(ShippedRules.Day("25-03-2026"));
+        @case.FireDueTimers().DeadlineOf("check").Passed.ShouldBeTrue();
         @case.Completes("check", "supplement", comment: "Thiếu bản sao");
         @case.On("20-04-2026").Completes("bring");
-        @case.DeadlineOf("check").Due.ShouldBe(Shelf.Day("25-03-2026"));
+        @case.DeadlineOf("check").Due.ShouldBe(ShippedRules.Day("25-03-2026"));
     }
 
     [Theory]
     [InlineData(false, "09-03-2026", "01-04-2026", "15-04-2026")]
     [InlineData(false, "31-03-2026", "07-04-2026", "30-03-2026")]
     [InlineData(true, "31-03-2026", "07-04-2026", "30-03-2026")]
-    public void A_supplement_does_not_undo_that_the_asker_was_late(
+    public void Requesting_a_supplement_does_not_clear_an_overdue_deadline(
         bool statutory,
         string asked,
         string brought,
@@ -299,17 +303,17 @@ public sealed class DeadlineTests
         );
         @case
             .On(asked)
-            .TimePasses()
+            .FireDueTimers()
             .Completes("check", "supplement", data: """{"breachReason":"Đông việc"}""", comment: "Thiếu bản sao");
         @case.On(brought).Completes("bring");
-        @case.DeadlineOf("check").Due.ShouldBe(Shelf.Day(due));
+        @case.DeadlineOf("check").Due.ShouldBe(ShippedRules.Day(due));
     }
 
     [Fact]
-    public void A_wait_goes_on_by_itself_when_its_day_has_come()
+    public void A_wait_ends_automatically_on_its_date()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("ask")
                 .Wait("rest", """{"addDays":["ask.eventDate",{"value":10}]}""")
                 .Task("b")
@@ -317,16 +321,16 @@ public sealed class DeadlineTests
                 .Lines("ask > rest, rest > b, b > done")
         );
         @case.Completes("ask");
-        @case.Waiting.ShouldBe("");
-        @case.On("11-03-2026").TimePasses().Waiting.ShouldBe("");
-        @case.On("12-03-2026").TimePasses().Waiting.ShouldBe("b");
+        @case.OpenSteps.ShouldBe("");
+        @case.On("11-03-2026").FireDueTimers().OpenSteps.ShouldBe("");
+        @case.On("12-03-2026").FireDueTimers().OpenSteps.ShouldBe("b");
     }
 
     [Fact]
-    public void A_reminder_that_went_out_stays_sent_when_the_act_before_it_is_taken_back()
+    public void Undoing_a_step_does_not_resend_a_reminder()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Fork("fork", "x", "y")
                 .Task("a")
                 .Task("b", $$"""{ {{FifteenDays}} }""")
@@ -336,17 +340,17 @@ public sealed class DeadlineTests
         );
         var item = @case.Item("a").Id;
         @case.Completes("a");
-        @case.On("19-03-2026").TimePasses();
+        @case.On("19-03-2026").FireDueTimers();
         @case.Does(new TakeBack(item) { By = Secretary });
-        @case.Waiting.ShouldBe("a b");
-        @case.TimePasses();
+        @case.OpenSteps.ShouldBe("a b");
+        @case.FireDueTimers();
         @case.Events.OfType<Reminded>().ShouldHaveSingleItem();
     }
 
     [Fact]
-    public void A_recount_that_gives_the_same_day_still_takes_the_new_length()
+    public void A_recount_that_gives_the_same_date_still_takes_the_new_length()
     {
-        var @case = Of(WithOverdueRoad);
+        var @case = Of(WithOverduePath);
         var right = @case.DeadlineOf("host");
         var ofOldRule = right with { Length = right.Length! with { Amount = 17 }, Explanation = new("17 ngày") };
         var stored = @case.State with { Deadlines = @case.State.Deadlines.SetItem(right.Id, ofOldRule) };
@@ -361,7 +365,7 @@ public sealed class DeadlineTests
     public void A_span_that_has_passed_stays_passed_when_an_earlier_step_is_reopened()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("a")
                 .Task("b")
                 .Finish("done")
@@ -372,11 +376,11 @@ public sealed class DeadlineTests
                 )
         );
         @case.Completes("a");
-        @case.On("30-06-2026").TimePasses();
+        @case.On("30-06-2026").FireDueTimers();
 
         @case.Does(new ReopenFrom("a", "Làm lại") { By = Officer });
 
-        @case.Waiting.ShouldBe("a");
+        @case.OpenSteps.ShouldBe("a");
         @case.State.Deadlines.Values.ShouldHaveSingleItem().Passed.ShouldBeTrue();
     }
 }

@@ -10,8 +10,8 @@ using static Procedures.Workflows.Tests.Running.ACase;
 namespace Procedures.Workflows.Tests.Running;
 
 /// <summary>
-/// Ballots on forms of discipline, decided and proposed by the rows of the competence table, with the numbers of the specification: a cell of twenty, him whom it is about among them;
-/// the commune's standing committee and its inspection commission, nine each. From 26-7-2026 the commune is the grassroots organisation.
+/// Votes on sanctions, following the competence table. The cell has twenty members, including the subject;
+/// the commune's standing committee and its inspection commission have nine each. From 26-7-2026 the commune is the grassroots organisation.
 /// </summary>
 public sealed class DisciplineVoteTests
 {
@@ -22,7 +22,7 @@ public sealed class DisciplineVoteTests
         Commune = ATree.Id(2),
         Province = ATree.Id(1);
 
-    private static BodyMember[] Sitting(int organisation, string body, int first, int count) =>
+    private static BodyMember[] SeatsIn(int organisation, string body, int first, int count) =>
         [
             .. Enumerable
                 .Range(first, count)
@@ -37,14 +37,14 @@ public sealed class DisciplineVoteTests
 
     private static readonly BodyMember[] Seats =
     [
-        .. Sitting(2, Bodies.StandingCommittee, 301, 9),
-        .. Sitting(2, Bodies.InspectionCommission, 321, 9),
-        .. Sitting(3, Bodies.FullCommittee, 341, 15),
-        .. Sitting(1, Bodies.InspectionCommission, 361, 9),
-        .. Sitting(1, Bodies.StandingCommittee, 381, 15),
+        .. SeatsIn(2, Bodies.StandingCommittee, 301, 9),
+        .. SeatsIn(2, Bodies.InspectionCommission, 321, 9),
+        .. SeatsIn(3, Bodies.FullCommittee, 341, 15),
+        .. SeatsIn(1, Bodies.InspectionCommission, 361, 9),
+        .. SeatsIn(1, Bodies.StandingCommittee, 381, 15),
     ];
 
-    /// <summary>The cell votes, a committee between may propose, who is competent decides.</summary>
+    /// <summary>The cell votes, an intermediate committee may propose, and the competent body decides.</summary>
     private static ACase Opened(
         string day = "05-10-2026",
         string duty = "own",
@@ -53,7 +53,7 @@ public sealed class DisciplineVoteTests
         params BodyMember[] seats
     )
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .GradedVote(
                 "cell-vote",
                 $$"""{"body":{"kind":"cell-meeting","of":"cell"},"quorum":"quorum.cell",{{Ballot}}}"""
@@ -86,11 +86,9 @@ public sealed class DisciplineVoteTests
                 """[{"id":"taken-over","command":"event","vi":"Cấp trên trực tiếp xem xét","en":"Taken over","who":[{"role":"committee-secretary","of":"above"}],"takesOver":true,"goTo":"hearing"}]"""
             );
         var @case = Unopened(drawn.Read(), subject: Member);
-        (@case.Rules, @case.SubjectState, @case.Seats) = (
-            rules ?? Shelf.Book,
-            MemberStates.Official,
-            Seats.Concat(seats)
-        );
+        @case.Rules = rules ?? ShippedRules.Book;
+        @case.SubjectState = MemberStates.Official;
+        @case.Seats = Seats.Concat(seats);
         @case.On(day).Open();
         return @case;
     }
@@ -108,7 +106,7 @@ public sealed class DisciplineVoteTests
         @case.Item(step).Bodies is { } bodies ? (bodies.Decider, bodies.DeciderBody) : default;
 
     [Fact]
-    public void Scenario_1_no_form_reaches_half_and_adding_up_gives_a_warning_which_the_cell_decides()
+    public void Without_a_majority_the_votes_accumulate_to_a_warning_that_the_cell_decides()
     {
         var @case = Opened();
         var answer = @case
@@ -138,7 +136,7 @@ public sealed class DisciplineVoteTests
     [InlineData("""{"warning":10,"reprimand":10}""", "decided", "reprimand", 20)] // ten are not more than half
     [InlineData("""{"warning":6,"reprimand":4,"none":10}""", "none-reached", null, 20)]
     [InlineData("""{"warning":6,"reprimand":3,"none":11}""", "none", "none", 11)]
-    public void Scenario_2_exactly_half_is_not_enough(string votes, string outcome, string? grade, int sum)
+    public void Exactly_half_is_not_enough(string votes, string outcome, string? grade, int sum)
     {
         var @case = Opened();
         @case.Completes("cell-vote", data: Sheet(@case, votes)).Answer.Outcome.ShouldBe(outcome);
@@ -146,9 +144,9 @@ public sealed class DisciplineVoteTests
     }
 
     [Fact]
-    public void Scenario_3_a_cell_may_only_propose_to_remove_a_member_of_its_committee()
+    public void A_cell_may_only_propose_to_remove_a_member_of_its_committee()
     {
-        var ofCommittee = Sitting(6, Bodies.CellCommittee, Member, 1);
+        var ofCommittee = SeatsIn(6, Bodies.CellCommittee, Member, 1);
         var @case = Opened(seats: ofCommittee);
         const string removal = """{"removal":12,"warning":8}""";
         @case
@@ -160,7 +158,7 @@ public sealed class DisciplineVoteTests
         tally
             .Completes("cell-vote", data: Sheet(tally, """{"expulsion":3,"removal":9,"warning":6,"reprimand":2}"""))
             .Answer.Outcome.ShouldBe("none-reached");
-        (Grade(tally, "cell-vote"), Found(tally, "cell-vote", "sum").Number, tally.Waiting).ShouldBe(
+        (Grade(tally, "cell-vote"), Found(tally, "cell-vote", "sum").Number, tally.OpenSteps).ShouldBe(
             (null, 12, "hearing"),
             "the tally goes up and names no form"
         );
@@ -173,20 +171,20 @@ public sealed class DisciplineVoteTests
     }
 
     [Fact]
-    public void Scenario_4_the_removal_of_a_member_of_the_communes_committee_is_decided_by_the_province()
+    public void The_removal_of_a_member_of_the_communes_committee_is_decided_by_the_province()
     {
-        var @case = Opened(seats: Sitting(2, Bodies.FullCommittee, Member, 1));
+        var @case = Opened(seats: SeatsIn(2, Bodies.FullCommittee, Member, 1));
         @case
             .Completes("cell-vote", data: Sheet(@case, """{"removal":11,"warning":9}"""))
             .Answer.Outcome.ShouldBe("proposed");
-        @case.Waiting.ShouldBe("propose-vote", "his own committee only passes it on");
+        @case.OpenSteps.ShouldBe("propose-vote", "the member's own committee only passes it on");
         @case
             .Completes("propose-vote", data: Sheet(@case, """{"removal":9}""", 9, first: 301))
             .Answer.Outcome.ShouldBe("proposed");
         @case.Completes("hearing");
         DeciderAt(@case, "decision-vote").ShouldBe((Province, Bodies.InspectionCommission));
 
-        var warned = Opened(seats: Sitting(2, Bodies.FullCommittee, Member, 1));
+        var warned = Opened(seats: SeatsIn(2, Bodies.FullCommittee, Member, 1));
         warned
             .Completes("cell-vote", data: Sheet(warned, """{"warning":13,"reprimand":7}"""))
             .Answer.Outcome.ShouldBe("decided");
@@ -195,7 +193,7 @@ public sealed class DisciplineVoteTests
     [Theory]
     [InlineData("""{"expulsion":5,"warning":4}""", "expulsion", "majority")]
     [InlineData("""{"expulsion":4,"warning":3,"reprimand":2}""", "warning", "accumulated")]
-    public void Scenario_10_two_thirds_of_the_cell_propose_to_expel_and_half_of_the_standing_committee_decides(
+    public void Two_thirds_of_the_cell_propose_to_expel_and_a_majority_of_the_standing_committee_decides(
         string votes,
         string grade,
         string how
@@ -220,16 +218,16 @@ public sealed class DisciplineVoteTests
     }
 
     [Fact]
-    public void Scenario_11_thirteen_votes_to_expel_are_not_enough_and_become_a_warning()
+    public void Thirteen_votes_to_expel_are_not_enough_and_become_a_warning()
     {
         const string votes = """{"expulsion":13,"warning":4,"reprimand":3}""";
         var @case = Opened(holdsPost: false);
         @case.Completes("cell-vote", data: Sheet(@case, votes)).Answer.Outcome.ShouldBe("decided");
         (Grade(@case, "cell-vote"), Found(@case, "cell-vote", "sum").Number).ShouldBe(("warning", 17));
 
-        // had he no vote himself, thirteen of nineteen would do
+        // if the subject had no vote, thirteen of nineteen would be enough
         var without = RuleBook.Of(
-            Shelf.Book.All.Select(value =>
+            ShippedRules.Book.All.Select(value =>
                 value.Id == "vote.base.discipline"
                     ? value with
                     {
@@ -246,16 +244,16 @@ public sealed class DisciplineVoteTests
     }
 
     [Fact]
-    public void Scenario_17_who_lost_the_matter_on_26_July_2026_proposes_nothing_after_it()
+    public void A_body_that_lost_competence_on_26_July_2026_cannot_propose_afterwards()
     {
         var @case = Opened("20-07-2026", holdsPost: false);
         @case
             .Completes("cell-vote", data: Sheet(@case, """{"expulsion":14,"warning":6}"""))
             .Answer.Outcome.ShouldBe("proposed");
-        @case.Waiting.ShouldBe("propose-vote");
+        @case.OpenSteps.ShouldBe("propose-vote");
         var proposal = Sheet(@case, """{"expulsion":15}""", 15, on: "2026-07-28", first: 341);
         var answer = @case.On("28-07-2026").Completes("propose-vote", data: proposal).Answer;
-        (answer.Outcome, @case.Waiting).ShouldBe(
+        (answer.Outcome, @case.OpenSteps).ShouldBe(
             (Answer.Rerouted, "hearing"),
             "the commune's representative hears anew"
         );
@@ -272,18 +270,18 @@ public sealed class DisciplineVoteTests
     }
 
     [Fact]
-    public void A_body_that_comes_to_nothing_hands_the_matter_to_the_next_one_above()
+    public void A_body_that_reaches_no_decision_hands_the_matter_to_the_next_one_above()
     {
         var @case = Opened(duty: "assigned-above");
         @case.Completes("cell-vote", data: Sheet(@case, """{"warning":15,"reprimand":5}"""));
         @case.Completes("hearing");
-        // the commission may not remove him from his post
+        // the commission may not decide a removal
         @case
             .Completes("decision-vote", data: Sheet(@case, """{"removal":5}""", 5, first: 321))
             .Answer.Outcome.ShouldBe("proposed");
         @case.Completes("hearing");
         DeciderAt(@case, "decision-vote").ShouldBe((Commune, Bodies.StandingCommittee));
-        // a meeting that did not come about changes nothing
+        // a meeting without a quorum changes nothing
         @case
             .Completes("decision-vote", data: Sheet(@case, "[]", 4, first: 301))
             .Answer.Outcome.ShouldBe("no-meeting");
@@ -300,7 +298,7 @@ public sealed class DisciplineVoteTests
     }
 
     [Fact]
-    public void Who_takes_the_case_himself_decides_it()
+    public void The_committee_that_takes_over_a_case_decides_it()
     {
         var @case = Opened(duty: "assigned-above", holdsPost: false);
         @case.Does(new RaiseInterrupt("taken-over", "Đảng ủy trực tiếp xem xét", @case.Today) { By = Person(108) });
@@ -318,7 +316,7 @@ public sealed class DisciplineVoteTests
         var @case = Opened();
         @case.SubjectState = MemberStates.Probationary;
         @case
-            .Looks("cell-vote", "{}")
+            .Preview("cell-vote", "{}")
             .Sheet!.Ballot!.Grades.Select(grade => grade.Id)
             .ShouldBe(["warning", "reprimand", "none"]);
         @case
@@ -331,7 +329,7 @@ public sealed class DisciplineVoteTests
     [Fact]
     public void The_page_says_what_the_body_may_only_propose()
     {
-        var ballot = Opened().Looks("cell-vote", "{}").Sheet!.Ballot!;
+        var ballot = Opened().Preview("cell-vote", "{}").Sheet!.Ballot!;
         ballot.Decides.ShouldBeFalse();
         ballot
             .Grades.Select(grade => $"{grade.Id} {grade.Decides} {grade.Needed}")
@@ -345,13 +343,19 @@ public sealed class DisciplineVoteTests
     }
 
     [Fact]
-    public void A_member_of_the_provincial_committee_has_no_case_here()
+    public void A_case_about_a_member_of_the_provincial_committee_is_refused()
     {
         var @case = Unopened(
-            new Drawn().Task("open").Finish("done").Lines("open > done").With("matter", "\"member-discipline\"").Read(),
+            new WorkflowBuilder()
+                .Task("open")
+                .Finish("done")
+                .Lines("open > done")
+                .With("matter", "\"member-discipline\"")
+                .Read(),
             subject: Member
         );
-        (@case.SubjectState, @case.Seats) = (MemberStates.Official, Sitting(1, Bodies.FullCommittee, Member, 1));
+        @case.SubjectState = MemberStates.Official;
+        @case.Seats = SeatsIn(1, Bodies.FullCommittee, Member, 1);
         @case
             .Refuses(
                 new OpenCase(new CaseId(Guid.Empty), Cell, @case.Subject, CaseJson.Empty) { By = Secretary },

@@ -3,11 +3,11 @@ using Procedures.Running;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>A step that only a circle may know until another step is done.</summary>
+/// <summary>A step that is restricted until another step is completed.</summary>
 public sealed class DisclosingTests
 {
-    private static Drawn Procedure(string until) =>
-        new Drawn()
+    private static WorkflowBuilder Procedure(string until) =>
+        new WorkflowBuilder()
             .Task("names", $$"""{"class":{"is":"C","until":"{{until}}","then":"B"},"neutral":{"vi":"Chuẩn bị"} }""")
             .Task(
                 "meet",
@@ -18,7 +18,7 @@ public sealed class DisclosingTests
             .Lines("names > meet, meet.held > last, meet.postponed > meet, meet.again > names, last > done");
 
     [Fact]
-    public void What_was_secret_until_a_step_is_open_once_it_is_done()
+    public void A_restricted_step_is_disclosed_by_the_named_outcome()
     {
         var @case = ACase.Of(Procedure("meet.held"));
         @case.Definition.SecretSteps().ShouldBe(["names"]);
@@ -31,7 +31,7 @@ public sealed class DisclosingTests
     }
 
     [Fact]
-    public void Done_anew_it_is_secret_anew()
+    public void A_reopened_step_is_restricted_again()
     {
         var @case = ACase.Of(Procedure("meet"));
         @case.Completes("names");

@@ -15,7 +15,7 @@ public sealed class ElectionTests
 {
     private const string Who = """ "who":[{"role":"cell-secretary","of":"cell"}] """;
 
-    private static readonly Drawn Procedure = new Drawn()
+    private static readonly WorkflowBuilder Procedure = new WorkflowBuilder()
         .Task(
             "personnel",
             """{"fields":[{"id":"seats","type":"number"},{"id":"nominees","type":"repeat","fields":[{"id":"member","type":"member"}]},{"id":"secretary","type":"member"}]}"""
@@ -44,13 +44,13 @@ public sealed class ElectionTests
         );
 
     [Fact]
-    public void Scenario_1_a_congress_elects_three_of_four_and_its_secretary()
+    public void A_congress_elects_three_of_four_and_its_secretary()
     {
         var @case = Held([203, 204, 205, 206]);
         Listed(@case).Answer.Explanation!.Vi.ShouldStartWith("Danh sách 4 người, cần bầu 3, số dư 1/1.");
         Ballot(@case, "committee", 17, [16, 14, 11, 8]).Answer.Outcome.ShouldBe("complete");
         var record = @case.State.Visits["committee"].Record!.Value;
-        Value.At(record, "elected.member").Items.Select(one => one.Whole).ShouldBe([203, 204, 205]);
+        Value.At(record, "elected.member").Items.Select(value => value.Whole).ShouldBe([203, 204, 205]);
         Value.At(record, "open").Number.ShouldBe(0);
 
         Listed(@case, "secretary", """{ "board":[{"member":217,"head":true},{"member":216}]}""");
@@ -63,12 +63,12 @@ public sealed class ElectionTests
     }
 
     [Fact]
-    public void Scenario_2_a_tie_across_the_last_seat_is_another_ballot_of_the_same_step()
+    public void A_tie_across_the_last_seat_is_another_ballot_of_the_same_step()
     {
         var @case = Held([203, 204, 205, 206]);
         Listed(@case);
         Ballot(@case, "committee", 17, [15, 12, 10, 10]).Answer.Outcome.ShouldBe("ballot");
-        var offer = @case.Looks("committee", "{}");
+        var offer = @case.Preview("committee", "{}");
         offer
             .Sheet!.Rows.First(rows => rows.Id == "names")
             .Rows.Select(row => row.Person!.Value.Value)
@@ -79,18 +79,18 @@ public sealed class ElectionTests
             .Answer.Outcome.ShouldBe("complete");
         Value
             .At(@case.State.Visits["committee"].Record!.Value, "elected.round")
-            .Items.Select(one => one.Whole)
+            .Items.Select(value => value.Whole)
             .ShouldBe([1, 1, 2]);
     }
 
     [Fact]
-    public void Scenario_3_seats_that_are_left_are_asked_about_before_anything_goes_on()
+    public void With_seats_unfilled_the_meeting_must_choose_whether_to_continue()
     {
         var @case = Held([203, 204, 205, 206]);
         Listed(@case);
         var counts =
             """[{"member":203,"for":16},{"member":204,"for":14},{"member":205,"for":8},{"member":206,"for":8}]""";
-        @case.Looks("committee", Data(17, counts)).Step!.Fields.Select(field => field.Id).ShouldContain("next");
+        @case.Preview("committee", Data(17, counts)).Step!.Fields.Select(field => field.Id).ShouldContain("next");
         @case
             .RefusesAt("next", @case.Completing("committee", data: Data(17, counts)))
             .ShouldBe("Please choose: Seats are left; the meeting decides.");
@@ -101,7 +101,7 @@ public sealed class ElectionTests
     }
 
     [Fact]
-    public void Scenario_7_a_ballot_for_which_too_few_are_left_is_refused_and_what_was_elected_stands()
+    public void A_ballot_without_a_quorum_fails_and_earlier_results_stay()
     {
         var @case = Held([203, 204, 205, 206], present: 14);
         Listed(@case, data: """{ "board":[{"member":211,"head":true},{"member":210}]}""");
@@ -110,24 +110,24 @@ public sealed class ElectionTests
         var answer = @case.Completes("secretary", data: """{"rollChanges":[{"member":210,"now":"left"}]}""").Answer;
         answer.Outcome.ShouldBe("no-meeting");
         answer.Explanation!.Vi.ShouldBe("Lúc bỏ phiếu còn 13 người, cần 14; đồng chí dừng và hẹn ngày khác.");
-        @case.Waiting.ShouldBe("congress");
+        @case.OpenSteps.ShouldBe("congress");
         @case.State.Visits["committee"].Outcome.ShouldBe("complete");
     }
 
     [Fact]
-    public void Scenario_8_who_comes_after_the_first_election_counts_in_the_second()
+    public void A_latecomer_counts_only_in_later_elections()
     {
         var @case = Held([203, 204, 205, 206]);
         Listed(@case);
         Ballot(@case, "committee", 17, [16, 14, 11, 8]);
         Listed(@case, "secretary", """{ "board":[{"member":217,"head":true},{"member":216}]}""");
-        var late = @case.Looks("secretary", """{"rollChanges":[{"member":220,"now":"came"}]}""").Sheet!;
+        var late = @case.Preview("secretary", """{"rollChanges":[{"member":220,"now":"came"}]}""").Sheet!;
         (Number(late, "base"), Number(late, "present"), Number(late, "needed")).ShouldBe((18, 18, 10));
         Value.At(@case.State.Visits["committee"].Record!.Value, "base").Number.ShouldBe(17);
     }
 
     [Fact]
-    public void Scenario_9_a_round_with_more_ballots_than_were_issued_is_voided_and_held_again()
+    public void A_round_with_more_ballots_than_were_issued_is_voided_and_held_again()
     {
         var @case = Held([203, 204, 205, 206]);
         Listed(@case);
@@ -152,12 +152,12 @@ public sealed class ElectionTests
                 data: """{"issued":17,"collected":18,"secondPerson":216,"void":true,"voidReason":"Thừa một phiếu sau hai lần đếm"}"""
             )
             .Answer.Outcome.ShouldBe("ballot");
-        Number(@case.Looks("committee", "{}").Sheet!, "round").ShouldBe(2);
+        Number(@case.Preview("committee", "{}").Sheet!, "round").ShouldBe(2);
         Ballot(@case, "committee", 17, [16, 14, 11, 8]).Answer.Outcome.ShouldBe("complete");
     }
 
     [Fact]
-    public void Scenario_12_the_counting_board_is_refused_where_it_names_somebody_who_stands()
+    public void A_candidate_cannot_be_on_the_counting_board()
     {
         var @case = Held([203, 204, 205, 206]);
         @case
@@ -169,7 +169,7 @@ public sealed class ElectionTests
     }
 
     [Fact]
-    public void Minutes_of_a_round_say_how_many_votes_elect_of_how_many_who_count_and_what_was_said_of_it_alone()
+    public void The_minutes_give_the_votes_needed_and_keep_the_remarks_of_each_round_separate()
     {
         var @case = Held([203, 204, 205, 206]);
         Listed(@case);
@@ -179,16 +179,19 @@ public sealed class ElectionTests
         );
         Ballot(@case, "committee", 17, [16, 14, 11, 8]);
         var record = @case.State.Visits["committee"].Record!.Value;
-        Value.At(record, "shares.counted").Items.Select(one => one.Print()).ShouldBe(["14–15", "16–17", "18–19", "20"]);
-        Value.At(record, "shares.needed").Items.Select(one => one.Whole).ShouldBe([8, 9, 10, 11]);
+        Value
+            .At(record, "shares.counted")
+            .Items.Select(value => value.Print())
+            .ShouldBe(["14–15", "16–17", "18–19", "20"]);
+        Value.At(record, "shares.needed").Items.Select(value => value.Whole).ShouldBe([8, 9, 10, 11]);
         (Value.At(record, "voided").IsEmpty, Value.At(record, "complaint").IsEmpty).ShouldBe((true, true));
-        var rounds = Value.At(record, "held.words").Items.Select(one => one.Print()).ToArray();
+        var rounds = Value.At(record, "held.words").Items.Select(value => value.Print()).ToArray();
         rounds[0].ShouldBe("đã hủy (Thừa một phiếu)");
         rounds[1].ShouldContain("cần 9/17 phiếu; trúng cử: ");
     }
 
     [Fact]
-    public void Who_is_here_for_a_time_may_put_somebody_forward_and_only_the_counting_board_counts()
+    public void A_temporary_member_may_nominate_and_only_the_counting_board_confirms()
     {
         var @case = Held([203, 204, 205, 206]);
         @case.Roll =
@@ -209,27 +212,27 @@ public sealed class ElectionTests
             },
         ];
         @case
-            .Looks("committee", "{}")
+            .Preview("committee", "{}")
             .Step!.Field("floor")!
             .Fields.Single(column => column.Id == "by")
             .Options.Select(option => option.Id)
             .ShouldContain("300");
         Listed(@case);
         @case
-            .Looks("committee", "{}")
+            .Preview("committee", "{}")
             .Step!.Field("secondPerson")!
             .Options.Select(option => option.Id)
             .ShouldBe(["216", "217"], ignoreOrder: true);
     }
 
     [Fact]
-    public void Whoever_counted_before_counts_again_unless_he_stands_now()
+    public void The_counting_board_is_prefilled_from_the_previous_election()
     {
         var @case = Held([203, 204, 205, 206]);
         Listed(@case);
         Ballot(@case, "committee", 17, [16, 14, 11, 8]);
         @case
-            .Looks("secretary", "{}")
+            .Preview("secretary", "{}")
             .Prefill.GetProperty("board")
             .EnumerateArray()
             .Select(row => row.GetProperty("member").GetInt32())
@@ -237,21 +240,21 @@ public sealed class ElectionTests
     }
 
     [Fact]
-    public void Equals_who_are_equal_again_are_asked_about_and_nothing_is_decided_for_the_meeting()
+    public void After_a_second_tie_the_meeting_must_choose_whether_to_continue()
     {
         var @case = Held([203, 204, 205, 206]);
         Listed(@case);
         Ballot(@case, "committee", 17, [15, 12, 10, 10]);
         var counts = """[{"member":205,"for":8},{"member":206,"for":8}]""";
         @case
-            .Looks("committee", Data(16, counts))
+            .Preview("committee", Data(16, counts))
             .Sheet!.Result!.Vi.ShouldEndWith("lại cùng 8 phiếu: đại hội chọn bầu tiếp hay dừng");
         @case.RefusesAt("next", @case.Completing("committee", data: Data(16, counts)));
         @case
             .Completes("committee", data: Data(16, counts, more: """ "next":"again" """))
             .Answer.Outcome.ShouldBe("ballot");
         @case
-            .Looks("committee", "{}")
+            .Preview("committee", "{}")
             .Sheet!.Rows.First(rows => rows.Id == "names")
             .Rows.Select(row => row.Person!.Value.Value)
             .ShouldBe([205, 206], ignoreOrder: true);
@@ -263,8 +266,8 @@ public sealed class ElectionTests
         var @case = Held([203, 204, 205]);
         for (var sheets = 0; @case.State.Status == CaseStatus.Running && sheets < 6; sheets++)
         {
-            var step = @case.Waiting;
-            @case.Completes(step, data: @case.Looks(step, "{}").Examples.GetRawText());
+            var step = @case.OpenSteps;
+            @case.Completes(step, data: @case.Preview(step, "{}").Examples.GetRawText());
         }
         @case.State.Outcome.ShouldBe("done");
     }
@@ -272,7 +275,7 @@ public sealed class ElectionTests
     private static decimal Number(OfferedSheet sheet, string id) =>
         sheet.Numbers.First(number => number.Id == id).Value;
 
-    /// <summary>The congress has met; so many are there, the others are excused throughout.</summary>
+    /// <summary>Holds the congress. Members who are not present are excused throughout.</summary>
     private static ACase Held(int[] nominees, int present = 17)
     {
         var @case = ACase.Of(Procedure);
@@ -329,7 +332,7 @@ public sealed class ElectionTests
     private static Accepted Ballot(ACase @case, string step, int ballots, int[] votes, int second = 216)
     {
         var names = @case
-            .Looks(step, "{}")
+            .Preview(step, "{}")
             .Prefill.GetProperty("counts")
             .EnumerateArray()
             .Select(row => row.GetProperty("member").GetInt32());

@@ -16,7 +16,7 @@ public sealed class EmptyLimitTests
     }
 
     [Fact]
-    public void A_limit_that_is_given_refuses_an_earlier_day()
+    public void A_limit_that_is_given_refuses_an_earlier_date()
     {
         var @case = Signed("""{"signedOn":"2026-02-27"}""");
 
@@ -32,7 +32,7 @@ public sealed class EmptyLimitTests
               "checks": [{"id":"in-force","outcomes":["done"],"path":"announcedOn","vi":"Quá sớm.",
                           "that":{"field":"announcedOn","op":"at-least","value":{"field":"sign.signedOn"}}}] }
             """;
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Task("sign", """{"fields":[{"id":"signedOn","type":"date","vi":"Ngày ký"}]}""")
             .Task("announce", Announce)
             .Finish("done");

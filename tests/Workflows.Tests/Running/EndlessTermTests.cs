@@ -3,7 +3,7 @@ using Procedures.Workflows.Tests.Checks;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>Terms that have no end are not published. A version that is stored with them troubles its own cases and no other.</summary>
+/// <summary>A cyclic or oversized term blocks publishing. In a stored version, it affects only the cases of that version.</summary>
 public sealed class EndlessTermTests
 {
     private const string AsksForA = """{"field":"terms.a","op":"is-not-empty"}""";
@@ -18,7 +18,7 @@ public sealed class EndlessTermTests
             _ => Chain(levels: 40, uses: 2),
         };
 
-    /// <summary>The term "a" and so many levels below it. Each adds up the next one so many times.</summary>
+    /// <summary>The term "a" above a chain of terms, each of which sums copies of the next.</summary>
     private static string Chain(int levels, int uses)
     {
         var terms = new JsonObject { ["a"] = "terms.t0", [$"t{levels}"] = 1 };
@@ -30,7 +30,7 @@ public sealed class EndlessTermTests
         return terms.ToJsonString();
     }
 
-    private static Drawn AskingAfter(Drawn first, string terms) =>
+    private static WorkflowBuilder AskingAfter(WorkflowBuilder first, string terms) =>
         first
             .Decision("ask", AsksForA)
             .Finish("end")
@@ -38,23 +38,23 @@ public sealed class EndlessTermTests
             .With("terms", terms);
 
     [Theory, MemberData(nameof(Endless))]
-    public void It_is_not_published(string shape) =>
+    public void An_endless_term_blocks_publishing(string shape) =>
         CheckExamples
-            .All(AskingAfter(new Drawn().Task("first"), TermsOf(shape)).Json)
+            .All(AskingAfter(new WorkflowBuilder().Task("first"), TermsOf(shape)).Json)
             .ShouldHaveSingleItem()
             .Check.ShouldBe("endless-term");
 
     [Fact]
     public void The_refusal_names_the_whole_cycle() =>
         CheckExamples
-            .All(AskingAfter(new Drawn().Task("first"), TermsOf("cycle")).Json)
+            .All(AskingAfter(new WorkflowBuilder().Task("first"), TermsOf("cycle")).Json)
             .Single()
             .Sentence.Vi.ShouldContain("“a” → “b” → “a”");
 
     [Theory, MemberData(nameof(Endless))]
-    public void The_step_that_needs_it_parks_its_token(string shape)
+    public void A_step_that_needs_an_endless_term_parks_its_token(string shape)
     {
-        var @case = ACase.Of(AskingAfter(new Drawn().Task("first"), TermsOf(shape)));
+        var @case = ACase.Of(AskingAfter(new WorkflowBuilder().Task("first"), TermsOf(shape)));
         @case.Completes("first");
         @case.State.Faults.ShouldHaveSingleItem().Fault.ShouldNotBeNull().ShouldContain("terms.a");
     }
@@ -63,9 +63,9 @@ public sealed class EndlessTermTests
     public void The_longest_chain_that_may_be_published_is_computed()
     {
         CheckExamples
-            .All(AskingAfter(new Drawn().Task("first"), Chain(levels: 49, uses: 1)).Json)
+            .All(AskingAfter(new WorkflowBuilder().Task("first"), Chain(levels: 49, uses: 1)).Json)
             .ShouldContain(problem => problem.Check == "endless-term");
-        var drawn = AskingAfter(new Drawn().Task("first"), Chain(levels: 48, uses: 1));
+        var drawn = AskingAfter(new WorkflowBuilder().Task("first"), Chain(levels: 48, uses: 1));
         CheckExamples.All(drawn.Json).ShouldNotContain(problem => problem.Check == "endless-term");
         var @case = ACase.Of(drawn);
         @case.Completes("first");
@@ -73,17 +73,19 @@ public sealed class EndlessTermTests
     }
 
     [Fact]
-    public void A_timer_that_leads_to_it_parks_the_token()
+    public void A_timer_that_leads_to_an_endless_term_parks_the_token()
     {
-        var @case = ACase.Of(AskingAfter(new Drawn().Wait("first", """{"addDays":["today",1]}"""), TermsOf("cycle")));
-        @case.On("04-03-2026").TimePasses();
+        var @case = ACase.Of(
+            AskingAfter(new WorkflowBuilder().Wait("first", """{"addDays":["today",1]}"""), TermsOf("cycle"))
+        );
+        @case.On("04-03-2026").FireDueTimers();
         @case.State.Faults.ShouldHaveSingleItem().Node.ShouldBe("ask");
     }
 
     [Fact]
-    public void A_timer_that_needs_it_itself_parks_the_token_and_does_not_come_again()
+    public void A_timer_that_evaluates_an_endless_term_parks_the_token_and_does_not_fire_again()
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Wait("first", """{"addDays":["today",1]}""")
             .Task("next")
             .Finish("end")
@@ -95,17 +97,17 @@ public sealed class EndlessTermTests
             .With("terms", TermsOf("cycle"));
         var @case = ACase.Of(drawn);
         @case.State.Faults.ShouldBeEmpty();
-        @case.On("04-03-2026").TimePasses();
+        @case.On("04-03-2026").FireDueTimers();
         @case.State.Faults.ShouldHaveSingleItem().Node.ShouldBe("first");
         @case.State.Deadlines.ShouldBeEmpty();
     }
 
     [Fact]
-    public void A_form_that_needs_it_is_refused_with_a_sentence()
+    public void A_form_that_needs_an_endless_term_is_refused_with_a_message()
     {
         var step = """{"fields":[{"id":"on","type":"date","vi":"Ngày","notBefore":["terms.a"]}]}""";
         var @case = ACase.Of(
-            new Drawn().Task("first", step).Finish("end").Lines("first > end").With("terms", TermsOf("cycle"))
+            new WorkflowBuilder().Task("first", step).Finish("end").Lines("first > end").With("terms", TermsOf("cycle"))
         );
         @case
             .Refuses(@case.Completing("first", data: """{"on":"2026-03-02"}"""), "rule-missing")

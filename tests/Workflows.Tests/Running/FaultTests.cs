@@ -4,9 +4,9 @@ namespace Procedures.Workflows.Tests.Running;
 
 public sealed class FaultTests
 {
-    private static Drawn BesideAnother(Action<Drawn> bad, string into)
+    private static WorkflowBuilder BesideAnother(Action<WorkflowBuilder> bad, string into)
     {
-        var drawn = new Drawn().Fork("fork", "x", "y").Task("other");
+        var drawn = new WorkflowBuilder().Fork("fork", "x", "y").Task("other");
         bad(drawn);
         return drawn.Task("next").Finish("done").Lines($"fork.x > other, fork.y > {into}, other > next, next > done");
     }
@@ -16,7 +16,7 @@ public sealed class FaultTests
         var fault = @case.State.Faults.Single();
         @case.State.Status.ShouldBe(CaseStatus.Running);
         @case.Completes("other");
-        @case.Waiting.ShouldContain("next");
+        @case.OpenSteps.ShouldContain("next");
         return fault;
     }
 
@@ -53,7 +53,7 @@ public sealed class FaultTests
             .Node.ShouldBe("loose");
 
     [Fact]
-    public void A_circle_without_a_human_step_parks() =>
+    public void A_loop_without_a_human_step_parks_its_token() =>
         OnlyFault(
             ACase.Of(
                 BesideAnother(
@@ -70,12 +70,12 @@ public sealed class FaultTests
             .ShouldContain("vòng");
 
     [Fact]
-    public void A_deadline_by_a_rule_that_nobody_wrote_parks_its_token_before_any_work_is_opened()
+    public void A_deadline_with_an_unknown_rule_parks_its_token_before_a_task_opens()
     {
         var @case = ACase.Of(
             BesideAnother(drawn => drawn.Task("slow", """{"deadline":{"rule":"sla.nobody-wrote"}}"""), "slow")
         );
-        @case.Waiting.ShouldBe("other");
+        @case.OpenSteps.ShouldBe("other");
         OnlyFault(@case).Fault.ShouldNotBeNull().ShouldContain("sla.nobody-wrote");
     }
 
@@ -88,7 +88,7 @@ public sealed class FaultTests
             .ShouldContain("vote.cell.admit");
 
     [Fact]
-    public void A_question_about_a_rule_that_nobody_wrote_parks_its_token() =>
+    public void A_condition_with_an_unknown_rule_parks_its_token() =>
         OnlyFault(
             ACase.Of(
                 BesideAnother(
@@ -104,15 +104,18 @@ public sealed class FaultTests
             .Node.ShouldBe("ask");
 
     [Fact]
-    public void A_vote_on_a_day_before_the_oldest_text_is_refused_with_a_sentence_and_its_sheet_stays_open()
+    public void A_vote_dated_before_the_oldest_regulation_is_refused_and_can_be_corrected()
     {
         var @case = ACase.Of(
-            new Drawn().Vote("vote").Finish("end").Lines("vote > end, vote.not-reached > end, vote.no-meeting > end")
+            new WorkflowBuilder()
+                .Vote("vote")
+                .Finish("end")
+                .Lines("vote > end, vote.not-reached > end, vote.no-meeting > end")
         );
         var sheet =
             """{"meetingDate":"1990-05-05","form":"secret-ballot","chair":101,"minutesTaker":102,"secondPerson":203,"present":20,"issued":20,"collected":20,"valid":20,"for":20,"against":0}""";
         @case.Refuses(@case.Completing("vote", data: sheet), "rule-missing").Sentence.Vi.ShouldContain("05/05/1990");
-        var offer = @case.Looks("vote", sheet);
+        var offer = @case.Preview("vote", sheet);
         offer.Vote.ShouldBeNull();
         offer.Trouble.ShouldNotBeNull().Vi.ShouldContain("05/05/1990");
         @case.Completes("vote", data: sheet.Replace("1990-05-05", "2026-02-28", StringComparison.Ordinal));
@@ -120,16 +123,20 @@ public sealed class FaultTests
     }
 
     [Fact]
-    public void A_circle_of_forks_comes_to_rest()
+    public void A_loop_of_forks_parks_its_token()
     {
         var @case = ACase.Of(
-            new Drawn().Task("ask").Fork("one", "x").Fork("two", "x").Lines("ask > one, one.x > two, two.x > one")
+            new WorkflowBuilder()
+                .Task("ask")
+                .Fork("one", "x")
+                .Fork("two", "x")
+                .Lines("ask > one, one.x > two, two.x > one")
         );
         @case.Completes("ask");
         @case.State.Faults.ShouldHaveSingleItem();
     }
 
-    /// <summary>Only somebody who is no member can become an applicant: the register says so, not the drawing.</summary>
+    /// <summary>A case that tries to make a full member an applicant, which the register refuses.</summary>
     private static ACase Refused()
     {
         var @case = ACase.Unopened(
@@ -155,7 +162,7 @@ public sealed class FaultTests
     }
 
     [Fact]
-    public void A_change_that_the_register_refuses_parks_with_its_sentence()
+    public void A_change_that_the_register_refuses_parks_its_token_with_the_reason()
     {
         var fault = OnlyFault(Refused());
         fault.Node.ShouldBe("apply");
@@ -174,7 +181,7 @@ public sealed class FaultTests
             }
         );
         @case.Completes("apply", "hand-in");
-        @case.Waiting.ShouldBe("checked other");
+        @case.OpenSteps.ShouldBe("checked other");
     }
 
     [Fact]
@@ -189,12 +196,12 @@ public sealed class FaultTests
         var accepted = @case.Does(
             new Repair(token, RepairAct.Skip, "drop", "Người này đã là đảng viên") { By = ACase.Administrator }
         );
-        @case.Waiting.ShouldBe("dropped other");
+        @case.OpenSteps.ShouldBe("dropped other");
         accepted.Events.ShouldContain(new TokenRepaired(token, RepairAct.Skip, "drop", "Người này đã là đảng viên"));
     }
 
     [Fact]
-    public void A_skip_without_an_outcome_takes_the_straight_way()
+    public void A_skip_without_an_outcome_takes_the_main_path()
     {
         var @case = Refused();
         var token = @case.State.Faults.Single().Id;
@@ -217,7 +224,7 @@ public sealed class FaultTests
                 By = ACase.Administrator,
             }
         );
-        @case.Waiting.ShouldBe("dropped other");
+        @case.OpenSteps.ShouldBe("dropped other");
         @case.State.Faults.ShouldBeEmpty();
     }
 

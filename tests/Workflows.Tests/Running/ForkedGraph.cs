@@ -189,7 +189,7 @@ internal sealed class ForkedGraph
         var join = Node("join");
         Joins[join] = mode;
         List<string> steps = [.. own];
-        // A join that one branch alone leads to is a merge: two branches at least live. Of a switch any case may be the only one that is hit.
+        // With only one branch a join is a merge, so at least two must reach it. Any branch of a switch may be the only one taken.
         foreach (var (index, port) in ports.Index())
             steps.AddRange(
                 Branch(fork, port, join, depth, passed, mode, mayDie: index > 1 && Kinds[fork] == "fork").Steps
@@ -198,7 +198,7 @@ internal sealed class ForkedGraph
         return new Piece(fork, [(join, "Done")], steps);
     }
 
-    /// <summary>A branch that waits for all ends in one step and one line; another one may die on the way, or wholly, and then returns to nowhere outside itself.</summary>
+    /// <summary>Before a WaitAll join, a branch ends in one step and one line. Other branches may end early, and then never return outside themselves.</summary>
     private Piece Branch(
         string fork,
         string port,
@@ -252,9 +252,9 @@ internal sealed class ForkedGraph
         return seen;
     }
 
-    public Drawn Draw()
+    public WorkflowBuilder Draw()
     {
-        var drawn = new Drawn();
+        var drawn = new WorkflowBuilder();
         foreach (var id in Kinds.Keys.OrderBy(id => id == First ? 0 : 1))
             switch (Kinds[id])
             {
@@ -302,7 +302,7 @@ internal sealed class ForkedGraph
         $$"""{"field":"{{Conditions[key].Step}}.n","op":"at-least","value":{{Conditions[key].AtLeast}}}""";
 }
 
-/// <summary>Numbers that decide what is drawn and done; after the last one all are zero, so that a shorter tape is a simpler story.</summary>
+/// <summary>Numbers that decide what is drawn and done; after the last one all are zero, so that a shorter tape is a simpler test case.</summary>
 internal sealed class Tape(byte[] numbers)
 {
     private int at;

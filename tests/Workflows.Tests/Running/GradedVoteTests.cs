@@ -20,7 +20,7 @@ public sealed class GradedVoteTests
         string lines = "vote > done"
     )
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .GradedVote("vote", $$"""{ {{Cell}}, "grades":"{{grades}}"{{more}} }""")
             .Finish("done")
             .Lines(lines);
@@ -36,8 +36,8 @@ public sealed class GradedVoteTests
     private static Value Found(ACase @case, string path) => Value.At(@case.State.Visits["vote"].Record!.Value, path);
 
     [Theory]
-    [InlineData("""{"excellent":12,"good":4,"completed":1}""", "excellent", "majority", 12)] // scenario 1
-    [InlineData("""{"excellent":5,"good":7,"completed":4,"not-completed":1}""", "good", "accumulated", 12)] // scenario 2
+    [InlineData("""{"excellent":12,"good":4,"completed":1}""", "excellent", "majority", 12)]
+    [InlineData("""{"excellent":5,"good":7,"completed":4,"not-completed":1}""", "good", "accumulated", 12)]
     public void A_cell_proposes_the_grade_that_its_votes_come_to(string votes, string grade, string how, int sum)
     {
         var @case = Opened();
@@ -56,14 +56,14 @@ public sealed class GradedVoteTests
     }
 
     [Fact]
-    public void Without_a_grade_that_is_reached_the_cell_votes_again()
+    public void The_cell_votes_again_if_no_grade_has_enough_votes()
     {
-        // scenario 3: seven ballots are spoilt; a week later sixteen came
+        // seven ballots are spoilt; a week later sixteen came
         var @case = Opened();
         var answer = @case
             .Completes("vote", data: Sheet("""{"excellent":6,"good":3,"completed":1}""", more: ""","valid":10"""))
             .Answer;
-        (answer.Outcome, @case.Waiting).ShouldBe(("none-reached", "vote"));
+        (answer.Outcome, @case.OpenSteps).ShouldBe(("none-reached", "vote"));
         answer.Explanation!.Vi.ShouldContain("Không mức nào đủ 11/20 phiếu");
         @case
             .Completes("vote", data: Sheet("""{"excellent":5,"good":9,"completed":2}""", present: 16))
@@ -72,11 +72,11 @@ public sealed class GradedVoteTests
     }
 
     [Fact]
-    public void With_too_few_there_is_no_meeting()
+    public void Without_a_quorum_there_is_no_meeting()
     {
         var @case = Opened();
         var answer = @case.Completes("vote", data: Sheet("[]", present: 13)).Answer;
-        (answer.Outcome, @case.Waiting).ShouldBe(("no-meeting", "vote"));
+        (answer.Outcome, @case.OpenSteps).ShouldBe(("no-meeting", "vote"));
         answer.Explanation!.Vi.ShouldBe("Cần có mặt 14/20; có mặt 13, thiếu 1: không đủ điều kiện họp.");
     }
 
@@ -95,7 +95,7 @@ public sealed class GradedVoteTests
     }
 
     [Fact]
-    public void Who_is_graded_leaves_his_own_row_to_others()
+    public void A_member_being_graded_needs_a_stand_in_to_take_the_minutes()
     {
         var @case = Opened(subject: 204);
         var refused = @case.Refuses(@case.Completing("vote", data: Sheet("""{"good":17}""")), "invalid");
@@ -109,11 +109,11 @@ public sealed class GradedVoteTests
             .Completes("vote", data: Sheet("""{"good":17}""", more: ""","standIn":207"""))
             .Answer.Outcome.ShouldBe("proposed");
         Value.At(@case.State.Visits["vote"].Data, "minutesTaker").Number.ShouldBe(207);
-        Found(@case, "base").Number.ShouldBe(19, "alone on his ballot he does not count");
+        Found(@case, "base").Number.ShouldBe(19, "the only subject of a ballot is not in its base");
     }
 
     [Fact]
-    public void On_a_shared_sheet_one_ballot_lists_everybody_and_a_teller_does_not_count_his_own_row()
+    public void On_a_shared_sheet_one_ballot_lists_everybody_and_a_teller_does_not_count_their_own_row()
     {
         var @case = Opened(""","together":{"sheet":"sitting"}""", subject: 205);
         @case.Completes("vote", data: Sheet("""{"good":17}"""));
@@ -122,7 +122,7 @@ public sealed class GradedVoteTests
     }
 
     [Fact]
-    public void A_row_of_a_list_gets_the_grade_with_which_it_stands_there_or_a_ballot_of_its_own()
+    public void A_listed_member_gets_the_listed_grade_unless_voted_on_separately()
     {
         const string list = ""","together":{"sheet":"decision","list":true}""";
         var listed = Opened(list);
@@ -139,12 +139,12 @@ public sealed class GradedVoteTests
     }
 
     [Fact]
-    public void Who_is_over_the_quota_gets_the_next_lower_grade()
+    public void A_member_over_the_quota_gets_the_next_lower_grade()
     {
         var @case = Opened(
             ""","quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"ngoài hệ thống chính trị"}}"""
         );
-        var quota = @case.Looks("vote", Sheet("""{"excellent":12,"good":5}""")).Sheet!.Quota.ShouldNotBeNull();
+        var quota = @case.Preview("vote", Sheet("""{"excellent":12,"good":5}""")).Sheet!.Quota.ShouldNotBeNull();
         (quota.Refuses, quota.Row.Group, quota.Row.Grade, quota.Cap.Allowed(63)).ShouldBe(
             (true, "ngoài hệ thống chính trị", "excellent", 12)
         );
@@ -155,10 +155,10 @@ public sealed class GradedVoteTests
     [Theory]
     [InlineData(null, 2)] // admission is decided above the grassroots committee
     [InlineData("prizes", 6)] // no table names who decides it
-    public void The_list_that_a_quota_counts_is_that_of_who_decides(string? matter, int organisation)
+    public void A_quota_is_counted_within_the_deciding_organisation(string? matter, int organisation)
     {
         const string quota = """ "quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"thôn"}} """;
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .GradedVote("vote", $$"""{ {{Cell}}, "grades":"sample.grades",{{quota}} }""")
             .Approval("check", $$"""{ {{quota}} }""")
             .Finish("done")
@@ -169,17 +169,17 @@ public sealed class GradedVoteTests
         @case.Rules = SampleGrades.Book;
         @case.Open();
         @case
-            .Looks("vote", Sheet("""{"excellent":17}"""))
+            .Preview("vote", Sheet("""{"excellent":17}"""))
             .Sheet!.Quota.ShouldNotBeNull()
             .Within.ShouldBe(new OrganisationId(organisation));
         @case.Completes("vote", data: Sheet("""{"excellent":17}"""));
-        @case.Looks("check", "{}").Sheet!.Quota.ShouldNotBeNull().Within.ShouldBe(new OrganisationId(organisation));
+        @case.Preview("check", "{}").Sheet!.Quota.ShouldNotBeNull().Within.ShouldBe(new OrganisationId(organisation));
     }
 
     [Fact]
     public void A_quota_that_cannot_be_counted_says_why()
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .GradedVote(
                 "vote",
                 $$"""{ {{Cell}}, "grades":"sample.grades","quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"thôn"},"within":"decider"} }"""
@@ -190,14 +190,14 @@ public sealed class GradedVoteTests
         var @case = Unopened(drawn.Read());
         @case.Rules = SampleGrades.Book;
         @case.Open();
-        var offer = @case.Looks("vote", Sheet("""{"excellent":17}"""));
+        var offer = @case.Preview("vote", Sheet("""{"excellent":17}"""));
         offer.Sheet!.Quota.ShouldBeNull();
         offer.Trouble!.Vi.ShouldContain("thẩm quyền");
         offer.Sheet.Ballot.ShouldNotBeNull("the votes can be typed all the same");
     }
 
     [Fact]
-    public void A_question_put_first_may_end_it_without_a_ballot()
+    public void A_preliminary_question_can_end_the_vote_without_a_ballot()
     {
         const string question = ""","question":{"vi":"Thi hành kỷ luật","en":"Discipline"}""";
         var no = Opened(question, "sample.discipline", lines: "vote > done, vote.none > done");
@@ -220,7 +220,7 @@ public sealed class GradedVoteTests
     public void The_page_shows_what_is_needed_and_the_result_while_it_is_typed()
     {
         var offered = Opened()
-            .Looks("vote", Sheet("""{"excellent":7,"good":7,"completed":3}"""))
+            .Preview("vote", Sheet("""{"excellent":7,"good":7,"completed":3}"""))
             .Sheet.ShouldNotBeNull();
         var ballot = offered.Ballot.ShouldNotBeNull();
         (ballot.Base, ballot.Needed, ballot.PresentNeeded, ballot.Decides, ballot.Grades.Length).ShouldBe(
@@ -230,9 +230,9 @@ public sealed class GradedVoteTests
     }
 
     [Fact]
-    public void A_body_decides_what_the_competence_table_does_not_know()
+    public void The_voting_body_decides_a_matter_that_is_not_in_the_competence_table()
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .GradedVote("vote", $$"""{ {{Cell}}, "grades":"sample.grades" }""")
             .Finish("done")
             .Lines("vote.decided > done")
@@ -244,7 +244,7 @@ public sealed class GradedVoteTests
     }
 
     [Fact]
-    public void A_body_that_may_only_propose_does_not_decide_because_nothing_else_is_drawn()
+    public void A_body_that_may_only_propose_cannot_decide_even_if_no_other_path_exists()
     {
         var @case = Opened(lines: "vote.decided > done");
         @case
@@ -257,7 +257,7 @@ public sealed class GradedVoteTests
     }
 
     [Fact]
-    public void A_scenario_tells_the_votes_of_each_grade()
+    public void A_scenario_can_give_the_votes_of_each_grade()
     {
         var example = JsonNode
             .Parse(
@@ -280,12 +280,12 @@ public sealed class GradedVoteTests
     }
 
     [Fact]
-    public void Its_example_passes()
+    public void The_example_values_are_accepted()
     {
         var @case = Opened(
             ""","quota":{"rule":"sample.quota","grade":"excellent","group":{"value":"x"}},"together":{"sheet":"decision","list":true}"""
         );
-        var example = @case.Looks("vote", "{}").Examples;
+        var example = @case.Preview("vote", "{}").Examples;
         @case.Completes("vote", data: JsonSerializer.Serialize(example)).Answer.Outcome.ShouldBe("proposed");
     }
 }

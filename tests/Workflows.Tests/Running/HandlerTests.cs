@@ -7,8 +7,8 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>Work that goes to whoever handled the step before, or to an organisation that the case names.</summary>
 public sealed class HandlerTests
 {
-    private static Drawn Procedure =>
-        new Drawn()
+    private static WorkflowBuilder Procedure =>
+        new WorkflowBuilder()
             .Task(
                 "ask",
                 """{"who":[{"role":"organisation-officer","of":"grassroots"}],"fields":[{"id":"toCell","type":"organisation","vi":"Chi bộ nơi đến"}]}"""
@@ -27,7 +27,7 @@ public sealed class HandlerTests
         @case.Completes("ask", by: Officer, data: """{"toCell":10}""");
         @case
             .Item("number")
-            .Assignees.Select(one => (one.Person, one.Organisation))
+            .Assignees.Select(assignee => (assignee.Person, assignee.Organisation))
             .ShouldBe([(Clerk.Person!.Value, ATree.Id(3))]);
         @case.Completes("number", by: Clerk);
         @case.Item("receive").Assignees.ShouldHaveSingleItem().Organisation.ShouldBe(ATree.Id(10));
@@ -36,10 +36,10 @@ public sealed class HandlerTests
     }
 
     [Fact]
-    public void What_is_entered_on_behalf_of_a_cell_was_still_done_by_the_cell()
+    public void A_step_entered_on_behalf_of_a_cell_counts_as_handled_by_the_cell()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("a")
                 .Task("b", """{"who":[{"role":"cell-secretary","of":"handler"}]}""")
                 .Finish("done")

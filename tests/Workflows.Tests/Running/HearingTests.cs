@@ -8,7 +8,7 @@ using Procedures.Workflows.Tests.Simulation;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>Whom a standing committee will decide about is heard by one of its members first: three invitations, each three working days before. The dates are those of the specification.</summary>
+/// <summary>Before a body decides, one of its members hears the subject. Up to three invitations give three working days' notice each.</summary>
 public sealed class HearingTests
 {
     private static ASimulatedCase Opened(string of = "decider") =>
@@ -69,12 +69,12 @@ public sealed class HearingTests
                 ownProposal = "warning",
                 signedByPerson = signed,
                 minutesKeptAt = "Tủ hồ sơ",
-                invitations = invited.Select(one => new
+                invitations = invited.Select(invitation => new
                 {
-                    sentOn = one.Received,
+                    sentOn = invitation.Received,
                     way = "by-hand",
-                    receivedOn = one.Received,
-                    forDate = one.For,
+                    receivedOn = invitation.Received,
+                    forDate = invitation.For,
                     proofKeptAt = "Tủ hồ sơ",
                     answer,
                     reason,
@@ -93,7 +93,7 @@ public sealed class HearingTests
     ];
 
     [Fact]
-    public void Nobody_is_heard_by_somebody_of_another_body()
+    public void Only_a_member_of_the_deciding_body_may_hold_the_hearing()
     {
         var @case = Opened().On("2026-12-09");
         var competent = @case.Province.CompetentIn("test", SceneTree.Cell, @case.Province.Today);
@@ -105,11 +105,11 @@ public sealed class HearingTests
                         $"Người nghe phải là thành viên của {Bodies.Shipped.NameOf(competent.DeciderBody).ToLowerInvariant()} {@case.Province.Organisations.NameOf(competent.Decider)}.",
                 }
             );
-        @case.Does("hearing", "heard", data: Sheet(Hearer(@case), "2026-12-09", [])).Waits.ShouldBe(["decide"]);
+        @case.Does("hearing", "heard", data: Sheet(Hearer(@case), "2026-12-09", [])).OpenSteps.ShouldBe(["decide"]);
     }
 
     [Fact]
-    public void In_a_cell_its_members_hear_and_never_he_himself()
+    public void In_a_cell_any_member_but_the_subject_may_hold_the_hearing()
     {
         var @case = Opened("cell").On("2026-10-05");
         Errors(@case.Tries("hearing", "heard", data: Sheet(5, "2026-10-05", []))).Keys.ShouldBe(["heardBy"]);
@@ -117,7 +117,7 @@ public sealed class HearingTests
     }
 
     [Fact]
-    public void An_invitation_that_arrived_on_Friday_20_November_holds_from_the_26th()
+    public void An_invitation_must_arrive_three_working_days_before_the_hearing()
     {
         (string, string)[] invited = [("2026-11-20", "2026-11-25")];
         var @case = Opened().On("2026-11-26");
@@ -147,7 +147,7 @@ public sealed class HearingTests
     }
 
     [Fact]
-    public void Two_letters_for_one_day_a_day_to_come_and_a_delay_with_a_reason_are_no_missed_invitation()
+    public void Duplicate_future_and_excused_invitations_do_not_count_as_missed()
     {
         var @case = Opened().On("2026-11-23");
         string Counted(string data) => Errors(@case.Tries("hearing", "absent", data: data))["invitations"];
@@ -186,7 +186,7 @@ public sealed class HearingTests
     }
 
     [Fact]
-    public void A_meeting_of_10_December_waits_for_a_hearing_before_it()
+    public void A_meeting_dated_before_the_hearing_is_refused()
     {
         const string meeting = """{ "meetingDate": "2026-12-10" }""";
         var late = Opened().On("2026-12-11");
@@ -201,7 +201,7 @@ public sealed class HearingTests
     }
 
     [Fact]
-    public void Who_does_not_sign_has_two_witnesses_and_who_declined_has_said_nothing()
+    public void Unsigned_minutes_need_two_witnesses_and_a_declined_hearing_stores_no_statement()
     {
         var @case = Opened().On("2026-12-09");
         Errors(@case.Tries("hearing", "written", data: Sheet(Hearer(@case), "2026-12-09", [], signed: false)))
@@ -225,7 +225,7 @@ public sealed class HearingTests
     }
 
     [Fact]
-    public void Another_body_hears_him_anew()
+    public void A_repeated_hearing_starts_with_an_empty_form()
     {
         var @case = Opened().On("2026-11-26");
         @case
@@ -240,11 +240,11 @@ public sealed class HearingTests
     {
         var @case = Opened().On("2026-12-09");
         var example = @case.Province.Look(@case.Case, @case.Item("hearing"), ASimulatedCase.Secretary).Examples;
-        @case.Does("hearing", outcome, data: example.GetRawText()).Waits.ShouldBe(["decide"]);
+        @case.Does("hearing", outcome, data: example.GetRawText()).OpenSteps.ShouldBe(["decide"]);
     }
 
     [Fact]
-    public void What_may_be_proposed_is_asked_where_it_is_drawn()
+    public void The_proposal_field_appears_only_if_the_workflow_defines_it()
     {
         static HumanStep Drawn(string fields) =>
             new AProcedure()
@@ -256,7 +256,7 @@ public sealed class HearingTests
                 )
                 .Finish("over")
                 .Lines("start -> hearing", "hearing.heard -> over")
-                .Drawn()
+                .Build()
                 .Step("hearing");
         Drawn("[]").Field("ownProposal").ShouldBeNull();
         Drawn("""[ { "id": "ownProposal", "optionsFrom": "rule:grades.member" } ]""")

@@ -5,8 +5,8 @@ namespace Procedures.Workflows.Tests.Running;
 
 public sealed class JoinTests
 {
-    private static Drawn TwoBranches(JoinMode mode) =>
-        new Drawn()
+    private static WorkflowBuilder TwoBranches(JoinMode mode) =>
+        new WorkflowBuilder()
             .Task("ask")
             .Fork("fork", "x", "y")
             .Task("a")
@@ -21,11 +21,11 @@ public sealed class JoinTests
     {
         var @case = ACase.Of(TwoBranches(mode));
         @case.Completes("ask");
-        @case.Waiting.ShouldBe("a b");
+        @case.OpenSteps.ShouldBe("a b");
         @case.Completes("b");
-        @case.Waiting.ShouldBe("a");
+        @case.OpenSteps.ShouldBe("a");
         @case.Completes("a");
-        @case.Waiting.ShouldBe("next");
+        @case.OpenSteps.ShouldBe("next");
         @case.State.Scopes.ShouldBeEmpty();
         @case.Completes("next");
         @case.State.Outcome.ShouldBe("end");
@@ -38,7 +38,7 @@ public sealed class JoinTests
         @case.Completes("ask");
         var late = @case.Item("a").Id;
         var accepted = @case.Completes("b");
-        @case.Waiting.ShouldBe("next");
+        @case.OpenSteps.ShouldBe("next");
         accepted
             .Events.OfType<WorkItemClosed>()
             .Single()
@@ -49,7 +49,7 @@ public sealed class JoinTests
     public void A_join_does_not_wait_for_a_branch_that_ended()
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Fork("fork", "x", "y", "z")
                 .Task("a")
                 .Task("b", """{"outcomes":["go","stop"]}""")
@@ -64,16 +64,16 @@ public sealed class JoinTests
         );
         @case.Completes("a");
         @case.Completes("c");
-        @case.Waiting.ShouldBe("b");
+        @case.OpenSteps.ShouldBe("b");
         @case.Completes("b", "stop");
-        @case.Waiting.ShouldBe("next");
+        @case.OpenSteps.ShouldBe("next");
     }
 
     [Fact]
-    public void A_join_that_wants_every_branch_parks_when_one_of_them_died()
+    public void A_WaitAll_join_parks_when_a_branch_ends_early()
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Fork("fork", "x", "y")
                 .Task("a")
                 .Task("b", """{"outcomes":["go","stop"]}""")
@@ -90,7 +90,7 @@ public sealed class JoinTests
         @case.Does(
             new Repair(parked.Id, RepairAct.Skip, "Done", "Nhánh kia không cần nữa") { By = ACase.Administrator }
         );
-        @case.Waiting.ShouldBe("next");
+        @case.OpenSteps.ShouldBe("next");
     }
 
     [
@@ -102,7 +102,7 @@ public sealed class JoinTests
     public void Nested_forks_may_end_in_one_join(JoinMode mode, string then)
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Fork("outer", "x", "y")
                 .Fork("inner", "p", "q")
                 .Task("a")
@@ -119,10 +119,10 @@ public sealed class JoinTests
         if (mode != JoinMode.WaitAny)
         {
             @case.Completes("c");
-            @case.Waiting.ShouldBe("a");
+            @case.OpenSteps.ShouldBe("a");
             @case.Completes("a");
         }
-        @case.Waiting.ShouldBe(then);
+        @case.OpenSteps.ShouldBe(then);
         @case.State.Tokens.Values.Single().Scope.ShouldBe(0);
     }
 
@@ -131,7 +131,7 @@ public sealed class JoinTests
     public void A_merge_within_one_branch_leaves_the_other_branches_alone()
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Fork("fork", "x", "y")
                 .Task("a", """{"outcomes":["left","right"]}""")
                 .Task("b")
@@ -148,18 +148,18 @@ public sealed class JoinTests
         );
         @case.Completes("a", "left");
         @case.Completes("left");
-        @case.Waiting.ShouldBe("after b");
+        @case.OpenSteps.ShouldBe("after b");
         @case.Completes("after");
-        @case.Waiting.ShouldBe("b");
+        @case.OpenSteps.ShouldBe("b");
         @case.Completes("b");
-        @case.Waiting.ShouldBe("next");
+        @case.OpenSteps.ShouldBe("next");
     }
 
     [Fact]
     public void Some_branches_may_meet_before_the_others()
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Fork("fork", "x", "y", "z")
                 .Task("a")
                 .Task("b")
@@ -175,10 +175,10 @@ public sealed class JoinTests
         );
         @case.Completes("c");
         @case.Completes("a");
-        @case.Waiting.ShouldBe("b");
+        @case.OpenSteps.ShouldBe("b");
         @case.Completes("b");
         @case.Completes("both");
-        @case.Waiting.ShouldBe("check");
+        @case.OpenSteps.ShouldBe("check");
         @case.State.Scopes.ShouldBeEmpty();
     }
 
@@ -186,7 +186,7 @@ public sealed class JoinTests
     public void Two_lines_from_one_port_run_side_by_side()
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("ask")
                 .Task("a")
                 .Task("b")
@@ -195,7 +195,7 @@ public sealed class JoinTests
                 .Lines("ask > a, ask > b, a > join, b > join, join > done")
         );
         @case.Completes("ask");
-        @case.Waiting.ShouldBe("a b");
+        @case.OpenSteps.ShouldBe("a b");
         @case.Completes("a");
         @case.State.IsClosed.ShouldBeFalse();
         @case.Completes("b");
@@ -206,7 +206,7 @@ public sealed class JoinTests
     public void A_switch_opens_a_branch_for_every_case_that_fits(int n, string waiting)
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("ask", """{"fields":[{"id":"n","type":"number","vi":"Số"}]}""")
                 .Switch(
                     "which",
@@ -224,17 +224,17 @@ public sealed class JoinTests
                 )
         );
         @case.Completes("ask", data: $$"""{"n":{{n}}}""");
-        @case.Waiting.ShouldBe(waiting);
+        @case.OpenSteps.ShouldBe(waiting);
         foreach (var step in waiting.Split(' '))
             @case.Completes(step);
         @case.State.IsClosed.ShouldBeTrue();
     }
 
     [Fact]
-    public void Finish_closes_what_runs_elsewhere()
+    public void Finish_closes_the_tasks_of_other_branches()
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Fork("fork", "x", "y")
                 .Task("a")
                 .Task("b")

@@ -9,7 +9,7 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>No act that restores an earlier state brings a wrong value back.</summary>
 public sealed class KeptCorrectionTests
 {
-    private static readonly Drawn Procedure = new Drawn()
+    private static readonly WorkflowBuilder Procedure = new WorkflowBuilder()
         .Task("note", """{"fields":[{"id":"text","type":"text","vi":"Nội dung"}]}""")
         .Task("check")
         .Task("last")
@@ -61,12 +61,12 @@ public sealed class KeptCorrectionTests
         @case.SubjectState = MemberStates.Sympathiser;
         @case.Does(follow);
 
-        @case.Waiting.ShouldBe("check");
+        @case.OpenSteps.ShouldBe("check");
         TextOf(@case).ShouldBe("đúng");
     }
 
     [Fact]
-    public void Nothing_is_taken_back_across_a_correction()
+    public void A_step_cannot_be_undone_after_a_correction()
     {
         var @case = WithMistake();
         var check = @case.Item("check").Id;
@@ -77,7 +77,7 @@ public sealed class KeptCorrectionTests
     }
 
     [Fact]
-    public void No_move_to_a_version_is_undone_across_a_correction()
+    public void A_migration_cannot_be_undone_after_a_correction()
     {
         var @case = WithMistake();
         var first = @case.Definition;

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 using static Procedures.Workflows.Tests.Running.ACase;
 
 namespace Procedures.Workflows.Tests.Running;
@@ -22,7 +22,7 @@ public sealed class MeetingTests
         var drawing = JsonNode.Parse(Drawing + "}")!.AsObject();
         if (convened)
             drawing["convening"] = JsonNode.Parse(Convening[1..])!["convening"]!.DeepClone();
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Activity("meeting", "Procedures.Meeting", drawing.ToJsonString())
             .Decision("adopted", """{"field":"meeting.motions.resolution.adopted","op":"is","value":true}""")
             .Finish("with")
@@ -35,7 +35,7 @@ public sealed class MeetingTests
         return @case;
     }
 
-    /// <summary>The others came; these did not, with a reason or without.</summary>
+    /// <summary>The form of a meeting at which everybody is present, except the listed members.</summary>
     private static string Result(
         string on = "2026-03-12",
         string[]? excused = null,
@@ -56,12 +56,12 @@ public sealed class MeetingTests
     private static MeetingCalled[] Calls(ACase @case) => [.. @case.Events.OfType<MeetingCalled>()];
 
     [Fact]
-    public void One_press_convenes_it_and_all_who_can_be_written_to_are_invited()
+    public void Convening_with_the_defaults_invites_every_member_with_an_email_address()
     {
         var @case = Opened(with: @case =>
             @case.Roll = [.. @case.Roll.Select(member => member with { HasMail = member.Person.Value < 210 })]
         );
-        var offer = @case.Looks("meeting", "{}");
+        var offer = @case.Preview("meeting", "{}");
         offer.Prefill.GetProperty("plannedOn").GetString().ShouldBe("2026-03-12");
         @case.Completes("meeting", data: offer.Prefill.GetRawText()).Answer.Outcome.ShouldBe("convene");
         var called = Calls(@case).ShouldHaveSingleItem();
@@ -72,17 +72,17 @@ public sealed class MeetingTests
     }
 
     [Fact]
-    public void Untouched_the_invitation_goes_out_by_itself_two_days_before()
+    public void The_invitation_is_sent_automatically_two_days_before()
     {
         var @case = Opened();
-        @case.On("09-03-2026").TimePasses();
+        @case.On("09-03-2026").FireDueTimers();
         Calls(@case).ShouldBeEmpty();
-        @case.On("10-03-2026").TimePasses();
+        @case.On("10-03-2026").FireDueTimers();
         (Calls(@case).Single().On, @case.Item("meeting").Part).ShouldBe((new DateOnly(2026, 3, 12), "hold"));
     }
 
     [Fact]
-    public void A_meeting_of_a_day_that_has_passed_is_not_convened_any_more()
+    public void A_meeting_planned_for_a_past_date_skips_convening()
     {
         var @case = Unopened(Opened().Definition).On("16-03-2026");
         @case.Open();
@@ -108,7 +108,7 @@ public sealed class MeetingTests
     }
 
     [Fact]
-    public void An_invitation_made_anew_says_what_has_changed_and_why()
+    public void A_reissued_invitation_says_what_has_changed_and_why()
     {
         var @case = Opened();
         @case.Completes("meeting", data: """{"plannedOn":"2026-03-12","place":"Nhà văn hóa"}""");
@@ -129,7 +129,7 @@ public sealed class MeetingTests
     }
 
     [Fact]
-    public void Who_invites_through_the_handbook_sends_no_second_mail()
+    public void No_email_is_sent_if_members_were_invited_elsewhere()
     {
         var @case = Opened();
         @case.Completes("meeting", data: """{"plannedOn":"2026-03-12","invitedElsewhere":true}""");
@@ -138,7 +138,7 @@ public sealed class MeetingTests
     }
 
     [Fact]
-    public void Everybody_present_makes_a_meeting_that_adopts_its_motion()
+    public void With_everybody_present_the_meeting_is_held_and_adopts_its_motion()
     {
         var @case = Opened(convened: false).On("12-03-2026");
         @case
@@ -158,7 +158,7 @@ public sealed class MeetingTests
     [Fact]
     public void The_share_that_attended_is_a_number_in_conditions_and_a_percentage_in_texts()
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Activity("meeting", "Procedures.Meeting", Drawing + "}")
             .Decision("few", """{"field":"meeting.share","op":"is","value":0.85}""")
             .Activity(
@@ -176,10 +176,10 @@ public sealed class MeetingTests
     }
 
     [Fact]
-    public void Quorum_that_is_lost_in_the_middle_leaves_nothing_adopted_and_the_meeting_is_held_again()
+    public void Without_a_quorum_nothing_is_adopted_and_the_meeting_is_held_again()
     {
-        var @case = Opened().On("12-03-2026").TimePasses();
-        @case.Looks("meeting", Result(absent: Members(9))).Sheet!.Result!.Vi.ShouldBe("Có mặt 11/20, cần 11.");
+        var @case = Opened().On("12-03-2026").FireDueTimers();
+        @case.Preview("meeting", Result(absent: Members(9))).Sheet!.Result!.Vi.ShouldBe("Có mặt 11/20, cần 11.");
         // one more has left
         @case
             .Completes("meeting", data: Result(absent: Members(10)))
@@ -196,15 +196,15 @@ public sealed class MeetingTests
         (Value.At(record, "motions.resolution.adopted").YesNo, Value.At(record, "attended").Whole).ShouldBe(
             (false, 10)
         );
-        (@case.Waiting, @case.Item("meeting").Part).ShouldBe(("meeting", "hold"));
+        (@case.OpenSteps, @case.Item("meeting").Part).ShouldBe(("meeting", "hold"));
         @case.On("16-03-2026").Completes("meeting", data: Result("2026-03-16")).Answer.Outcome.ShouldBe("held");
     }
 
     [Fact]
-    public void Nobody_is_present_before_somebody_says_so()
+    public void Attendance_starts_empty_and_must_be_entered_for_everybody()
     {
         var @case = Opened(convened: false);
-        var offer = @case.Looks("meeting", "{}");
+        var offer = @case.Preview("meeting", "{}");
         offer.Prefill.GetProperty("roll").EnumerateArray().ShouldAllBe(row => Value.At(row, "state").IsEmpty);
         @case
             .RefusesAt(
@@ -218,10 +218,10 @@ public sealed class MeetingTests
     }
 
     [Fact]
-    public void Who_leads_is_filled_in_and_the_roll_is_asked_for_together_with_what_else_is_missing()
+    public void The_chair_is_prefilled_and_a_missing_roll_is_reported_with_the_other_errors()
     {
         var @case = Opened(convened: false);
-        var prefill = @case.Looks("meeting", "{}").Prefill;
+        var prefill = @case.Preview("meeting", "{}").Prefill;
         (prefill.GetProperty("chair").GetInt32(), prefill.GetProperty("minutesTaker").GetInt32()).ShouldBe((101, 102));
         var errors = @case
             .Refuses(
@@ -243,20 +243,20 @@ public sealed class MeetingTests
             cell.Roll = [.. cell.Roll.Where(member => member.Person.Value != 102)]
         );
 
-        var prefill = @case.Looks("meeting", "{}").Prefill;
+        var prefill = @case.Preview("meeting", "{}").Prefill;
 
         prefill.GetProperty("chair").GetInt32().ShouldBe(101);
         prefill.GetProperty("minutesTaker").GetInt32().ShouldNotBe(101);
     }
 
     [Fact]
-    public void What_the_invitation_announced_stands_there_as_discussed()
+    public void Agenda_items_are_prefilled_as_discussed()
     {
         var @case = Opened();
         @case.Completes("meeting", data: """{"plannedOn":"2026-03-12","agenda":"Thời sự\nLàm đường thôn"}""");
         @case
             .On("12-03-2026")
-            .Looks("meeting", "{}")
+            .Preview("meeting", "{}")
             .Prefill.GetProperty("lines")
             .EnumerateArray()
             .Select(line => (line.GetProperty("item").GetString(), line.GetProperty("done").GetBoolean()))
@@ -274,7 +274,7 @@ public sealed class MeetingTests
         );
         var roll = combined
             .On("12-03-2026")
-            .Looks("meeting", "{}")
+            .Preview("meeting", "{}")
             .Prefill.GetProperty("roll")
             .EnumerateArray()
             .ToDictionary(row => row.GetProperty("member").GetInt32(), row => row.GetProperty("state").GetString());
@@ -282,7 +282,7 @@ public sealed class MeetingTests
     }
 
     [Fact]
-    public void Who_is_excused_has_a_reason()
+    public void An_excused_absence_needs_a_reason()
     {
         var @case = Opened(convened: false);
         @case
@@ -297,7 +297,7 @@ public sealed class MeetingTests
     }
 
     [Fact]
-    public void Who_does_not_belong_to_the_cell_that_day_is_not_on_its_roll()
+    public void A_person_outside_the_cell_is_refused_on_the_roll()
     {
         var @case = Opened(convened: false);
         @case
@@ -312,15 +312,15 @@ public sealed class MeetingTests
     }
 
     [Fact]
-    public void What_is_wrong_with_a_meeting_is_said_in_the_words_of_the_specification()
+    public void An_invalid_meeting_form_has_Vietnamese_error_messages()
     {
-        Said(Opened().On("12-03-2026"), "plannedOn", """{"plannedOn":"2026-03-12"}""")
+        ErrorAt(Opened().On("12-03-2026"), "plannedOn", """{"plannedOn":"2026-03-12"}""")
             .ShouldBe("Triệu tập ngày 12/03/2026 cho cuộc họp ngày 12/03/2026 là quá gấp; cần báo trước 1 ngày.");
-        Said(Opened(convened: false), "roll[0].reason", Roll("""{"member":203,"state":"excused"}"""))
+        ErrorAt(Opened(convened: false), "roll[0].reason", Roll("""{"member":203,"state":"excused"}"""))
             .ShouldBe("Đồng chí ghi lý do vắng của Đảng viên 203; không có lý do thì ghi “vắng không lý do”.");
-        Said(Opened(convened: false), "roll[0]", Roll("""{"member":999,"state":"present"}"""))
+        ErrorAt(Opened(convened: false), "roll[0]", Roll("""{"member":999,"state":"present"}"""))
             .ShouldBe("Đồng chí Đảng viên 999 không thuộc Tổ chức 6 vào ngày họp.");
-        Said(
+        ErrorAt(
                 Opened(convened: false),
                 "motions[0].for",
                 Result(
@@ -330,14 +330,14 @@ public sealed class MeetingTests
             )
             .ShouldBe("Thông qua nghị quyết: cộng lại được 19, phải bằng 20 người có mặt được biểu quyết.");
 
-        static string Said(ACase @case, string path, string data) =>
+        static string ErrorAt(ACase @case, string path, string data) =>
             @case.Refuses(@case.Completing("meeting", data: data), "invalid").Errors[path].ShouldHaveSingleItem().Vi;
         static string Roll(string row) =>
             $$"""{"meetingDate":"2026-03-02","chair":101,"minutesTaker":102,"rest":"present","roll":[{{row}}]}""";
     }
 
     [Fact]
-    public void The_counts_of_a_motion_add_up_to_who_may_vote()
+    public void The_counts_of_a_motion_add_up_to_the_voters_present()
     {
         var @case = Opened(convened: false);
         @case
@@ -360,7 +360,7 @@ public sealed class MeetingTests
     }
 
     [Fact]
-    public void A_postponed_meeting_is_on_its_new_day_and_whoever_was_invited_hears_of_it()
+    public void Postponing_needs_a_date_and_a_reason_and_notifies_the_invited()
     {
         var @case = Opened();
         @case.Completes("meeting", data: """{"plannedOn":"2026-03-12"}""");
@@ -372,12 +372,12 @@ public sealed class MeetingTests
         (Calls(@case)[1].News, Calls(@case)[1].On).ShouldBe((MeetingNews.Postponed, new DateOnly(2026, 3, 19)));
         (
             @case.Item("meeting").Part,
-            @case.Looks("meeting", "{}").Prefill.GetProperty("plannedOn").GetString()
+            @case.Preview("meeting", "{}").Prefill.GetProperty("plannedOn").GetString()
         ).ShouldBe(("convene", "2026-03-19"));
     }
 
     [Fact]
-    public void The_invited_are_notified_of_the_new_day_also_when_the_old_one_has_passed()
+    public void The_invited_are_notified_of_the_new_date_even_when_the_old_one_has_passed()
     {
         var @case = Opened();
         @case.Completes("meeting", data: """{"plannedOn":"2026-03-12"}""");
@@ -399,7 +399,7 @@ public sealed class MeetingTests
     }
 
     [Fact]
-    public void The_exempt_stand_there_already_and_count_when_they_come()
+    public void Exempt_members_count_only_when_they_attend()
     {
         var @case = Opened(convened: false, with: @case => @case.Roll = [
                 .. @case.Roll.Select(member =>
@@ -408,7 +408,7 @@ public sealed class MeetingTests
                     : member
                 ),
             ]);
-        var sheet = @case.Looks("meeting", "{}").Sheet!;
+        var sheet = @case.Preview("meeting", "{}").Sheet!;
         sheet
             .Numbers.Where(number =>
                 number.Id is "summoned" or "needed" or "neededWith0" or "neededWith1" or "neededWith2"
@@ -425,7 +425,7 @@ public sealed class MeetingTests
     }
 
     [Fact]
-    public void Who_enters_the_same_meeting_second_is_told_that_it_is_done()
+    public void Entering_the_same_meeting_twice_is_refused()
     {
         var @case = Opened(convened: false);
         var second = @case.Completing("meeting", data: Result("2026-03-02"), by: Deputy);
@@ -438,7 +438,7 @@ public sealed class MeetingTests
     {
         var @case = Opened(convened: false);
         @case
-            .Completes("meeting", data: @case.Looks("meeting", "{}").Examples.GetRawText())
+            .Completes("meeting", data: @case.Preview("meeting", "{}").Examples.GetRawText())
             .Answer.Outcome.ShouldBe("held");
     }
 }

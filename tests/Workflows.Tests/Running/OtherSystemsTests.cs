@@ -37,7 +37,7 @@ public sealed class OtherSystemsTests
     [InlineData("terms.copy", "B", false)]
     [InlineData("records.sanction", "B", false)]
     [InlineData("subject.marks", "B", false)]
-    public void The_check_and_the_engine_agree_on_what_may_leave(string path, string classOfForm, bool leaves)
+    public void The_check_and_the_engine_agree_on_what_may_be_sent(string path, string classOfForm, bool leaves)
     {
         var drawn = Sending(path, classOfForm)
             .Task("next")
@@ -54,7 +54,7 @@ public sealed class OtherSystemsTests
     [InlineData("B", "B", true)]
     [InlineData("C", "B", false)]
     [InlineData("B", "C", false)]
-    public void Nothing_leaves_a_restricted_case_or_follows_a_restricted_step(
+    public void Nothing_is_sent_from_a_restricted_case_or_straight_after_a_restricted_step(
         string classOfCase,
         string classOfForm,
         bool leaves
@@ -68,7 +68,7 @@ public sealed class OtherSystemsTests
     }
 
     [Fact]
-    public void A_message_does_not_tell_which_way_a_secret_has_led()
+    public void Nothing_is_sent_on_a_path_chosen_by_restricted_data()
     {
         var drawn = Sending("case.number", "C")
             .Task("next")
@@ -93,19 +93,19 @@ public sealed class OtherSystemsTests
 
         @case
             .On($"{due:dd-MM-yyyy}")
-            .TimePasses()
+            .FireDueTimers()
             .Decide(answer)
             .ShouldBeOfType<Accepted>()
             .State.Outcome.ShouldBe("filed");
         @case.On($"{due.AddDays(1):dd-MM-yyyy}").Refuses(answer, "answer-not-awaited");
-        @case.TimePasses().State.Outcome.ShouldBe("silent");
+        @case.FireDueTimers().State.Outcome.ShouldBe("silent");
         @case.Events.OfType<DeadlineEnded>().ShouldHaveSingleItem().LateDays.ShouldBe(0);
     }
 
     [Fact]
     public void A_system_cannot_do_the_work_of_a_person()
     {
-        var @case = ACase.Of(new Drawn().Task("form").Finish("end").Lines("form > end"));
+        var @case = ACase.Of(new WorkflowBuilder().Task("form").Finish("end").Lines("form > end"));
 
         @case.Refuses(
             new AnswerFromSystem(@case.Item("form").Id, CaseJson.Empty) { By = Actor.Clock },
@@ -116,7 +116,8 @@ public sealed class OtherSystemsTests
     [Theory]
     [InlineData("""{ "do": "complete", "step": "ask", "data": { "shelf": "A1" }, "expect": { "result": "filed" } }""")]
     [InlineData("""{ "do": "wait", "workingDays": 40, "expect": { "result": "silent" } }""")]
-    public void A_scenario_tells_an_answer_or_silence(string step) => FailuresOf(Asking(), step).ShouldBeEmpty();
+    public void A_scenario_can_simulate_an_answer_or_a_timeout(string step) =>
+        FailuresOf(Asking(), step).ShouldBeEmpty();
 
     [Theory]
     [InlineData("""{ "send": { "it": "Sổ họp" } }""", null)]
@@ -130,7 +131,7 @@ public sealed class OtherSystemsTests
         FailuresOf(Sending("form.topic", "B").Lines("form > send"), step).SingleOrDefault().ShouldBe(failure);
     }
 
-    private static IEnumerable<string> FailuresOf(Drawn drawn, string step)
+    private static IEnumerable<string> FailuresOf(WorkflowBuilder drawn, string step)
     {
         var definition = drawn.Read();
         var scenario = Scenario.Read(
@@ -145,15 +146,15 @@ public sealed class OtherSystemsTests
             .Failures.Select(failure => failure.Explanation.Vi);
     }
 
-    private static Drawn Asking() =>
-        new Drawn()
+    private static WorkflowBuilder Asking() =>
+        new WorkflowBuilder()
             .Activity("ask", "Procedures.AskSystem", Question)
             .Finish("filed")
             .Finish("silent")
             .Lines("ask.answered > filed, ask.no-answer > silent");
 
-    private static Drawn Sending(string path, string classOfForm) =>
-        new Drawn()
+    private static WorkflowBuilder Sending(string path, string classOfForm) =>
+        new WorkflowBuilder()
             .Task("form", $$"""{ "class": "{{classOfForm}}", {{Form}} }""")
             .Activity(
                 "send",
@@ -163,7 +164,7 @@ public sealed class OtherSystemsTests
             .Finish("end")
             .Lines("send.Done > end");
 
-    private static void ShouldSend(Drawn drawn, ACase @case, bool leaves)
+    private static void ShouldSend(WorkflowBuilder drawn, ACase @case, bool leaves)
     {
         var errors = DefinitionChecks.Errors(WorkflowDocument.Parse(drawn.Json), CheckFacts.None);
         errors.Any(error => error.Check == "secret-sent-out").ShouldBe(!leaves);

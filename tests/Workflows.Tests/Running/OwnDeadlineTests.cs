@@ -9,8 +9,8 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>Deadlines that an office types itself: fifteen working days from Monday 2-3-2026 end on 23-3-2026, five on 9-3-2026.</summary>
 public sealed class OwnDeadlineTests
 {
-    private static Drawn Step(string deadline) =>
-        new Drawn()
+    private static WorkflowBuilder Step(string deadline) =>
+        new WorkflowBuilder()
             .Task("ask", """{"fields":[{"id":"urgent","type":"yesNo","vi":"Khẩn"}]}""")
             .Task("check", $$"""{"deadline":{{deadline}}}""")
             .Finish("done")
@@ -32,46 +32,50 @@ public sealed class OwnDeadlineTests
     [InlineData("""{"amount":1,"unit":"months"}""", "02-04-2026")]
     [InlineData("""{"amount":1,"unit":"years"}""", "02-03-2027")]
     public void A_deadline_may_be_typed_as_a_number_and_its_unit(string lasts, string due) =>
-        Asked($$"""{"lasts":{{lasts}}}""").DeadlineOf("check").Due.ShouldBe(Shelf.Day(due));
+        Asked($$"""{"lasts":{{lasts}}}""").DeadlineOf("check").Due.ShouldBe(ShippedRules.Day(due));
 
     [Theory]
     [InlineData("{}", "23-03-2026")]
     [InlineData("""{"urgent":true}""", "09-03-2026")]
-    public void Another_length_holds_under_its_condition(string data, string due) =>
-        Asked(FiveWhenUrgent, data).DeadlineOf("check").Due.ShouldBe(Shelf.Day(due));
+    public void A_conditional_duration_applies_when_its_condition_is_met(string data, string due) =>
+        Asked(FiveWhenUrgent, data).DeadlineOf("check").Due.ShouldBe(ShippedRules.Day(due));
 
     [Fact]
-    public void Where_no_length_holds_the_step_has_no_deadline() =>
+    public void A_step_has_no_deadline_if_no_duration_applies() =>
         Asked("""{"lasts":[{"amount":5,"unit":"working-days","when":{"field":"ask.urgent","op":"is","value":true}}]}""")
             .State.Deadlines.ShouldBeEmpty();
 
     [Fact]
-    public void Who_handles_the_step_is_reminded_on_the_days_that_are_drawn()
+    public void The_assignee_is_reminded_on_the_configured_days()
     {
         var @case = Asked("""{"lasts":{"amount":15,"unit":"working-days"},"remind":[2,-3,0]}""");
-        var handlers = @case.Item("check").Assignees.Select(one => one.Person);
+        var handlers = @case.Item("check").Assignees.Select(assignee => assignee.Person);
         foreach (var day in (string[])["18-03-2026", "23-03-2026", "25-03-2026"])
-            @case.On(day).TimePasses();
+            @case.On(day).FireDueTimers();
         var reminded = @case.Events.OfType<Reminded>().ToArray();
         reminded
-            .Select(one => one.On)
-            .ShouldBe([Shelf.Day("18-03-2026"), Shelf.Day("23-03-2026"), Shelf.Day("25-03-2026")]);
-        reminded.ShouldAllBe(one => one.To.Select(to => to.Person).SequenceEqual(handlers));
+            .Select(reminder => reminder.On)
+            .ShouldBe([ShippedRules.Day("18-03-2026"), ShippedRules.Day("23-03-2026"), ShippedRules.Day("25-03-2026")]);
+        reminded.ShouldAllBe(reminder => reminder.To.Select(to => to.Person).SequenceEqual(handlers));
     }
 
     [Fact]
-    public void A_case_that_is_carried_over_takes_the_length_and_the_reminders_of_the_new_version()
+    public void A_migrated_case_gets_the_duration_and_reminders_of_the_new_version()
     {
         var @case = Asked("""{"rule":"sla.admission.opinions","ladder":"ladder.internal"}""");
-        CarryOver(@case, """{"lasts":{"amount":5,"unit":"working-days"},"remind":[0]}""", 2);
-        (@case.DeadlineOf("check").Due, @case.DeadlineOf("check").Ladder).ShouldBe((Shelf.Day("09-03-2026"), null));
-        CarryOver(@case, """{"lasts":{"amount":10,"unit":"working-days"},"remind":[0]}""", 3);
-        @case.DeadlineOf("check").Due.ShouldBe(Shelf.Day("16-03-2026"));
-        CarryOver(@case, """{"rule":"sla.admission.opinions","ladder":"ladder.internal"}""", 4);
-        (@case.DeadlineOf("check").Due, @case.DeadlineOf("check").Remind).ShouldBe((Shelf.Day("23-03-2026"), null));
+        Migrate(@case, """{"lasts":{"amount":5,"unit":"working-days"},"remind":[0]}""", 2);
+        (@case.DeadlineOf("check").Due, @case.DeadlineOf("check").Ladder).ShouldBe(
+            (ShippedRules.Day("09-03-2026"), null)
+        );
+        Migrate(@case, """{"lasts":{"amount":10,"unit":"working-days"},"remind":[0]}""", 3);
+        @case.DeadlineOf("check").Due.ShouldBe(ShippedRules.Day("16-03-2026"));
+        Migrate(@case, """{"rule":"sla.admission.opinions","ladder":"ladder.internal"}""", 4);
+        (@case.DeadlineOf("check").Due, @case.DeadlineOf("check").Remind).ShouldBe(
+            (ShippedRules.Day("23-03-2026"), null)
+        );
     }
 
-    private static void CarryOver(ACase @case, string deadline, int version)
+    private static void Migrate(ACase @case, string deadline, int version)
     {
         var before = @case.Definition;
         var next = Step(deadline).Read(version: version);
@@ -93,11 +97,11 @@ public sealed class OwnDeadlineTests
     [InlineData("""{"lasts":{"amount":3,"unit":"weeks"}}""", "Chọn đơn vị")]
     [InlineData("""{"lasts":{"amount":3,"unit":"days"},"rule":"sla.admission.opinions"}""", "hai độ dài")]
     [InlineData("""{"lasts":{"amount":3,"unit":"days"},"remind":["mai"]}""", "Ngày nhắc")]
-    public void What_is_no_length_is_said_in_words(string deadline, string sentence)
+    public void An_invalid_duration_is_refused_with_a_message(string deadline, string sentence)
     {
         WorkflowDocument.TryRead(Step(deadline).Json, out _, out var problems).ShouldBeFalse();
         problems
             .Select(problem => problem.Sentence.Vi)
-            .ShouldContain(said => said.Contains(sentence, StringComparison.Ordinal));
+            .ShouldContain(message => message.Contains(sentence, StringComparison.Ordinal));
     }
 }

@@ -12,7 +12,7 @@ public sealed class PartsTests
 
     private static ACase Opened(string json = "{}")
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Task("reading", """{"outcomes":["heard","no-meeting"]}""")
             .Decision("enough", """{"field":"reading.needed","op":"is","value":14}""")
             .Task("last")
@@ -30,23 +30,23 @@ public sealed class PartsTests
     public void Each_part_asks_for_its_own_fields_and_leads_to_the_next_at_the_same_step()
     {
         var @case = Opened();
-        @case.Looks("reading", "{}").Step!.Fields.Select(field => field.Id).ShouldBe(["plannedOn"]);
+        @case.Preview("reading", "{}").Step!.Fields.Select(field => field.Id).ShouldBe(["plannedOn"]);
         var announced = @case.Completes("reading", data: Planned);
         announced.Answer.Outcome.ShouldBe("announce");
-        (@case.Waiting, @case.Item("reading").Part).ShouldBe(("reading", "read"));
+        (@case.OpenSteps, @case.Item("reading").Part).ShouldBe(("reading", "read"));
         @case.State.Visits.ShouldNotContainKey("reading");
-        @case.Looks("reading", "{}").Step!.Fields.Select(field => field.Id).ShouldBe(["readOn", "listeners"]);
+        @case.Preview("reading", "{}").Step!.Fields.Select(field => field.Id).ShouldBe(["readOn", "listeners"]);
         @case
             .RefusesAt("listeners", @case.On("05-03-2026").Completing("reading", data: Listened(21)))
             .ShouldBe("More listeners than members.");
     }
 
     [Fact]
-    public void What_an_earlier_part_says_is_read_at_once_and_stays_with_the_step()
+    public void Values_of_an_earlier_part_are_available_at_once_and_stored_with_the_step()
     {
         var @case = Opened();
         @case.Completes("reading", data: Planned);
-        var offer = @case.Looks("reading", "{}");
+        var offer = @case.Preview("reading", "{}");
         offer.Prefill.GetProperty("readOn").GetString().ShouldBe("2026-03-05");
         offer.Sheet!.Numbers.ShouldHaveSingleItem().Value.ShouldBe(14);
         @case
@@ -62,7 +62,7 @@ public sealed class PartsTests
         ).ShouldBe((1, new DateOnly(2026, 3, 5), new DateOnly(2026, 3, 5), 15));
         @case.State.Parts.ShouldBeNull();
         // the decision looked at what the step found
-        @case.Waiting.ShouldBe("last");
+        @case.OpenSteps.ShouldBe("last");
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class PartsTests
         var @case = Opened();
         @case.Completes("reading", data: Planned);
         @case.On("05-03-2026").Completes("reading", data: Listened(13)).Answer.Outcome.ShouldBe("no-meeting");
-        (@case.Waiting, @case.Item("reading").Part, @case.State.Visits["reading"].Outcomes["no-meeting"]).ShouldBe(
+        (@case.OpenSteps, @case.Item("reading").Part, @case.State.Visits["reading"].Outcomes["no-meeting"]).ShouldBe(
             ("reading", "announce", 1)
         );
     }
@@ -87,7 +87,7 @@ public sealed class PartsTests
     }
 
     [Fact]
-    public void A_finished_part_can_be_taken_back_by_who_finished_it()
+    public void A_finished_part_can_be_undone_by_its_author()
     {
         var @case = Opened();
         var item = @case.Item("reading").Id;
@@ -97,7 +97,7 @@ public sealed class PartsTests
     }
 
     [Fact]
-    public void A_finished_part_is_voided_with_a_reason_and_made_anew_from_what_it_was()
+    public void Voiding_a_part_needs_a_reason_and_reopens_it_with_its_values()
     {
         var @case = Opened();
         @case.Completes("reading", data: Planned);
@@ -113,7 +113,7 @@ public sealed class PartsTests
         @case.Refuses(new VoidPart(@case.Item("reading").Id, 99, "Nhầm ngày") { By = Secretary }, "no-such-part");
         @case.Does(new VoidPart(@case.Item("reading").Id, finished.Number, "Nhầm ngày") { By = Secretary });
         @case.Item("reading").Part.ShouldBe("announce");
-        @case.Looks("reading", "{}").Prefill.GetProperty("plannedOn").GetString().ShouldBe("2026-03-05");
+        @case.Preview("reading", "{}").Prefill.GetProperty("plannedOn").GetString().ShouldBe("2026-03-05");
         @case.Completes("reading", data: """{"plannedOn":"2026-03-06"}""");
         @case.State.Parts!["reading"].Finished.Select(part => part.Voided).ShouldBe(["Nhầm ngày", null]);
         @case.On("06-03-2026").Completes("reading", data: Listened(14, "2026-03-06"));

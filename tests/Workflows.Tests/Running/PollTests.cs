@@ -64,7 +64,7 @@ public sealed class PollTests
         char second = 'K'
     )
     {
-        var step = @case.Waits.Single();
+        var step = @case.OpenSteps.Single();
         var sheet = new
         {
             meetingDate = "2026-01-05",
@@ -76,7 +76,7 @@ public sealed class PollTests
             issued = present,
             collected = present,
             valid = present,
-            counts = votes.Split(' ').Select(one => new { member = Member(one[0]), votes = one[1..] }),
+            counts = votes.Split(' ').Select(tally => new { member = Member(tally[0]), votes = tally[1..] }),
             chosen,
             reason = chosen is null ? null : "Có kinh nghiệm hơn",
         };
@@ -94,7 +94,7 @@ public sealed class PollTests
     }
 
     [Fact]
-    public void Each_poll_hands_on_who_passed_and_the_highest_fill_the_places()
+    public void Successful_candidates_go_on_to_the_next_poll_and_the_highest_fill_the_places()
     {
         var @case = Listed(
             "ABCDE",
@@ -108,7 +108,7 @@ public sealed class PollTests
     }
 
     [Fact]
-    public void The_lower_share_counts_only_without_a_majority_and_advice_stops_nobody()
+    public void The_fallback_threshold_applies_only_without_a_majority_and_an_advisory_poll_removes_nobody()
     {
         const string OrLower = """ "fallback": "poll.summoned.least", """ + OneName;
         var @case = Listed("ABC", OrLower, OrLower, """ "mode": "one" """, OneName);
@@ -129,11 +129,14 @@ public sealed class PollTests
     [InlineData(9, "A5 B0", "refused: present")]
     [InlineData(8, "A5", "refused: counts")]
     [InlineData(8, "C5 B1", "refused: counts")]
-    public void Eight_are_summoned_to_name_one_of_two(int present, string votes, string result) =>
-        Count(Listed("AB", """ "halves": true, """ + OneName), 8, present, votes).ShouldBe(result);
+    public void A_poll_for_one_of_two_candidates_checks_the_quorum_counts_and_ties(
+        int present,
+        string votes,
+        string result
+    ) => Count(Listed("AB", """ "halves": true, """ + OneName), 8, present, votes).ShouldBe(result);
 
     [Fact]
-    public void The_chair_chooses_as_many_equals_as_places_are_left()
+    public void The_chair_picks_only_as_many_tied_candidates_as_there_are_places_left()
     {
         var @case = Listed("ABC", """ "places": { "value": 2 }, """ + Majority);
         string[] equals = ["2. Đảng viên 0006 – Chức danh 0", "3. Đảng viên 0007 – Chức danh 0"];
@@ -142,7 +145,7 @@ public sealed class PollTests
     }
 
     [Fact]
-    public void Each_title_is_counted_by_itself_in_every_poll()
+    public void Each_title_is_counted_separately_in_every_poll()
     {
         var @case = Listed("AB AC", Majority, OneName);
         Count(@case, 9, 9, "A9 B8 A7 C6").ShouldBe("ABAC");
@@ -150,7 +153,7 @@ public sealed class PollTests
     }
 
     [Fact]
-    public void A_scenario_tells_the_counts_in_short()
+    public void A_scenario_can_give_the_counts_in_short_form()
     {
         var scenario = Scenario.Read(
             $$"""
@@ -162,7 +165,7 @@ public sealed class PollTests
               { "do": "complete", "step": "poll0", "poll": { "summoned": 20, "present": 18, "votes": [7, 11] } } ] } ] }
             """
         );
-        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, [Drawing(OneName).Drawn()]);
+        var run = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, [Drawing(OneName).Build()]);
         run.Failures.ShouldBeEmpty();
         Value.At(run.Case!.State.Visits["poll0"].Record!.Value, "passed.name").Print().ShouldBe("Đảng viên 0006");
     }

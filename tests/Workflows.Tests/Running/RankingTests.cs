@@ -71,7 +71,7 @@ public sealed class RankingTests
     }
 
     [Theory, InlineData("72,5", "A, C", "B"), InlineData("73", "A, B", "C")]
-    public void Priority_counts_for_the_total_but_not_for_the_minimum_or_between_equals(
+    public void Priority_counts_for_the_total_but_not_for_the_minimum_or_in_a_tie(
         string ofB,
         string passed,
         string reserve
@@ -84,7 +84,7 @@ public sealed class RankingTests
         Rank(Marked(Row("A", "60", ["5", "7,5"]), Row("B", "68"), Row("C", "67"))).ShouldBe(("B, A", "C"));
 
     [Fact]
-    public void Each_position_has_its_places_and_who_was_absent_gets_none() =>
+    public void Each_position_has_its_places_and_an_absent_candidate_gets_none() =>
         Rank(
                 Marked(
                     Row("A", null),
@@ -96,7 +96,7 @@ public sealed class RankingTests
             .ShouldBe(("B, D", "C"));
 
     [Fact]
-    public void The_head_chooses_between_equals_of_one_name_and_says_why()
+    public void The_head_breaks_a_tie_between_namesakes_and_gives_a_reason()
     {
         var @case = Marked(Row("A", "80"), Row("B", "70"), Row("B", "70"));
         @case.Tries("rank", null!).ShouldBeOfType<Refused>().Refusal.Errors.Keys.ShouldBe(["chosen", "reason"]);
@@ -109,7 +109,7 @@ public sealed class RankingTests
         Marked(Row("A", "49,99")).Does("rank", null!).State.Visits["rank"].Outcome.ShouldBe("nobody");
 
     [Fact]
-    public void Points_from_another_list_are_an_error_of_the_drawing()
+    public void Points_from_another_list_are_an_error_in_the_workflow()
     {
         WorkflowDocument.TryRead(Drawing("plan.positions.places").Json, out _, out var problems).ShouldBeFalse();
         problems.ShouldContain(problem => problem.Path.EndsWith("points"));

@@ -8,8 +8,8 @@ namespace Procedures.Workflows.Tests.Running;
 
 public sealed class RefusalTests
 {
-    private static Drawn Procedure =>
-        new Drawn()
+    private static WorkflowBuilder Procedure =>
+        new WorkflowBuilder()
             .With("dossier", """[{"code":"1-KNĐ","vi":"Đơn xin vào Đảng","en":"Application","required":true}]""")
             .Task(
                 "ask",
@@ -38,7 +38,7 @@ public sealed class RefusalTests
     }
 
     [Fact]
-    public void An_outcome_that_is_not_drawn()
+    public void An_unknown_outcome_is_refused()
     {
         var @case = Of(Procedure);
         @case.Refuses(@case.Completing("ask", "approve"), "unknown-outcome");
@@ -46,7 +46,7 @@ public sealed class RefusalTests
     }
 
     [Fact]
-    public void A_step_that_is_already_done()
+    public void Completing_a_step_twice_is_refused()
     {
         var @case = Of(Procedure);
         var twice = @case.Completing("ask", "drop", comment: "Thôi");
@@ -57,7 +57,7 @@ public sealed class RefusalTests
     }
 
     [Fact]
-    public void A_form_that_was_opened_before_the_work_changed()
+    public void A_form_opened_before_the_task_changed_is_refused()
     {
         var @case = Of(Procedure);
         var stale = @case.Completing("ask", "drop", comment: "Thôi", version: @case.Item("ask").Version);
@@ -69,7 +69,7 @@ public sealed class RefusalTests
     }
 
     [Fact]
-    public void A_form_stays_good_when_only_its_holder_changes()
+    public void A_form_stays_valid_after_a_claim_and_release()
     {
         var @case = Of(Procedure);
         var opened = @case.Completing("ask", "drop", comment: "Thôi", version: @case.Item("ask").Version);
@@ -81,7 +81,7 @@ public sealed class RefusalTests
     }
 
     [Fact]
-    public void A_closed_case()
+    public void A_closed_case_refuses_work_but_accepts_comments()
     {
         var @case = Of(Procedure);
         var item = @case.Item("ask").Id;
@@ -92,7 +92,7 @@ public sealed class RefusalTests
     }
 
     [Fact]
-    public void A_missing_reason()
+    public void A_command_without_its_required_reason_is_refused()
     {
         var @case = Of(Procedure);
         @case.RefusesAt("comment", @case.Completing("ask", "drop")).ShouldBe("Give the reason.");
@@ -104,7 +104,7 @@ public sealed class RefusalTests
     }
 
     [Fact]
-    public void A_line_of_the_dossier_that_nobody_checked_or_knows()
+    public void An_unchecked_or_unknown_dossier_line_is_refused()
     {
         var @case = Of(Procedure);
         @case
@@ -121,7 +121,7 @@ public sealed class RefusalTests
     }
 
     [Fact]
-    public void One_wrong_paper_of_several_that_are_ticked_at_once()
+    public void Ticking_several_papers_is_refused_if_one_is_invalid()
     {
         var @case = Of(Procedure);
         var right = new DossierTick(DossierState.Checked, @case.Today, null, null, null);
@@ -143,7 +143,7 @@ public sealed class RefusalTests
     }
 
     [Fact]
-    public void What_a_drawn_check_forbids_with_its_sentence_at_the_row_that_fails()
+    public void A_failed_check_is_reported_at_the_failing_row()
     {
         var @case = Asked();
         @case
@@ -155,7 +155,7 @@ public sealed class RefusalTests
     }
 
     [Fact]
-    public void A_date_before_what_it_follows_or_in_the_future()
+    public void A_date_that_is_too_early_or_in_the_future_is_refused()
     {
         var @case = Asked();
         @case
@@ -168,7 +168,7 @@ public sealed class RefusalTests
     }
 
     [Fact]
-    public void An_opening_by_somebody_else_or_at_something_that_is_no_cell()
+    public void Opening_a_case_without_permission_or_outside_a_cell_is_refused()
     {
         var @case = Unopened(Procedure.Read());
         @case.Refuses(

@@ -16,8 +16,8 @@ public sealed class ReminderScheduleTests
         {"fields":[{"id":"topic","type":"text","vi":"Việc"},{"id":"health","type":"text","vi":"Sức khỏe","private":true}]}
         """;
 
-    private static Drawn Step(string rows, string secrecy = "B") =>
-        new Drawn()
+    private static WorkflowBuilder Step(string rows, string secrecy = "B") =>
+        new WorkflowBuilder()
             .Task("ask", Form)
             .Task(
                 "check",
@@ -27,7 +27,7 @@ public sealed class ReminderScheduleTests
             .Finish("done")
             .Lines("ask > check, check > file, file > done");
 
-    private static Drawn WithSpan(string due, string reminders, string secrecy = "B") =>
+    private static WorkflowBuilder WithSpan(string due, string reminders, string secrecy = "B") =>
         Step("", secrecy)
             .With(
                 "spans",
@@ -37,7 +37,7 @@ public sealed class ReminderScheduleTests
                 """
             );
 
-    private static ACase Asked(Drawn drawn)
+    private static ACase Asked(WorkflowBuilder drawn)
     {
         var @case = Of(drawn, subject: 150);
         @case.Completes("ask", data: """{"topic":"việc A"}""");
@@ -45,7 +45,7 @@ public sealed class ReminderScheduleTests
     }
 
     private static string[] SentBy(ACase @case, string day) =>
-        [.. @case.On(day).TimePasses().Events.OfType<Reminded>().Select(InShort)];
+        [.. @case.On(day).FireDueTimers().Events.OfType<Reminded>().Select(InShort)];
 
     private static string InShort(Reminded reminder) =>
         $"{reminder.On.Day}: {string.Join(' ', reminder.To.Select(to => to.Person.Value))} {reminder.Note}".Trim();
@@ -75,7 +75,7 @@ public sealed class ReminderScheduleTests
     }
 
     [Fact]
-    public void After_downtime_only_plain_repetitions_are_left_out()
+    public void After_downtime_only_duplicate_reminders_are_left_out()
     {
         const string rows = $$"""
             {"offset":-1,"to":"handler"},{"offset":0,"to":["handler","clerk@grassroots"]},{{ToCommune}},
@@ -116,7 +116,7 @@ public sealed class ReminderScheduleTests
     }
 
     [Fact]
-    public void A_moved_case_gets_the_new_rows_even_if_only_the_sentence_has_changed()
+    public void A_migrated_case_gets_the_new_rows_even_if_only_the_sentence_has_changed()
     {
         var @case = Asked(Step("""{"offset":2,"to":"committee-secretary@commune"}"""));
         Move(@case, ToCommune);
@@ -124,7 +124,7 @@ public sealed class ReminderScheduleTests
     }
 
     [Fact]
-    public void A_version_that_is_taken_back_brings_back_the_old_rows()
+    public void Undoing_a_migration_restores_the_old_schedule()
     {
         var @case = Asked(Step(ToCommune));
         var first = @case.Definition;
@@ -137,7 +137,7 @@ public sealed class ReminderScheduleTests
     }
 
     [Fact]
-    public void A_step_that_is_taken_back_after_a_move_has_the_new_rows()
+    public void A_step_undone_after_a_migration_uses_the_new_schedule()
     {
         var @case = Asked(Step(""));
         var item = @case.Item("check").Id;
@@ -194,7 +194,7 @@ public sealed class ReminderScheduleTests
             {"to":[{"person":"subject.person","orElse":{"role":"cell-secretary","of":"cell"}}],
              "mail":{"subject":{"vi":"Báo"},"text":{"vi":"Đã nhận."}}}
             """;
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Task("ask")
             .Activity("tell", "Procedures.Notice", notice)
             .Finish("done")

@@ -6,7 +6,7 @@ using Delegate = Procedures.Running.Delegate;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>Open work follows the people: whoever holds the post, stands in for him, or is named by the case on that day.</summary>
+/// <summary>An open task goes to the current holder of the post, their substitute, or the person whom the case names.</summary>
 public sealed class ReroutingTests
 {
     private const string Reason = "Đồng chí Đảng viên 101 vắng mặt.";
@@ -15,7 +15,7 @@ public sealed class ReroutingTests
     private static readonly DateOnly Start = new(2026, 3, 3),
         End = new(2026, 3, 6);
 
-    private static Drawn Procedure => new Drawn().Task("a").Finish("done").Lines("a > done");
+    private static WorkflowBuilder Procedure => new WorkflowBuilder().Task("a").Finish("done").Lines("a > done");
 
     private static readonly Absence[] AwayWithSubstitute =
     [
@@ -34,17 +34,17 @@ public sealed class ReroutingTests
     public void Work_goes_to_the_substitute_and_comes_back_after_the_absence()
     {
         var @case = Of(Procedure, absences: AwayWithSubstitute);
-        Who(@case).ShouldBe("101 holder");
+        AssigneesOf(@case).ShouldBe("101 holder");
         Reroutes(@case.On("03-03-2026")).ShouldBeTrue();
-        Who(@case).ShouldBe("103 substitute");
+        AssigneesOf(@case).ShouldBe("103 substitute");
         @case.Refuses(@case.Completing("a", by: Secretary), "not-yours");
         Reroutes(@case.On("07-03-2026")).ShouldBeTrue();
-        Who(@case).ShouldBe("101 holder");
+        AssigneesOf(@case).ShouldBe("101 holder");
         @case.Completes("a", by: Secretary);
     }
 
     [Fact]
-    public void Where_nobody_else_gets_the_work_there_is_no_entry()
+    public void Rerouting_without_a_change_adds_no_history_entry()
     {
         var @case = Of(Procedure, absences: AwayWithSubstitute);
         Reroutes(@case).ShouldBeFalse();
@@ -54,7 +54,7 @@ public sealed class ReroutingTests
     }
 
     [Fact]
-    public void The_reason_stands_in_the_history()
+    public void The_reason_is_recorded_in_the_history()
     {
         var @case = Of(Procedure, absences: AwayWithSubstitute);
         Reroutes(@case.On("03-03-2026"));
@@ -62,7 +62,7 @@ public sealed class ReroutingTests
     }
 
     [Fact]
-    public void What_somebody_has_taken_stays_with_him_while_he_is_away()
+    public void A_claimed_task_stays_with_its_assignee_during_an_absence()
     {
         var @case = Of(Procedure, absences: AwayWithSubstitute);
         @case.Does(new Claim(@case.Item("a").Id) { By = Secretary });
@@ -71,57 +71,57 @@ public sealed class ReroutingTests
     }
 
     [Fact]
-    public void What_somebody_has_taken_goes_back_when_his_post_has_ended()
+    public void A_claimed_task_is_released_when_the_post_ends()
     {
         var @case = Of(Procedure, Changed);
         @case.Does(new Claim(@case.Item("a").Id) { By = Secretary });
         Reroutes(@case.On("03-03-2026")).ShouldBeTrue();
-        (@case.Item("a").ClaimedBy, Who(@case)).ShouldBe((null, "120 holder"));
+        (@case.Item("a").ClaimedBy, AssigneesOf(@case)).ShouldBe((null, "120 holder"));
         @case.Completes("a", by: Newcomer);
     }
 
     [Fact]
-    public void What_somebody_has_taken_stays_with_him_and_loses_a_holder_who_has_left()
+    public void A_claimed_task_keeps_its_claim_and_drops_an_assignee_who_has_left()
     {
         var withoutAccount = ATree.Post(20, 250, 6, Roles.CellSecretary, to: new(2026, 3, 2));
         var @case = Of(Procedure, [.. ATree.Posts, withoutAccount]);
         @case.Does(new Claim(@case.Item("a").Id) { By = Secretary });
-        Who(@case).ShouldBe("101 holder, 250 holder");
+        AssigneesOf(@case).ShouldBe("101 holder, 250 holder");
 
         Reroutes(@case.On("03-03-2026")).ShouldBeTrue();
 
-        (@case.Item("a").ClaimedBy, Who(@case)).ShouldBe((Secretary.Person, "101 holder"));
+        (@case.Item("a").ClaimedBy, AssigneesOf(@case)).ShouldBe((Secretary.Person, "101 holder"));
     }
 
     [Fact]
-    public void What_a_substitute_has_taken_goes_back_when_the_absence_is_over()
+    public void A_task_claimed_by_a_substitute_returns_after_the_absence()
     {
         var @case = Of(Procedure, absences: AwayWithSubstitute);
         Reroutes(@case.On("03-03-2026"));
         @case.Does(new Claim(@case.Item("a").Id) { By = Substitute });
         Reroutes(@case.On("05-03-2026")).ShouldBeFalse();
         Reroutes(@case.On("07-03-2026")).ShouldBeTrue();
-        (@case.Item("a").ClaimedBy, Who(@case)).ShouldBe((null, "101 holder"));
+        (@case.Item("a").ClaimedBy, AssigneesOf(@case)).ShouldBe((null, "101 holder"));
     }
 
     [Fact]
-    public void What_was_given_to_a_colleague_by_name_stays_with_him()
+    public void A_task_reassigned_to_a_named_colleague_is_not_rerouted()
     {
         var @case = Of(Procedure, Changed);
         @case.Does(new Reassign(@case.Item("a").Id, Clerk.Person!.Value, "Nhờ văn thư") { By = Administrator });
         Reroutes(@case.On("03-03-2026")).ShouldBeFalse();
-        Who(@case).ShouldBe("107 colleague");
+        AssigneesOf(@case).ShouldBe("107 colleague");
         @case.Completes("a", by: Clerk);
     }
 
     [Fact]
-    public void A_former_holder_substitutes_as_a_stand_in_with_the_title_and_the_head_of_the_post()
+    public void A_former_holder_can_substitute_under_the_title_and_head_of_the_post()
     {
         var @case = Of(Procedure, Changed, absences: [new(Newcomer.Person!.Value, Start, End, Secretary.Person)]);
 
         Reroutes(@case.On("03-03-2026")).ShouldBeTrue();
 
-        Who(@case).ShouldBe("101 substitute");
+        AssigneesOf(@case).ShouldBe("101 substitute");
         var role = @case.Item("a").Assignees[0].Role;
         role.ShouldBe("for:cell-secretary");
         Roles.Shipped.NameOfHolder(role).ShouldBe("Bí thư chi bộ");
@@ -132,7 +132,7 @@ public sealed class ReroutingTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void What_was_given_to_a_fellow_holder_goes_back_when_his_post_ends(bool isLent)
+    public void A_task_given_to_a_fellow_holder_returns_when_their_post_ends(bool isLent)
     {
         var fellow = ATree.Post(20, 120, 6, Roles.CellSecretary, to: new(2026, 3, 2));
         var @case = Of(Procedure, [.. ATree.Posts, fellow]);
@@ -144,11 +144,11 @@ public sealed class ReroutingTests
 
         Reroutes(@case.On("03-03-2026")).ShouldBeTrue();
 
-        (@case.Item("a").ClaimedBy, Who(@case)).ShouldBe((null, "101 holder"));
+        (@case.Item("a").ClaimedBy, AssigneesOf(@case)).ShouldBe((null, "101 holder"));
     }
 
     [Fact]
-    public void A_deputy_who_becomes_secretary_keeps_his_claimed_work_under_the_new_post()
+    public void A_deputy_who_becomes_secretary_keeps_their_claimed_work_under_the_new_post()
     {
         Position[] promoted =
         [
@@ -160,25 +160,27 @@ public sealed class ReroutingTests
         var @case = Of(Procedure, promoted);
         Reroutes(@case.On("03-03-2026"));
         @case.Does(new Claim(@case.Item("a").Id) { By = Newcomer });
-        Who(@case).ShouldBe("120 deputy");
+        AssigneesOf(@case).ShouldBe("120 deputy");
 
         Reroutes(@case.On("04-03-2026")).ShouldBeTrue();
 
-        (@case.Item("a").ClaimedBy, Who(@case)).ShouldBe((Newcomer.Person, "120 holder"));
+        (@case.Item("a").ClaimedBy, AssigneesOf(@case)).ShouldBe((Newcomer.Person, "120 holder"));
     }
 
     [Fact]
-    public void What_was_lent_goes_back_when_the_post_of_who_lent_it_has_ended()
+    public void A_delegated_task_is_rerouted_when_the_delegator_leaves_the_post()
     {
         var @case = Of(Procedure, Changed);
         @case.Does(new Delegate(@case.Item("a").Id, Clerk.Person!.Value, "Nghỉ phép") { By = Secretary });
         Reroutes(@case).ShouldBeFalse();
         Reroutes(@case.On("03-03-2026")).ShouldBeTrue();
-        (@case.Item("a").ClaimedBy, @case.Item("a").DelegatedBy, Who(@case)).ShouldBe((null, null, "120 holder"));
+        (@case.Item("a").ClaimedBy, @case.Item("a").DelegatedBy, AssigneesOf(@case)).ShouldBe(
+            (null, null, "120 holder")
+        );
     }
 
     [Fact]
-    public void Work_that_is_given_back_is_not_kept_for_a_lender_who_has_lost_it()
+    public void A_released_task_does_not_return_to_a_delegator_who_left_the_post()
     {
         var @case = Of(Procedure, Changed);
         var item = @case.Item("a").Id;
@@ -191,10 +193,10 @@ public sealed class ReroutingTests
     }
 
     [Fact]
-    public void Released_work_goes_to_the_people_of_that_day()
+    public void A_released_task_goes_to_the_current_holders()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("a", """{"who":[{"role":"cell-secretary","of":"cell"},{"role":"cell-deputy","of":"cell"}]}""")
                 .Finish("done")
                 .Lines("a > done"),
@@ -202,36 +204,36 @@ public sealed class ReroutingTests
         );
         @case.Does(new Claim(@case.Item("a").Id) { By = Deputy });
         @case.On("03-03-2026").Does(new Release(@case.Item("a").Id) { By = Deputy });
-        Who(@case).ShouldBe("120 holder, 102 holder");
+        AssigneesOf(@case).ShouldBe("120 holder, 102 holder");
     }
 
     [Fact]
-    public void The_person_concerned_never_gets_his_own_case()
+    public void The_person_concerned_never_gets_their_own_case()
     {
-        // the case is about 103, who stands in for the secretary; and later about the one who follows him
+        // the case is about 103, who stands in for the secretary; and later about the secretary's successor
         var substituteIsConcerned = Of(Procedure, absences: AwayWithSubstitute, subject: 103);
         Reroutes(substituteIsConcerned.On("03-03-2026")).ShouldBeTrue();
-        Who(substituteIsConcerned).ShouldBe("102 deputy");
+        AssigneesOf(substituteIsConcerned).ShouldBe("102 deputy");
         var newcomerIsConcerned = Of(Procedure, Changed, subject: 120);
         Reroutes(newcomerIsConcerned.On("03-03-2026")).ShouldBeTrue();
-        Who(newcomerIsConcerned).ShouldBe("102 deputy");
+        AssigneesOf(newcomerIsConcerned).ShouldBe("102 deputy");
     }
 
     [Fact]
-    public void Work_of_somebody_whom_the_case_names_goes_to_his_substitute_while_he_is_away()
+    public void The_task_of_a_named_person_goes_to_their_substitute_during_an_absence()
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Task("name", """{"fields":[{"id":"helper","type":"member","vi":"Người giúp đỡ","required":true}]}""")
             .Task("help", """{"who":[{"person":"name.helper","orElse":{"role":"cell-secretary","of":"cell"}}]}""")
             .Finish("done")
             .Lines("name > help, help > done");
         var @case = Of(drawn, absences: [new(new PersonId(150), Start, End, new PersonId(151), "Đảng viên 151")]);
         @case.Completes("name", data: """{"helper":150}""");
-        Who(@case, "help").ShouldBe("150 person");
+        AssigneesOf(@case, "help").ShouldBe("150 person");
         Reroutes(@case.On("03-03-2026")).ShouldBeTrue();
-        Who(@case, "help").ShouldBe("151 substitute");
+        AssigneesOf(@case, "help").ShouldBe("151 substitute");
         Reroutes(@case.On("07-03-2026")).ShouldBeTrue();
-        Who(@case, "help").ShouldBe("150 person");
+        AssigneesOf(@case, "help").ShouldBe("150 person");
     }
 
     [Theory]
@@ -240,7 +242,7 @@ public sealed class ReroutingTests
     public void A_substitute_who_cannot_sign_in_gets_no_work(string who, int absent)
     {
         var withoutAccount = new PersonId(250);
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Task("name", """{"fields":[{"id":"helper","type":"member","vi":"Người giúp đỡ","required":true}]}""")
             .Task("help", $$"""{"who":[{{who}}]}""")
             .Finish("done")
@@ -254,17 +256,17 @@ public sealed class ReroutingTests
     }
 
     [Fact]
-    public void A_suspended_case_follows_the_people_too()
+    public void A_suspended_case_is_rerouted_too()
     {
         var @case = Of(Procedure, absences: AwayWithSubstitute);
         @case.Does(new Suspend("Chờ xác minh", new(2026, 3, 2)) { By = Administrator });
         Reroutes(@case.On("03-03-2026")).ShouldBeTrue();
-        Who(@case).ShouldBe("103 substitute");
+        AssigneesOf(@case).ShouldBe("103 substitute");
     }
 
     private static bool Reroutes(ACase @case) =>
         !@case.Does(new RerouteWork(Reason) { By = Actor.Clock }).Events.IsEmpty;
 
-    private static string Who(ACase @case, string step = "a") =>
-        string.Join(", ", @case.Item(step).Assignees.Select(one => $"{one.Person} {one.How}"));
+    private static string AssigneesOf(ACase @case, string step = "a") =>
+        string.Join(", ", @case.Item(step).Assignees.Select(assignee => $"{assignee.Person} {assignee.How}"));
 }

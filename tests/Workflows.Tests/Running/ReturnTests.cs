@@ -5,8 +5,8 @@ namespace Procedures.Workflows.Tests.Running;
 public sealed class ReturnTests
 {
     /// <summary>ask → fork: a1 → a2 (may return to a1 or ask) | b → join → check (may return to a1 or ask).</summary>
-    private static Drawn Procedure =>
-        new Drawn()
+    private static WorkflowBuilder Procedure =>
+        new WorkflowBuilder()
             .With("dossier", """[{"code":"1-KNĐ","vi":"Đơn"}]""")
             .Task("ask", """{"dossier":["1-KNĐ"]}""")
             .Fork("fork", "x", "y")
@@ -27,7 +27,7 @@ public sealed class ReturnTests
     public void A_step_before_the_target_of_a_return_stays_done_although_a_later_loop_leads_to_it()
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("plan")
                 .Task("write")
                 .Task("check", """{"outcomes":[{"id":"done"},{"id":"return","returnsTo":["write"]}]}""")
@@ -50,10 +50,10 @@ public sealed class ReturnTests
         var @case = ACase.Of(Procedure);
         @case.Completes("ask");
         @case.Completes("a1");
-        var other = @case.Item("b");
+        var parallelTask = @case.Item("b");
         @case.Completes("a2", "return", comment: "Thiếu chữ ký", returnTo: "a1");
-        @case.Waiting.ShouldBe("a1 b");
-        @case.Item("b").Id.ShouldBe(other.Id);
+        @case.OpenSteps.ShouldBe("a1 b");
+        @case.Item("b").Id.ShouldBe(parallelTask.Id);
         @case.Item("a1").Returned.ShouldNotBeNull().Reason.ShouldBe("Thiếu chữ ký");
         @case.Item("a1").Returned!.From.ShouldBe("a2");
     }
@@ -65,11 +65,11 @@ public sealed class ReturnTests
         @case.Completes("ask");
         @case.Completes("a1");
         var accepted = @case.Completes("a2", "return", comment: "Làm lại từ đầu", returnTo: "ask");
-        @case.Waiting.ShouldBe("ask");
+        @case.OpenSteps.ShouldBe("ask");
         accepted.Events.OfType<WorkItemClosed>().Single().Step.ShouldBe("b");
         @case.State.Scopes.ShouldBeEmpty();
         @case.Completes("ask");
-        @case.Waiting.ShouldBe("a1 b");
+        @case.OpenSteps.ShouldBe("a1 b");
         @case.State.Scopes.Count.ShouldBe(1);
     }
 
@@ -80,10 +80,10 @@ public sealed class ReturnTests
         foreach (var step in "ask a1 a2 b".Split(' '))
             @case.Completes(step, step == "a2" ? "done" : null);
         @case.Completes("check", "return", comment: "Xem lại", returnTo: "a1");
-        @case.Waiting.ShouldBe("a1");
+        @case.OpenSteps.ShouldBe("a1");
         @case.Completes("a1");
         @case.Completes("a2", "done");
-        @case.Waiting.ShouldBe("check");
+        @case.OpenSteps.ShouldBe("check");
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public sealed class ReturnTests
     }
 
     [Fact]
-    public void What_was_done_from_the_target_on_counts_as_not_done_and_named_papers_lapse()
+    public void A_return_voids_the_steps_from_its_target_onwards_and_the_listed_papers()
     {
         var @case = ACase.Of(Procedure);
         @case.Completes("ask", ticked: "1-KNĐ");
@@ -125,7 +125,7 @@ public sealed class ReturnTests
     public void Only_steps_that_the_case_has_passed_can_be_returned_to()
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("ask", """{"outcomes":["left","right"]}""")
                 .Task("left")
                 .Task("right")
@@ -138,16 +138,16 @@ public sealed class ReturnTests
         @case
             .RefusesAt("returnTo", @case.Completing("check", "return", returnTo: "right"))
             .ShouldBe("Choose the step it goes back to.");
-        // One passed target alone needs no choice.
+        // With only one visited target, no choice is needed.
         @case.Completes("check", "return");
-        @case.Waiting.ShouldBe("left");
+        @case.OpenSteps.ShouldBe("left");
     }
 
     [Fact]
     public void A_return_closes_what_still_runs_of_a_fork_that_comes_after_its_target()
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("ask")
                 .Fork("fork", "x", "y", "z")
                 .Task("a")
@@ -163,32 +163,32 @@ public sealed class ReturnTests
         );
         foreach (var step in "ask a b".Split(' '))
             @case.Completes(step);
-        @case.Waiting.ShouldBe("aside check");
+        @case.OpenSteps.ShouldBe("aside check");
         @case.Completes("check", "return");
-        @case.Waiting.ShouldBe("ask");
+        @case.OpenSteps.ShouldBe("ask");
         @case.Completes("ask");
-        @case.Waiting.ShouldBe("a aside b");
+        @case.OpenSteps.ShouldBe("a aside b");
     }
 
     [Fact]
     public void An_opening_form_that_lacks_papers_waits_where_it_is()
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Activity("open", "Procedures.Intake", """{"who":[{"role":"cell-secretary","of":"cell"}]}""")
                 .Finish("done")
                 .Finish("refused")
                 .Lines("open.accept > done, open.refuse > refused")
         );
         @case.Completes("open", "supplement", comment: "Thiếu bản sao");
-        @case.Waiting.ShouldBe("open");
+        @case.OpenSteps.ShouldBe("open");
         @case.Completes("open", "accept");
         @case.State.Outcome.ShouldBe("done");
     }
 
-    /// <summary>An approval as it comes out of the palette, behind a question.</summary>
-    private static Drawn Fresh =>
-        new Drawn()
+    /// <summary>An approval with its default settings, after a decision node.</summary>
+    private static WorkflowBuilder Fresh =>
+        new WorkflowBuilder()
             .Task("ask")
             .Task("complete")
             .Decision("enough", """{"field":"ask.outcome","op":"is","value":"done"}""")
@@ -200,22 +200,22 @@ public sealed class ReturnTests
             );
 
     [Fact]
-    public void What_nobody_has_drawn_otherwise_is_given_back_to_who_had_it_before_with_a_reason()
+    public void By_default_a_return_goes_to_the_previous_step_and_needs_a_reason()
     {
         Fresh.Read().Step("decide").Outcome("return")!.ReturnsTo.ShouldBe(["complete", "ask"], ignoreOrder: true);
         var @case = ACase.Of(Fresh);
         @case.Completes("ask");
         @case.RefusesAt("comment", @case.Completing("decide", "return")).ShouldBe("Give the reason.");
         @case.Completes("decide", "return", comment: "Thiếu căn cứ");
-        @case.Waiting.ShouldBe("ask");
+        @case.OpenSteps.ShouldBe("ask");
         @case.Item("ask").Returned.ShouldNotBeNull().Reason.ShouldBe("Thiếu căn cứ");
     }
 
     [Fact]
-    public void A_line_that_is_drawn_or_a_step_that_is_named_takes_its_place()
+    public void An_explicit_line_or_target_replaces_the_default_return()
     {
         Fresh.Lines("decide.return > complete").Read().Step("decide").Outcome("return")!.ReturnsTo.ShouldBeEmpty();
-        new Drawn()
+        new WorkflowBuilder()
             .Task("first")
             .Task("second")
             .Approval("decide", """{"outcomes":[{"id":"approve"},{"id":"return","returnsTo":["first"]}]}""")
@@ -228,8 +228,8 @@ public sealed class ReturnTests
     }
 
     [Fact]
-    public void Behind_a_join_nobody_alone_had_it_before() =>
-        new Drawn()
+    public void A_step_after_a_join_has_no_default_return() =>
+        new WorkflowBuilder()
             .Task("ask")
             .Fork("fork", "x", "y")
             .Task("a")

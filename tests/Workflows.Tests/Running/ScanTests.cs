@@ -12,7 +12,7 @@ public sealed class ScanTests
     private static ACase Done()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .With("dossier", """[{"code":"1-KNĐ","vi":"Đơn xin vào Đảng"}]""")
                 .Task("meet")
                 .Finish("done")
@@ -23,7 +23,7 @@ public sealed class ScanTests
     }
 
     [Fact]
-    public void The_paper_that_is_signed_last_is_scanned_when_the_case_has_ended()
+    public void Scans_can_be_added_after_the_case_has_ended()
     {
         var @case = Done();
         @case.State.IsClosed.ShouldBeTrue();
@@ -36,7 +36,7 @@ public sealed class ScanTests
     }
 
     [Fact]
-    public void A_photo_is_taken_off_with_a_reason_and_the_history_keeps_that_it_was_there()
+    public void Removing_a_scan_needs_a_reason_and_is_recorded_in_the_history()
     {
         var @case = Done();
         @case.Does(new AddScans(Minutes, ["a"]) { By = Secretary });
@@ -49,7 +49,7 @@ public sealed class ScanTests
     }
 
     [Fact]
-    public void Nothing_is_put_on_a_line_that_is_not_there_and_nothing_is_no_photo()
+    public void Scans_for_an_unknown_line_and_empty_or_duplicate_files_are_refused()
     {
         var @case = Done();
         new AddScans(new("BB", "vote-1"), ["a"]) { By = Secretary }

@@ -20,7 +20,7 @@ public sealed class ScoresTests
 
     private static ACase Opened(string by, bool ofYear = false)
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Task("review", Form(by))
             .Task("cell", Form("total", "cell", ""","before":["review.points"]"""))
             .GradedVote(
@@ -45,10 +45,10 @@ public sealed class ScoresTests
         Value.At(@case.State.Visits[step].Data, $"points.{path}").Print();
 
     [Theory]
-    [InlineData(27.4, 62.5, 6, "89,9", "good", "good")] // scenario 4
+    [InlineData(27.4, 62.5, 6, "89,9", "good", "good")]
     [InlineData(27.5, 62.5, 6, "90", "excellent", "excellent")]
     [InlineData(27.5, 62.5, 5, "90", "excellent", "good")] // 25 % beyond requirement
-    public void Two_sums_give_the_band_and_the_gates_the_ceiling(
+    public void The_total_gives_the_band_and_the_gates_limit_the_grade(
         double general,
         double results,
         int above,
@@ -100,14 +100,13 @@ public sealed class ScoresTests
     }
 
     [Fact]
-    public void Who_was_disciplined_has_not_completed_his_tasks_whatever_the_cell_wants()
+    public void A_disciplined_member_can_only_be_graded_not_completed()
     {
-        // scenario 7
         var @case = Opened("total");
         @case.Completes("review", data: Typed("95", more: ""","disciplined":true"""));
         Of(@case, "ceiling").ShouldBe("not-completed");
         @case.Completes("cell", data: """{"points":"95"}""");
-        var offered = @case.Looks("vote", "{}").Sheet!.Ballot!.Grades;
+        var offered = @case.Preview("vote", "{}").Sheet!.Ballot!.Grades;
         offered.Where(grade => grade.Barred is null).Select(grade => grade.Id).ShouldBe(["not-completed"]);
         const string votes =
             """{"meetingDate":"2026-03-01","chair":101,"minutesTaker":204,"present":17,"votes":{"excellent":17},"tellers":[{"member":205}],"secondPerson":203}""";
@@ -121,10 +120,10 @@ public sealed class ScoresTests
     }
 
     [Theory]
-    [InlineData("05-01-2027", true, "good")] // scenario 14: the rating year counts, not the day
+    [InlineData("05-01-2027", true, "good")] // the rating year counts, not the day
     [InlineData("05-01-2027", false, "completed")]
     [InlineData("02-03-2026", false, "good")]
-    public void Seventy_eight_points_are_worth_what_their_year_says(string day, bool ofYear, string band)
+    public void The_band_comes_from_the_rules_of_the_rating_year(string day, bool ofYear, string band)
     {
         var @case = Opened("total", ofYear);
         @case.On(day).Completes("review", data: Typed("78"));
@@ -132,12 +131,12 @@ public sealed class ScoresTests
     }
 
     [Theory]
-    [InlineData(19, 0, "good")] // scenario 13: 95 % of the tasks of a quarter
+    [InlineData(19, 0, "good")] // 95 % of the tasks of a quarter
     [InlineData(19, 1, "excellent")] // the twentieth is excused
     public void A_quarter_that_was_not_completed_bars_the_best_grade(int done, int excused, string ceiling)
     {
         var form = Form("total").Replace("sample.gates", "sample.quarter-gates", StringComparison.Ordinal);
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Task("review", form)
             .Finish("done")
             .Lines("review > done")
@@ -150,7 +149,7 @@ public sealed class ScoresTests
     }
 
     [Fact]
-    public void Another_grade_than_in_the_column_before_needs_a_reason()
+    public void A_grade_that_differs_from_the_previous_column_needs_a_reason()
     {
         var @case = Opened("total");
         @case.Completes("review", data: Typed("95"));
@@ -178,7 +177,7 @@ public sealed class ScoresTests
     )]
     [InlineData("""{"conduct":30,"quality":"năm mươi","progress":20}""", "points.quality", "Điểm: cần một số.")]
     [InlineData("""{"conduct":30,"quality":50}""", "points.progress", "Đề nghị nhập: Tiến độ.")]
-    public void Points_that_no_criterion_allows_are_refused_at_their_place(string points, string path, string sentence)
+    public void Invalid_points_are_refused_at_their_criterion(string points, string path, string sentence)
     {
         var @case = Opened("criteria");
         @case
@@ -189,7 +188,7 @@ public sealed class ScoresTests
     }
 
     [Fact]
-    public void What_is_not_asked_for_is_taken_from_the_total_and_the_rest_scaled()
+    public void A_criterion_that_does_not_apply_is_left_out_and_the_total_is_scaled()
     {
         var @case = Opened("criteria");
         @case.Completes("review", data: Typed("""{"conduct":"25,5","quality":45}""", more: ""","noPlan":true"""));
@@ -201,7 +200,7 @@ public sealed class ScoresTests
     {
         var @case = Opened("groups");
         @case.Completes("review", data: Typed("""{"general":30,"results":65}"""));
-        var offered = @case.Looks("cell", """{"points":"89,9"}""").Scores["points"];
+        var offered = @case.Preview("cell", """{"points":"89,9"}""").Scores["points"];
         (offered.Lines.Single().Max, offered.Sum, offered.Ceiling, offered.Chosen).ShouldBe(
             (100, 89.9m, "good", "proposed")
         );

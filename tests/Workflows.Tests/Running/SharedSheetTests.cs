@@ -3,11 +3,11 @@ using static Procedures.Workflows.Tests.Running.ACase;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>Work that stands on a shared sheet as a row.</summary>
+/// <summary>Tasks that appear as rows of a shared sheet.</summary>
 public sealed class SharedSheetTests
 {
-    private static Drawn Cards(string deadline = """{"due":{"value":"2026-03-12"}}""") =>
-        new Drawn()
+    private static WorkflowBuilder Cards(string deadline = """{"due":{"value":"2026-03-12"}}""") =>
+        new WorkflowBuilder()
             .Task(
                 "hand-out",
                 $$"""
@@ -19,7 +19,7 @@ public sealed class SharedSheetTests
             .Lines("hand-out > end");
 
     [Fact]
-    public void Work_stands_on_the_sheet_of_who_handles_it_in_the_order_that_is_drawn()
+    public void A_task_appears_on_the_sheet_of_its_organisation_with_a_sort_key()
     {
         var row = Of(Cards()).Item("hand-out").Together.ShouldNotBeNull();
         row.Key.ToString().ShouldBe("cards.6");
@@ -28,7 +28,7 @@ public sealed class SharedSheetTests
     }
 
     [Fact]
-    public void A_row_is_put_off_with_a_reason_to_a_day_not_after_the_one_by_which_it_is_due()
+    public void Postponing_a_row_needs_a_reason_and_a_date_within_its_deadline()
     {
         var @case = Of(Cards());
         var item = @case.Item("hand-out").Id;
@@ -51,20 +51,20 @@ public sealed class SharedSheetTests
     }
 
     [Fact]
-    public void A_time_that_is_counted_from_the_opening_ties_no_meeting()
+    public void A_relative_deadline_does_not_limit_postponement()
     {
         var @case = Of(Cards("""{"rule":"sla.admission.opinions"}"""));
         @case.Does(new PutOff(@case.Item("hand-out").Id, null, "Đi vắng", new(2026, 12, 1)) { By = Secretary });
     }
 
     [Fact]
-    public void One_answer_for_all_is_each_rows_own_and_marks_say_which_rows_to_look_at()
+    public void A_bulk_answer_is_computed_for_each_row_and_marks_flag_differences()
     {
         const string Grades = """
             "options":[{"id":"a","vi":"Tốt","en":"Good"},{"id":"b","vi":"Đạt","en":"Fair"}]
             """;
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("ask", $$"""{"fields":[{"id":"own","type":"choice","vi":"Tự nhận","en":"Own",{{Grades}} }]}""")
                 .Task(
                     "propose",
@@ -78,16 +78,16 @@ public sealed class SharedSheetTests
                 .Lines("ask > propose, propose > end")
         );
         @case.Completes("ask", data: """{"own":"b"}""");
-        var offer = @case.Looks("propose", """{"proposed":"a"}""");
+        var offer = @case.Preview("propose", """{"proposed":"a"}""");
         offer.Same.ShouldHaveSingleItem().GetRawText().ShouldBe("""{"proposed":"b"}""");
         offer.Marks.ShouldBe(["differs"]);
-        @case.Looks("propose", """{"proposed":"b"}""").Marks.ShouldBeEmpty();
+        @case.Preview("propose", """{"proposed":"b"}""").Marks.ShouldBeEmpty();
     }
 
     [Fact]
-    public void Work_without_a_sheet_is_not_put_off()
+    public void A_task_without_a_sheet_cannot_be_postponed()
     {
-        var @case = Of(new Drawn().Task("ask").Finish("end").Lines("ask > end"));
+        var @case = Of(new WorkflowBuilder().Task("ask").Finish("end").Lines("ask > end"));
         @case.Refuses(
             new PutOff(@case.Item("ask").Id, null, "Đi vắng", new(2026, 3, 10)) { By = Secretary },
             "not-on-a-sheet"
@@ -97,7 +97,7 @@ public sealed class SharedSheetTests
     [Theory]
     [InlineData("cards.6", "cards", 6, null)]
     [InlineData("cards.6.2026-03-12", "cards", 6, "2026-03-12")]
-    public void A_sheet_is_named_in_addresses_by_what_it_is(string text, string sheet, int organisation, string? day)
+    public void A_sheet_key_survives_a_round_trip_as_text(string text, string sheet, int organisation, string? day)
     {
         var key = SheetKey.Read(text).ShouldNotBeNull();
         key.ShouldBe(
@@ -129,5 +129,5 @@ public sealed class SharedSheetTests
     [InlineData("cards.x")]
     [InlineData("cards.6.soon")]
     [InlineData("cards.6.2026-03-12.1")]
-    public void What_names_no_sheet_is_none(string? text) => SheetKey.Read(text).ShouldBeNull();
+    public void An_invalid_sheet_key_is_read_as_null(string? text) => SheetKey.Read(text).ShouldBeNull();
 }

@@ -101,59 +101,58 @@ public sealed class StoredFormatTests
     }
 
     [Fact]
-    public void What_many_cases_say_alike_is_written_as_if_it_was_said_for_the_first_time()
+    public void Cached_and_uncached_serialisation_give_the_same_JSON()
     {
-        foreach (var entry in Story().Entries.Concat(Story().Entries))
+        foreach (var entry in FixtureCase().Entries.Concat(FixtureCase().Entries))
             Encoding.UTF8.GetString(CaseJson.WriteUtf8(entry.Events)).ShouldBe(CaseJson.Write(entry.Events));
     }
 
-    /// <summary>The story that the fixture tells, still told by the engine of today.</summary>
+    /// <summary>The current engine can still process the cases from which the fixtures were written.</summary>
     [Fact]
-    public void The_story_of_the_fixture_can_still_be_told() => Story().State.Outcome.ShouldBe("done");
+    public void The_main_fixture_case_still_completes() => FixtureCase().State.Outcome.ShouldBe("done");
 
     [Fact]
-    public void The_story_of_the_period_can_still_be_told() =>
+    public void The_recurring_case_still_completes() =>
         Period().State.GetProperty("outcome").GetString().ShouldBe("done");
 
     [Fact]
-    public void The_story_of_a_case_that_joins_another_can_still_be_told() =>
-        Beside().State.GetProperty("outcome").GetString().ShouldBe("done");
+    public void The_case_that_joins_another_still_completes() =>
+        MergedIntoAnother().State.GetProperty("outcome").GetString().ShouldBe("done");
 
     [Fact]
-    public void The_story_of_a_case_that_others_have_joined_can_still_be_told() =>
+    public void The_case_that_others_have_joined_still_completes() =>
         Joined().State.GetProperty("outcome").GetString().ShouldBe("done");
 
     [Fact]
-    public void The_story_of_the_migration_can_still_be_told() => Migration().State.Outcome.ShouldBe("done");
+    public void The_migrated_case_still_completes() => Migration().State.Outcome.ShouldBe("done");
 
     [Fact]
-    public void The_story_of_a_step_in_parts_can_still_be_told() => Parts().State.Outcome.ShouldBe("done");
+    public void The_case_with_a_step_in_parts_still_completes() => Parts().State.Outcome.ShouldBe("done");
 
     [Fact]
-    public void The_story_of_work_on_a_shared_sheet_can_still_be_told() => OnASheet().State.Outcome.ShouldBe("done");
+    public void The_case_on_a_shared_sheet_still_completes() => OnASheet().State.Outcome.ShouldBe("done");
 
     [Fact]
-    public void The_story_of_a_secret_that_was_disclosed_can_still_be_told() =>
-        Disclosing().State.Outcome.ShouldBe("done");
+    public void The_case_with_a_disclosed_step_still_completes() => Disclosing().State.Outcome.ShouldBe("done");
 
     [Fact]
-    public void The_story_of_the_meeting_can_still_be_told() => Meeting().State.Outcome.ShouldBe("done");
+    public void The_meeting_case_still_completes() => Meeting().State.Outcome.ShouldBe("done");
 
     [Fact]
-    public void The_story_of_a_campaign_can_still_be_told() => Campaign().State.Outcome.ShouldBe("done");
+    public void The_campaign_case_still_completes() => Campaign().State.Outcome.ShouldBe("done");
 
     [Fact]
-    public void The_story_of_a_circle_can_still_be_told() =>
-        (InACircle().State.Outcome, Eased().State.Outcome).ShouldBe(("done", "done"));
+    public void The_restricted_cases_still_complete() =>
+        (Restricted().State.Outcome, RestrictionLifted().State.Outcome).ShouldBe(("done", "done"));
 
     [Fact]
-    public void The_story_of_a_question_can_still_be_told() => Asking().State.Outcome.ShouldBe("done");
+    public void The_consultation_case_still_completes() => Asking().State.Outcome.ShouldBe("done");
 
     [Fact]
-    public void The_story_of_a_signed_paper_can_still_be_told() => Scanned().State.Outcome.ShouldBe("done");
+    public void The_case_with_scans_still_completes() => Scanned().State.Outcome.ShouldBe("done");
 
     [Fact]
-    public void The_stories_of_mistakes_can_still_be_told() =>
+    public void The_corrected_and_discarded_cases_still_end_as_expected() =>
         (Corrected().State.Outcome, Discarded().State.Outcome).ShouldBe(("done", CaseEnds.Discarded));
 
     /// <summary>Only for a new format or for kinds of events that came later, into a new folder.</summary>
@@ -182,7 +181,7 @@ public sealed class StoredFormatTests
         var stored = format switch
         {
             "format-1-period" => Period(),
-            "format-1-beside" => Beside(),
+            "format-1-beside" => MergedIntoAnother(),
             "format-1-joined" => Joined(),
             "format-1-migration" => Of(Migration()),
             "format-1-parts" => Of(Parts()),
@@ -190,17 +189,17 @@ public sealed class StoredFormatTests
             "format-1-disclosed" => Of(Disclosing()),
             "format-1-meeting" => Of(Meeting()),
             "format-1-campaign" => Of(Campaign()),
-            "format-1-circle" => Of(InACircle()),
-            "format-1-eased" => Of(Eased()),
+            "format-1-circle" => Of(Restricted()),
+            "format-1-eased" => Of(RestrictionLifted()),
             "format-1-asking" => Of(Asking()),
             "format-1-scans" => Of(Scanned()),
             "format-1-corrected" => Of(Corrected()),
             "format-1-discarded" => Of(Discarded()),
-            "format-1-kept" => Of(Kept()),
-            "format-1-closed" => Of(BulkClosingTests.Story()),
-            "format-1-talk" => Of(TalkTests.Story()),
+            "format-1-kept" => Of(UndoneAfterMigration()),
+            "format-1-closed" => Of(BulkClosingTests.FixtureCase()),
+            "format-1-talk" => Of(ColleagueQuestionTests.FixtureCase()),
             "format-1-sent" => Of(Sent()),
-            _ => Of(Story()),
+            _ => Of(FixtureCase()),
         };
         var path = Fixture(format);
         File.Exists(path).ShouldBeFalse("a fixture is never written again");
@@ -213,7 +212,7 @@ public sealed class StoredFormatTests
     private static ACase Corrected()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("note", """{"fields":[{"id":"text","type":"text","vi":"Nội dung"}]}""")
                 .Register(
                     "applicant",
@@ -239,7 +238,7 @@ public sealed class StoredFormatTests
 
     private static ACase Discarded()
     {
-        var @case = Of(new Drawn().Task("note").Finish("done").Lines("note > done"));
+        var @case = Of(new WorkflowBuilder().Task("note").Finish("done").Lines("note > done"));
         var register = Actor.Clock with { Administrator = true };
         foreach (
             var state in new[]
@@ -260,7 +259,7 @@ public sealed class StoredFormatTests
     private static ACase Scanned()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .With("dossier", """[{"code":"1-KNĐ","vi":"Đơn xin vào Đảng","en":"Application"}]""")
                 .Task("meet")
                 .Finish("done")
@@ -280,10 +279,10 @@ public sealed class StoredFormatTests
         return @case;
     }
 
-    private static ACase Story()
+    private static ACase FixtureCase()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .With("dossier", """[{"code":"1-KNĐ","vi":"Đơn xin vào Đảng","en":"Application"}]""")
                 .With(
                     "interrupts",
@@ -342,7 +341,7 @@ public sealed class StoredFormatTests
         @case.Completes("ask", data: """{"n":3}""");
         @case.On("09-03-2026").Does(new Suspend("Chờ kết luận", @case.Today) { By = Secretary });
         @case.On("16-03-2026").Does(new Resume("Đã có kết luận", @case.Today) { By = Secretary });
-        @case.On("31-03-2026").TimePasses();
+        @case.On("31-03-2026").FireDueTimers();
         @case.Completes("escalate", "back");
         @case.Does(new AddComment("Đã nhắc") { By = Deputy });
         @case.Does(new RaiseInterrupt("stale", "Giấy tờ hết hạn", @case.Today) { By = Secretary });
@@ -368,11 +367,11 @@ public sealed class StoredFormatTests
         return @case;
     }
 
-    /// <summary>Carried over to a version in which the step has another id and less time, taken back, and carried over again.</summary>
+    /// <summary>Migrated to a version with another step id and a shorter deadline. The migration is undone and repeated.</summary>
     private static ACase Migration()
     {
-        Drawn Version(string step, string rule, string codes) =>
-            new Drawn()
+        WorkflowBuilder Version(string step, string rule, string codes) =>
+            new WorkflowBuilder()
                 .With("dossier", $"[{codes}]")
                 .Fork("both", "x", "y")
                 .Task(step, $$"""{ "deadline":{ "rule":"{{rule}}", "ladder":"ladder.internal" } }""")
@@ -415,10 +414,10 @@ public sealed class StoredFormatTests
         return @case;
     }
 
-    /// <summary>Carried over to a version that asks the same. Its last step is taken back after that, and claimed.</summary>
-    private static ACase Kept()
+    /// <summary>Migrated to a version with the same forms. Then its last step is undone and claimed.</summary>
+    private static ACase UndoneAfterMigration()
     {
-        var drawn = new Drawn().Task("ask").Task("tell").Finish("done").Lines("ask > tell, tell > done");
+        var drawn = new WorkflowBuilder().Task("ask").Task("tell").Finish("done").Lines("ask > tell, tell > done");
         var @case = Of(drawn);
         var item = @case.Item("ask").Id;
         @case.Completes("ask");
@@ -444,7 +443,7 @@ public sealed class StoredFormatTests
     private static ACase Parts()
     {
         var @case = Unopened(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("reading", """{"outcomes":["heard","no-meeting"]}""")
                 .Finish("done")
                 .Lines("reading.heard > done")
@@ -463,7 +462,7 @@ public sealed class StoredFormatTests
     private static ACase Disclosing()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("names", """{"class":{"is":"C","until":"meet","then":"B"}}""")
                 .Task("meet")
                 .Finish("done")
@@ -474,11 +473,11 @@ public sealed class StoredFormatTests
         return @case;
     }
 
-    /// <summary>Known to who handles it and to his head, who said why; then to the inspection commission alone.</summary>
-    private static ACase InACircle()
+    /// <summary>The assignee has access, and their head requests it. In the end, only the inspection commission has access.</summary>
+    private static ACase Restricted()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .With("class", "\"C\"")
                 .With("circle", """{"never":["look.involved"],"afterClose":"circle.after-close"}""")
                 .Task("look", """{"fields":[{"id":"involved","type":"member","vi":"Người liên quan"}]}""")
@@ -492,11 +491,11 @@ public sealed class StoredFormatTests
         return @case;
     }
 
-    /// <summary>Known to a circle until it was decided.</summary>
-    private static ACase Eased()
+    /// <summary>Restricted until the decision.</summary>
+    private static ACase RestrictionLifted()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .With("class", """{"is":"C","until":"decide","then":"B"}""")
                 .With("circle", "{}")
                 .Task("decide")
@@ -509,10 +508,10 @@ public sealed class StoredFormatTests
         return @case;
     }
 
-    /// <summary>It asks others and works on their answers, and was asked itself by a case that has gone on.</summary>
+    /// <summary>A consultation that is itself a sub-case of another consultation.</summary>
     private static ACase Asking()
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Activity(
                 "ask",
                 "Procedures.Consultation",
@@ -568,7 +567,7 @@ public sealed class StoredFormatTests
     private static ACase Meeting()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Activity(
                     "meeting",
                     "Procedures.Meeting",
@@ -600,7 +599,7 @@ public sealed class StoredFormatTests
     /// <summary>A case that a campaign has opened, whose day is moved, and that opens cases for others itself.</summary>
     private static ACase Campaign()
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Task(
                 "plan",
                 """{"fields":[{"id":"name","type":"text","vi":"Tên"},{"id":"heldBy","type":"date","vi":"Hạn","future":true}]}"""
@@ -689,14 +688,14 @@ public sealed class StoredFormatTests
             .Step("meeting", """ "fields": [ { "id": "topic", "type": "text", "vi": "Nội dung" } ] """, "held")
             .Finish("done")
             .Lines("meeting.held -> done")
-            .Drawn();
+            .Build();
         var province = new SimulatedProvince(
             SceneTree.Build(new ScenarioScene(), Scenarios.Shipped.Tables),
             [drawn],
             Instant.StartOf(new(2026, 2, 2))
         );
         province.AdvanceTo(new DateOnly(2026, 4, 1));
-        var @case = province.Cases.First(one => one.State.Subject.Organisation == SceneTree.Cell);
+        var @case = province.Cases.First(opened => opened.State.Subject.Organisation == SceneTree.Cell);
         province.Handle(@case, new Reopen { By = ASimulatedCase.Secretary }).ShouldBeOfType<Accepted>();
         province
             .Complete(
@@ -709,7 +708,7 @@ public sealed class StoredFormatTests
     }
 
     /// <summary>A case was deferred, then its papers go to another one about the same person, and one of another procedure opens with that.</summary>
-    private static Stored Beside()
+    private static Stored MergedIntoAnother()
     {
         var drawn = new AProcedure()
             .With("subject", "\"member\"")
@@ -724,7 +723,7 @@ public sealed class StoredFormatTests
             )
             .Finish("done")
             .Lines("screen.merge -> done")
-            .Drawn();
+            .Build();
         var province = new SimulatedProvince(
             SceneTree.Build(new ScenarioScene(), Scenarios.Shipped.Tables),
             [drawn],
@@ -787,7 +786,7 @@ public sealed class StoredFormatTests
             )
             .Finish("done")
             .Lines("start -> handle", "handle.answer -> done", "handle.merge -> handle")
-            .Drawn();
+            .Build();
         var province = new SimulatedProvince(
             SceneTree.Build(new ScenarioScene(), Scenarios.Shipped.Tables),
             [drawn],
@@ -826,7 +825,7 @@ public sealed class StoredFormatTests
     private static ACase OnASheet()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task(
                     "hand-out",
                     """{"together":{"sheet":"cards","order":"subject.name","group":"case.organisation"}}"""
@@ -851,7 +850,7 @@ public sealed class StoredFormatTests
     {
         const string Message = """{ "connection": "archive", "sends": [{ "id": "who", "value": "subject.name" }] }""";
         return ACase.Of(
-            new Drawn().Activity("send", "Procedures.Send", Message).Finish("done").Lines("send.Done > done")
+            new WorkflowBuilder().Activity("send", "Procedures.Send", Message).Finish("done").Lines("send.Done > done")
         );
     }
 }

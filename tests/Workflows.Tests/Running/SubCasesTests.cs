@@ -6,7 +6,7 @@ using Procedures.Workflows.Tests.Organisations;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>What a step that opens cases for others says, waits for and counts.</summary>
+/// <summary>How a step opens, waits for and counts its sub-cases.</summary>
 public sealed class SubCasesTests
 {
     private static readonly Actor Clock = Actor.Clock;
@@ -14,7 +14,7 @@ public sealed class SubCasesTests
     private static ACase Launched(string waits)
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Activity(
                     "tasks",
                     "Procedures.SubCases",
@@ -46,7 +46,7 @@ public sealed class SubCasesTests
         };
 
     [Fact]
-    public void It_ends_when_the_share_that_a_rule_asks_for_is_done_and_not_before()
+    public void The_step_ends_only_when_the_required_share_of_sub_cases_is_done()
     {
         var @case = Launched("quorum.cell");
         @case.Does(Counted(19, 11)).Events.ShouldBeEmpty();
@@ -54,7 +54,7 @@ public sealed class SubCasesTests
     }
 
     [Fact]
-    public void It_waits_for_nobody_when_it_is_drawn_so_and_ends_on_its_last_day()
+    public void A_step_that_waits_for_no_sub_case_ends_on_its_last_day()
     {
         var @case = Launched("none");
         @case.Does(Counted(30, 0)).Events.ShouldBeEmpty();
@@ -62,10 +62,10 @@ public sealed class SubCasesTests
     }
 
     [Fact]
-    public void Without_anybody_to_launch_it_opens_a_case_for_each_row_as_soon_as_it_is_reached()
+    public void A_step_without_an_assignee_opens_a_sub_case_for_each_row_at_once()
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task(
                     "plan",
                     """{"fields":[{"id":"jobs","type":"repeat","vi":"Việc","fields":[{"id":"organisation","type":"organisation","vi":"Đơn vị"},{"id":"what","type":"text","vi":"Việc gì"}]}]}"""
@@ -92,10 +92,10 @@ public sealed class SubCasesTests
     }
 
     [Fact]
-    public void A_step_that_nobody_launches_cannot_be_given_to_somebody()
+    public void An_automatic_step_cannot_be_reassigned()
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Activity(
                     "tasks",
                     "Procedures.SubCases",
@@ -111,9 +111,9 @@ public sealed class SubCasesTests
     }
 
     [Fact]
-    public void A_sub_case_says_what_it_is_like_once_it_is_done_and_after_which_step_it_is_so_no_more()
+    public void A_sub_case_reports_its_result_and_the_step_that_annulled_it()
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Task(
                 "report",
                 """{"fields":[{"id":"elected","type":"number","vi":"Trúng cử"},{"id":"pilot","type":"yesNo","vi":"Điểm"}]}"""
@@ -166,14 +166,14 @@ public sealed class SubCasesTests
         @case.Completes("annul");
         progress = @case.State.Parent!.Progress!;
         (progress.Done, progress.Structure, progress.UndoneBy).ShouldBe((null, 0, "annul"));
-        // what comes after changes nothing in why
+        // later steps do not change the reason
         @case.Completes("end").Events.OfType<ProgressChanged>().ShouldBeEmpty();
     }
 
     [Theory, InlineData(0, 0, 0), InlineData(3, 1, 3), InlineData(200, 1, 127)]
-    public void A_sub_case_says_how_many_people_it_has_where_people_are_counted(int women, int isCounted, int people)
+    public void A_sub_case_reports_its_number_of_people_up_to_127(int women, int isCounted, int people)
     {
-        var drawn = new Drawn()
+        var drawn = new WorkflowBuilder()
             .Task("report", """{"fields":[{"id":"women","type":"number","vi":"Nữ trúng cử"}]}""")
             .Activity(
                 "tasks",

@@ -3,7 +3,7 @@ using Procedures.Steps;
 namespace Procedures.Workflows.Tests.Running;
 
 /// <summary>
-/// What a graph means, told as plainly as possible: a bag of tokens, each in a stack of opened forks. It knows from the drawing which join ends which fork and
+/// A simple reference model of the engine: a bag of tokens, each in a stack of opened forks. It knows from the drawing which join ends which fork and
 /// searches the graph afresh for every question.
 /// </summary>
 internal sealed class TokenModel
@@ -102,10 +102,10 @@ internal sealed class TokenModel
     {
         var opened = new Opened(token.Node, token.Within);
         tokens.Remove(token);
-        var young = branches.Select(branch => new Token(branch, opened)).ToArray();
-        tokens.AddRange(young);
-        foreach (var one in young)
-            Arrive(one);
+        var children = branches.Select(branch => new Token(branch, opened)).ToArray();
+        tokens.AddRange(children);
+        foreach (var child in children)
+            Arrive(child);
     }
 
     private void Arrive(Token token)

@@ -15,27 +15,31 @@ public sealed class TokenTests
 
     [Theory, InlineData(60), InlineData(300, Traits = ["part", "ways"])]
     public void After_any_completions_the_same_steps_wait_as_in_a_plain_model_and_no_token_is_lost(int graphs) =>
-        Prop.ForAll(Tape(), Tape(), (graph, story) => Tell(new ForkedGraph(new Tape(graph)), new Tape(story)))
+        Prop.ForAll(Tape(), Tape(), (graph, decisions) =>
+                AgreesWithModel(new ForkedGraph(new Tape(graph)), new Tape(decisions))
+            )
             .Check(Seeded.WithMaxTest(graphs).WithEndSize(80));
 
-    /// <summary>What the engine comes to is among the states that the check of soundness tries.</summary>
+    /// <summary>Every state that the engine reaches is one that the soundness check explores.</summary>
     [Theory, InlineData(60), InlineData(300, Traits = ["part", "ways"])]
-    public void After_any_completions_the_case_stands_where_the_check_of_soundness_says_it_may(int graphs) =>
-        Prop.ForAll(Tape(), Tape(), (graph, story) => Follow(new ForkedGraph(new Tape(graph)), new Tape(story)))
+    public void After_any_completions_the_case_is_in_a_state_that_the_soundness_check_predicts(int graphs) =>
+        Prop.ForAll(Tape(), Tape(), (graph, decisions) =>
+                StaysInCheckedStates(new ForkedGraph(new Tape(graph)), new Tape(decisions))
+            )
             .Check(Seeded.WithMaxTest(graphs).WithEndSize(80));
 
-    private static bool Follow(ForkedGraph graph, Tape story)
+    private static bool StaysInCheckedStates(ForkedGraph graph, Tape decisions)
     {
         var drawn = graph.Draw();
         var @case = ACase.Of(drawn);
         var space = new TokenSpace(@case.Definition);
         var states = space.Begin(@case.Definition.First).ToArray();
-        var told = new List<string>();
+        var completions = new List<string>();
         for (var act = 0; act < 30; act++)
         {
-            states = [.. states.Where(state => Waits(state) == @case.Waiting).DistinctBy(state => state.Key)];
+            states = [.. states.Where(state => Waits(state) == @case.OpenSteps).DistinctBy(state => state.Key)];
             states.ShouldNotBeEmpty(
-                $"{@case.Waiting} after {string.Join(", ", told)}\nin {string.Join(", ", graph.Lines.Select(line => $"{line.From}.{line.Port}>{line.To}"))}\njoins {string.Join(", ", graph.Joins)}"
+                $"{@case.OpenSteps} after {string.Join(", ", completions)}\nin {string.Join(", ", graph.Lines.Select(line => $"{line.From}.{line.Port}>{line.To}"))}\njoins {string.Join(", ", graph.Joins)}"
             );
             var choices = @case
                 .State.WorkItems.Values.GroupBy(item => item.Step)
@@ -45,15 +49,15 @@ public sealed class TokenTests
                 .ToArray();
             if (@case.State.IsClosed || choices.Length == 0)
                 return true;
-            var step = choices[story.Next(choices.Length)];
+            var step = choices[decisions.Next(choices.Length)];
             var returns = graph.Returns[step].Where(@case.State.Visits.ContainsKey).ToArray();
-            var chosen = story.Next(graph.Outcomes[step].Length + (returns.Length > 0 ? 1 : 0));
+            var chosen = decisions.Next(graph.Outcomes[step].Length + (returns.Length > 0 ? 1 : 0));
             var (outcome, returnTo) =
                 chosen < graph.Outcomes[step].Length
                     ? (graph.Outcomes[step][chosen], null)
-                    : ("back", returns[story.Next(returns.Length)]);
-            told.Add($"{step}.{outcome}{(returnTo is null ? "" : $" to {returnTo}")}");
-            @case.Completes(step, outcome, data: $$"""{"n":{{story.Next(3)}}}""", returnTo: returnTo);
+                    : ("back", returns[decisions.Next(returns.Length)]);
+            completions.Add($"{step}.{outcome}{(returnTo is null ? "" : $" to {returnTo}")}");
+            @case.Completes(step, outcome, data: $$"""{"n":{{decisions.Next(3)}}}""", returnTo: returnTo);
             states =
             [
                 .. states.SelectMany(state =>
@@ -76,7 +80,7 @@ public sealed class TokenTests
             );
     }
 
-    /// <summary>The graphs are no empty shells: forks of every mode, returns and loops come up in them.</summary>
+    /// <summary>Guards against a generator that produces only trivial graphs.</summary>
     [Fact]
     public void The_random_graphs_have_forks_of_every_mode_returns_and_loops()
     {
@@ -112,17 +116,17 @@ public sealed class TokenTests
                 yield return [.. tape[..at], (byte)(tape[at] / 2), .. tape[(at + 1)..]];
     }
 
-    private static bool Tell(ForkedGraph graph, Tape story)
+    private static bool AgreesWithModel(ForkedGraph graph, Tape decisions)
     {
         var model = new TokenModel(graph);
         var @case = ACase.Of(graph.Draw());
-        var told = new List<string>();
+        var completions = new List<string>();
         for (var act = 0; act < 40 && !model.IsFinished; act++)
         {
-            @case.Waiting.ShouldBe(model.Waiting, Words());
-            @case.State.Faults.ShouldBeEmpty(Words());
-            model.Waiting.ShouldNotBeEmpty(Words());
-            // Of a step that waits twice nobody could say which one the model means.
+            @case.OpenSteps.ShouldBe(model.Waiting, Trace());
+            @case.State.Faults.ShouldBeEmpty(Trace());
+            model.Waiting.ShouldNotBeEmpty(Trace());
+            // A step with two open tasks is ambiguous, so it is never chosen.
             var choices = model
                 .Steps.GroupBy(step => step)
                 .Where(step => step.Count() == 1)
@@ -131,25 +135,25 @@ public sealed class TokenTests
                 .ToArray();
             if (choices.Length == 0)
                 return true;
-            var step = choices[story.Next(choices.Length)];
+            var step = choices[decisions.Next(choices.Length)];
             var returns = model.MayReturnTo(step).ToArray();
-            var chosen = story.Next(graph.Outcomes[step].Length + (returns.Length > 0 ? 1 : 0));
+            var chosen = decisions.Next(graph.Outcomes[step].Length + (returns.Length > 0 ? 1 : 0));
             var (outcome, returnTo) =
                 chosen < graph.Outcomes[step].Length
                     ? (graph.Outcomes[step][chosen], null)
-                    : ("back", returns[story.Next(returns.Length)]);
-            var n = story.Next(3);
-            told.Add($"{step}.{outcome}{(returnTo is null ? "" : $" to {returnTo}")} with {n}");
+                    : ("back", returns[decisions.Next(returns.Length)]);
+            var n = decisions.Next(3);
+            completions.Add($"{step}.{outcome}{(returnTo is null ? "" : $" to {returnTo}")} with {n}");
             @case.Completes(step, outcome, data: $$"""{"n":{{n}}}""", returnTo: returnTo);
             model.Complete(step, outcome, returnTo, n);
         }
         if (model.IsFinished)
-            @case.State.IsClosed.ShouldBeTrue(Words());
+            @case.State.IsClosed.ShouldBeTrue(Trace());
         else
-            @case.Waiting.ShouldBe(model.Waiting, Words());
+            @case.OpenSteps.ShouldBe(model.Waiting, Trace());
         return true;
 
-        string Words() =>
-            $"after {string.Join(", ", told)}\nin {string.Join(", ", graph.Lines.Select(line => $"{line.From}.{line.Port}>{line.To}"))}\njoins {string.Join(", ", graph.Joins)}\nreturns {string.Join(", ", graph.Returns.Where(one => one.Value.Length > 0).Select(one => $"{one.Key}->{string.Join("|", one.Value)}"))}";
+        string Trace() =>
+            $"after {string.Join(", ", completions)}\nin {string.Join(", ", graph.Lines.Select(line => $"{line.From}.{line.Port}>{line.To}"))}\njoins {string.Join(", ", graph.Joins)}\nreturns {string.Join(", ", graph.Returns.Where(targets => targets.Value.Length > 0).Select(targets => $"{targets.Key}->{string.Join("|", targets.Value)}"))}";
     }
 }

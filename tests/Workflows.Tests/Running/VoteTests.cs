@@ -10,8 +10,8 @@ namespace Procedures.Workflows.Tests.Running;
 /// <summary>Votes in a running case: twenty in the base, fourteen needed.</summary>
 public sealed class VoteTests
 {
-    private static Drawn Procedure =>
-        new Drawn()
+    private static WorkflowBuilder Procedure =>
+        new WorkflowBuilder()
             .Vote("vote")
             .Task("yes")
             .Task("no")
@@ -39,13 +39,13 @@ public sealed class VoteTests
         var answer = @case.Completes("vote", data: Sheet(@for, against, present)).Answer;
         answer.Outcome.ShouldBe(outcome);
         answer.Explanation.ShouldNotBeNull().En.ShouldContain("14");
-        @case.Waiting.ShouldBe(then);
+        @case.OpenSteps.ShouldBe(then);
         @case.State.Visits["vote"].Vote.ShouldNotBeNull().Counted.Length.ShouldBe(20);
         @case.State.RulesUsed.ShouldContain(rule => rule.StartsWith("vote.cell.admit@"));
     }
 
     [Fact]
-    public void Nobody_picks_the_result()
+    public void Choosing_the_outcome_by_hand_is_refused()
     {
         var @case = Of(Procedure);
         @case.Refuses(@case.Completing("vote", "reached", data: Sheet(13, 7)), "computed-outcome");
@@ -57,14 +57,14 @@ public sealed class VoteTests
         var @case = Of(Procedure);
         @case.Refuses(@case.Completing("vote", data: Sheet(14, 6, valid: 19)), "invalid").Errors.ShouldNotBeEmpty();
         @case.RefusesAt("present", @case.Completing("vote", data: Sheet(15, 6, present: 21))).ShouldContain("20");
-        @case.Waiting.ShouldBe("vote");
+        @case.OpenSteps.ShouldBe("vote");
     }
 
     [Theory]
     [InlineData("for", "14.9")]
     [InlineData("present", "99999999999")]
     [InlineData("against", "\"sáu\"")]
-    public void Counts_that_no_counting_gives_are_refused_at_their_field(string field, string count)
+    public void Fractional_huge_and_non_numeric_counts_are_refused_at_their_field(string field, string count)
     {
         var sheet = JsonNode.Parse(Sheet(14, 6))!.AsObject();
         sheet[field] = JsonNode.Parse(count);
@@ -73,7 +73,7 @@ public sealed class VoteTests
     }
 
     [Fact]
-    public void A_base_of_nobody_decides_nothing()
+    public void A_vote_with_an_empty_base_is_refused()
     {
         var @case = Of(Procedure);
         @case.Roll = [.. @case.Roll.Select(member => member with { VotingFrom = new DateOnly(2026, 3, 2) })];
@@ -84,7 +84,7 @@ public sealed class VoteTests
     public void Where_a_committee_has_no_standing_committee_it_votes_itself()
     {
         var @case = Unopened(
-            new Drawn()
+            new WorkflowBuilder()
                 .Vote(
                     "vote",
                     """{"body":{"kind":"standing-committee","of":"grassroots"},"threshold":"vote.standing","quorum":"quorum.committee"}"""
@@ -117,12 +117,12 @@ public sealed class VoteTests
     public void The_example_of_a_ballot_names_somebody_else_as_the_second_person()
     {
         var @case = Of(Procedure);
-        @case.Looks("vote", "{}").Examples.GetProperty("secondPerson").GetInt32().ShouldBe(102);
+        @case.Preview("vote", "{}").Examples.GetProperty("secondPerson").GetInt32().ShouldBe(102);
         @case.Refuses(@case.Completing("vote", data: Sheet(14, 6, secondPerson: 101)), "second-person");
     }
 
     [Fact]
-    public void Who_may_not_vote_and_who_is_concerned_is_not_in_the_base()
+    public void Suspended_members_and_the_subject_are_not_in_the_base()
     {
         var @case = Unopened(Procedure.Read(), subject: 220);
         @case.Roll =
@@ -146,12 +146,12 @@ public sealed class VoteTests
         var answer = @case.Completes("vote", data: Sheet(14, 6, secondPerson: 102)).Answer;
         answer.Outcome.ShouldBeNull();
         answer.ConfirmWorkItem.ShouldBe(@case.Item("vote").Id);
-        @case.Item("vote").Assignees.Select(one => one.Person).ShouldBe([Deputy.Person!.Value]);
+        @case.Item("vote").Assignees.Select(assignee => assignee.Person).ShouldBe([Deputy.Person!.Value]);
         @case.Refuses(@case.Completing("vote", "confirm", Secretary), "not-yours");
         @case.Refuses(@case.Completing("vote", "confirm", Officer), "not-yours");
         @case.Refuses(@case.Completing("vote", "approve", Deputy), "unknown-outcome");
         @case.Completes("vote", "confirm", Deputy).Answer.Outcome.ShouldBe("reached");
-        @case.Waiting.ShouldBe("yes");
+        @case.OpenSteps.ShouldBe("yes");
     }
 
     [Fact]
@@ -168,7 +168,7 @@ public sealed class VoteTests
     }
 
     [Fact]
-    public void A_sheet_that_was_lent_comes_back_to_the_borrower_and_to_the_holders_of_that_day()
+    public void A_disputed_count_returns_to_the_delegate_and_the_current_holders()
     {
         Position[] posts =
         [
@@ -189,7 +189,7 @@ public sealed class VoteTests
     }
 
     [Fact]
-    public void The_same_person_is_no_second_person()
+    public void The_person_who_enters_the_count_cannot_confirm_it()
     {
         var @case = Of(Procedure);
         @case
@@ -201,7 +201,7 @@ public sealed class VoteTests
     public void A_committee_that_has_lost_the_case_cannot_ask_its_members_in_writing()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Vote(
                     "decide",
                     """{"body":"proposer","threshold":"competence","quorum":"quorum.committee","who":[{"role":"committee-secretary","of":"grassroots"}]}"""
@@ -221,10 +221,10 @@ public sealed class VoteTests
     }
 
     [Fact]
-    public void When_another_body_became_competent_the_counts_do_not_count_and_the_case_goes_to_it()
+    public void A_vote_is_discarded_and_rerouted_if_another_body_has_become_competent()
     {
         var @case = Unopened(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task("prepare")
                 .Vote(
                     "propose",
@@ -242,7 +242,7 @@ public sealed class VoteTests
             .Completes("propose", by: CommitteeSecretary, data: Sheet(14, 6, on: "2026-07-27"))
             .Answer;
         answer.Outcome.ShouldBe(Answer.Rerouted);
-        @case.Waiting.ShouldBe("prepare");
+        @case.OpenSteps.ShouldBe("prepare");
         @case.State.Visits.ShouldNotContainKey("propose");
         @case.Completes("prepare");
         @case.Item("propose").Bodies.ShouldNotBeNull().Case.ShouldBe("d");

@@ -4,14 +4,14 @@ using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>Checks that say something and refuse nothing.</summary>
+/// <summary>Checks that warn but do not refuse.</summary>
 public sealed class WarningTests
 {
     [Fact]
-    public void A_warning_is_said_as_soon_as_its_field_is_filled_in_and_stops_nobody()
+    public void A_warning_appears_once_its_field_is_filled_and_does_not_block_the_step()
     {
         var @case = ACase.Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .Task(
                     "sign",
                     """
@@ -22,10 +22,10 @@ public sealed class WarningTests
                 .Finish("end")
                 .Lines("sign > end")
         );
-        @case.Looks("sign", "{}").Warnings.ShouldBeEmpty();
-        @case.Looks("sign", """{"signedOn":"2026-02-21"}""").Warnings.ShouldBeEmpty();
+        @case.Preview("sign", "{}").Warnings.ShouldBeEmpty();
+        @case.Preview("sign", """{"signedOn":"2026-02-21"}""").Warnings.ShouldBeEmpty();
         @case
-            .Looks("sign", """{"signedOn":"2026-02-20"}""")
+            .Preview("sign", """{"signedOn":"2026-02-20"}""")
             .Warnings.ShouldHaveSingleItem()
             .Vi.ShouldBe("Ngày 20/02/2026 còn sớm.");
         @case.Completes("sign", data: """{"signedOn":"2026-02-20"}""");
@@ -40,22 +40,22 @@ public sealed class WarningTests
         "Dòng 2 – Hạn: 30/09/2072 là 46 năm nữa. Đề nghị kiểm tra lại năm."
     )]
     [InlineData("""{"retiresOn":"2060-01-01"}""", null)]
-    public void A_date_far_ahead_is_questioned_unless_its_field_has_a_latest_day(string typed, string? warning)
+    public void A_date_far_ahead_gives_a_warning_unless_its_field_has_an_upper_limit(string typed, string? warning)
     {
         const string Form = """
             {"fields":[{"id":"until","type":"date","vi":"Đến","future":true},
               {"id":"retiresOn","type":"date","future":true,"notAfter":[{"addMonths":["today",600]}]},
               {"id":"rows","type":"repeat","fields":[{"id":"due","type":"date","vi":"Hạn","future":true}]}]}
             """;
-        var @case = ACase.Of(new Drawn().Task("plan", Form).Finish("end").Lines("plan > end"));
+        var @case = ACase.Of(new WorkflowBuilder().Task("plan", Form).Finish("end").Lines("plan > end"));
 
-        (@case.Looks("plan", typed).Warnings.SingleOrDefault()?.Vi).ShouldBe(warning);
+        (@case.Preview("plan", typed).Warnings.SingleOrDefault()?.Vi).ShouldBe(warning);
     }
 
     [Theory]
     [InlineData("1922-10-01", 1)]
     [InlineData("1999-10-01", 0)]
-    public void A_date_before_the_birth_of_the_member_in_its_row_is_questioned(string firstDay, int warnings)
+    public void A_date_before_the_birth_of_the_member_in_its_row_gives_a_warning(string firstDay, int warnings)
     {
         var scenario = Shipped.Scenarios().Single(shipped => shipped.File == "01-earlier-decisions").Scenario;
         var opened = scenario.Cases[0] with { Steps = [scenario.Cases[0].Steps[0]] };
@@ -72,12 +72,12 @@ public sealed class WarningTests
     [Theory]
     [InlineData("2027-06-04", true)]
     [InlineData("2027-06-05", false)]
-    public void Whoever_signs_a_ratification_is_told_while_the_result_may_still_be_complained_about(
-        string signedOn,
-        bool told
-    )
+    public void Signing_a_ratification_during_the_complaint_period_gives_a_warning(string signedOn, bool isWarned)
     {
-        var scenario = Shipped.Scenarios().Single(one => one.File == "01-from-calendar-to-ratified-committee").Scenario;
+        var scenario = Shipped
+            .Scenarios()
+            .Single(shipped => shipped.File == "01-from-calendar-to-ratified-committee")
+            .Scenario;
         var until = scenario.Cases[0] with
         {
             Steps = [.. scenario.Cases[0].Steps.TakeWhile(step => step.Step != "ratification")],
@@ -96,7 +96,7 @@ public sealed class WarningTests
         warnings
             .Select(warning => warning.Vi)
             .ShouldBe(
-                told
+                isWarned
                     ?
                     [
                         "Thời hạn khiếu nại về bầu cử đến hết ngày 04/06/2027. Ký trước ngày đó thì quyết định có thể phải xem lại.",

@@ -8,13 +8,17 @@ using Procedures.Simulation;
 
 namespace Procedures.Workflows.Tests.Scenarios;
 
-/// <summary>A province in memory with some of the shipped procedures, for stories of several cases.</summary>
+/// <summary>A province in memory with some of the shipped procedures, for tests with several cases.</summary>
 internal sealed class AProvince
 {
-    private static readonly string[] Mine = ["cell-secretary", "organisation-officer", "committee-secretary"];
+    private static readonly string[] OpenerRoles = ["cell-secretary", "organisation-officer", "committee-secretary"];
 
     public AProvince(string clock, ScenarioScene? scene = null, params string[] procedures)
-        : this(clock, scene, [.. procedures.Select(id => Shipped.Definitions.Single(one => one.Id == id))]) { }
+        : this(
+            clock,
+            scene,
+            [.. procedures.Select(id => Shipped.Definitions.Single(definition => definition.Id == id))]
+        ) { }
 
     public AProvince(string clock, ScenarioScene? scene, Definition[] drawings) =>
         Simulated = new SimulatedProvince(
@@ -36,7 +40,7 @@ internal sealed class AProvince
         return this;
     }
 
-    /// <summary>A case about a member, opened by the secretary of his cell.</summary>
+    /// <summary>A case about a member, opened by the secretary of their cell.</summary>
     public SimulatedCase About(string procedure, PersonId person)
     {
         var cell = Simulated.Register.Member(person, Simulated.Today, Simulated.Now)!.Cell;
@@ -54,7 +58,7 @@ internal sealed class AProvince
     {
         foreach (
             var holder in new[] { organisation, SceneTree.Commune }.SelectMany(place =>
-                Mine.SelectMany(role => Simulated.Organisations.Holders(role, place, Simulated.Today).Take(1))
+                OpenerRoles.SelectMany(role => Simulated.Organisations.Holders(role, place, Simulated.Today).Take(1))
             )
         )
             if (
@@ -91,12 +95,12 @@ internal sealed class AProvince
     public AProvince Does(SimulatedCase @case, string step, string? outcome = null, object? data = null)
     {
         if (Tries(@case, step, outcome, data) is Refused refused)
-            throw new InvalidOperationException($"{step}: {Sentence(refused)}");
+            throw new InvalidOperationException($"{step}: {RefusalText(refused)}");
         return this;
     }
 
-    /// <summary>Straight on until the step waits, or the case is closed.</summary>
-    public AProvince Goes(SimulatedCase @case, string to)
+    /// <summary>Completes steps with their examples until only the given step is open, or the case is closed.</summary>
+    public AProvince RunsTo(SimulatedCase @case, string to)
     {
         for (
             var done = 0;
@@ -107,7 +111,7 @@ internal sealed class AProvince
         return this;
     }
 
-    public static string Sentence(Decision decision) =>
+    public static string RefusalText(Decision decision) =>
         decision is Refused refused
             ? string.Join(
                 " ",
@@ -118,7 +122,7 @@ internal sealed class AProvince
             )
             : "";
 
-    /// <summary>Which cells count somebody on a day: exactly one while he is a member.</summary>
+    /// <summary>The cells that count a person on a date. For a member, there must be exactly one.</summary>
     public OrganisationId[] CountedBy(PersonId person, string day) =>
         [
             .. Simulated
@@ -128,7 +132,7 @@ internal sealed class AProvince
                 .Where(cell =>
                     Simulated
                         .Register.Roll(cell.Id, Day(day), Simulated.Now)
-                        .Any(one => one.Person == person && !one.TemporaryHere)
+                        .Any(member => member.Person == person && !member.TemporaryHere)
                 )
                 .Select(cell => cell.Id),
         ];

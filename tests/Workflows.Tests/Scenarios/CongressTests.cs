@@ -9,15 +9,15 @@ namespace Procedures.Workflows.Tests.Scenarios;
 /// <summary>What the congress of a committee leaves in the register: delegates, seats, posts.</summary>
 public sealed class CongressTests
 {
-    private static SimulatedProvince Told(string story, int variant)
+    private static SimulatedProvince RunScenario(string file, int variant)
     {
-        var scenario = Shipped.Scenarios().Single(one => one.File == story).Scenario;
+        var scenario = Shipped.Scenarios().Single(shipped => shipped.File == file).Scenario;
         var run = ScenarioRun.Of(scenario, scenario.Cases[variant], Shipped.Tables, Shipped.Definitions);
         run.Failures.ShouldBeEmpty();
         return run.Province;
     }
 
-    private static int[] Sitting(SimulatedProvince province, string body, string day) =>
+    private static int[] MembersOf(SimulatedProvince province, string body, string day) =>
         [.. province.Organisations.Body(SceneTree.Commune, body, Day(day)).Select(seat => seat.Person.Value).Order()];
 
     private static int Holder(SimulatedProvince province, string role, string day) =>
@@ -26,11 +26,11 @@ public sealed class CongressTests
     [Fact]
     public void The_new_committee_sits_from_the_day_of_the_congress_and_its_officers_from_its_first_meeting()
     {
-        var province = Told("20-to-the-ratified-committee", 0);
-        Sitting(province, Bodies.FullCommittee, "2027-05-17").ShouldNotContain(1);
-        Sitting(province, Bodies.FullCommittee, "2027-05-18").ShouldBe(Enumerable.Range(1, 15));
-        Sitting(province, Bodies.StandingCommittee, "2027-05-19").ShouldBe([1, 2, 3, 4, 5]);
-        Sitting(province, Bodies.InspectionCommission, "2027-05-19").ShouldBe([5, 8, 9, 10, 11]);
+        var province = RunScenario("20-to-the-ratified-committee", 0);
+        MembersOf(province, Bodies.FullCommittee, "2027-05-17").ShouldNotContain(1);
+        MembersOf(province, Bodies.FullCommittee, "2027-05-18").ShouldBe(Enumerable.Range(1, 15));
+        MembersOf(province, Bodies.StandingCommittee, "2027-05-19").ShouldBe([1, 2, 3, 4, 5]);
+        MembersOf(province, Bodies.InspectionCommission, "2027-05-19").ShouldBe([5, 8, 9, 10, 11]);
         (
             Holder(province, Roles.CommitteeSecretary, "2027-05-19"),
             Holder(province, Roles.StandingDeputySecretary, "2027-05-19"),
@@ -39,15 +39,15 @@ public sealed class CongressTests
     }
 
     [Fact]
-    public void What_is_not_ratified_gives_the_former_committee_its_seats_back()
+    public void An_unratified_election_restores_the_former_committee()
     {
-        var province = Told("20-to-the-ratified-committee", 1);
-        Sitting(province, Bodies.FullCommittee, "2027-06-11")
-            .ShouldBe(Sitting(province, Bodies.FullCommittee, "2027-05-17"));
+        var province = RunScenario("20-to-the-ratified-committee", 1);
+        MembersOf(province, Bodies.FullCommittee, "2027-06-11")
+            .ShouldBe(MembersOf(province, Bodies.FullCommittee, "2027-05-17"));
     }
 
     [Fact]
-    public void The_list_of_delegates_is_whom_the_cells_have_elected_and_the_alternates_stand_beside_it()
+    public void Delegates_and_alternates_are_prefilled_from_the_elections_of_the_cells()
     {
         var province = new AProvince("2027-04-01", null, "committee-congress", "delegate-election");
         var congress = province.Of("committee-congress", SceneTree.Commune);
@@ -69,7 +69,7 @@ public sealed class CongressTests
                 "personnel",
                 data: new { seats = 3, nominees = Enumerable.Range(1, 4).Select(member => new { member }) }
             )
-            .Goes(congress, "delegates");
+            .RunsTo(congress, "delegates");
         var election = province.On("2027-04-12").Of("delegate-election", SceneTree.Cell);
         province
             .Does(
@@ -82,10 +82,10 @@ public sealed class CongressTests
                     alternates = 1,
                 }
             )
-            .Goes(election, "elected");
+            .RunsTo(election, "elected");
         election.State.Outcome.ShouldBe("elected");
 
-        province.Goes(congress, "credentials");
+        province.RunsTo(congress, "credentials");
         var offered = province.Simulated.Look(congress, congress.WorkItemOf("credentials")!.Id, Actor.Clock).Prefill;
         (Rows("delegates").Length, Rows("alternates").Length).ShouldBe((2, 1));
         Rows("delegates").ShouldBe(Noted(null), ignoreOrder: true);
@@ -104,7 +104,7 @@ public sealed class CongressTests
                     .Simulated.Register.Persons.Where(person =>
                         province
                             .Simulated.Register.Records(RecordKinds.Delegate, person, null)
-                            .Any(one => Value.TextAt(one.Data, "substitute") == substitute)
+                            .Any(record => Value.TextAt(record.Data, "substitute") == substitute)
                     )
                     .Select(person => person.Value),
             ];

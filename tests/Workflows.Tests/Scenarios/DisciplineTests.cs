@@ -4,14 +4,14 @@ using Procedures.Workflows.Tests.Rules;
 
 namespace Procedures.Workflows.Tests.Scenarios;
 
-/// <summary>What the scenarios of discipline cannot tell: other rule values than today's.</summary>
+/// <summary>Discipline under changed rule values, which a scenario file cannot set.</summary>
 public sealed class DisciplineTests
 {
     [Fact]
     public void Where_the_person_concerned_has_no_vote_thirteen_of_nineteen_propose_to_expel()
     {
         var without = RuleBook.Of(
-            Shelf.Book.All.Select(value =>
+            ShippedRules.Book.All.Select(value =>
                 value is { Id: "vote.base.discipline", Content: ListRule counted }
                     ? value with
                     {

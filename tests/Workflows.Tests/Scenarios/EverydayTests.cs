@@ -11,13 +11,13 @@ using Procedures.Workflows.Tests.Running;
 
 namespace Procedures.Workflows.Tests.Scenarios;
 
-/// <summary>The everyday procedures as they are shipped, where one story alone does not tell it.</summary>
+/// <summary>Behaviour of the shipped everyday procedures that a single scenario cannot cover.</summary>
 public sealed class EverydayTests
 {
     [Fact]
-    public void What_a_meeting_proposes_is_on_its_way_without_anybody_sending_it()
+    public void A_proposal_from_a_meeting_is_submitted_automatically()
     {
-        var province = AProvince("2027-01-04");
+        var province = ProvinceOn("2027-01-04");
         var meeting = province
             .Open(
                 "cell-meeting",
@@ -37,16 +37,15 @@ public sealed class EverydayTests
                 }
             )
             .ShouldBeOfType<Accepted>();
-        var proposal = province.Cases.Single(one => one.State.Procedure == "proposal");
+        var proposal = province.Cases.Single(@case => @case.State.Procedure == "proposal");
         province.AdvanceTo(province.Now + TimeSpan.FromMinutes(1));
         (proposal.State.Title, string.Join(' ', proposal.State.WorkItems.Values.Select(item => item.Step))).ShouldBe(
             ("Xây cầu qua suối Ia Mơ", "handle")
         );
     }
 
-    /// <summary>Scenario 19.</summary>
     [Fact]
-    public void Of_twenty_one_members_to_be_reached_eighteen_came_two_were_visited_and_one_name_stays()
+    public void Circulation_counts_attendees_and_home_visits_and_stays_open_for_the_rest()
     {
         var cell = Asked(
             "dissemination",
@@ -67,7 +66,7 @@ public sealed class EverydayTests
             .. cell.Roll,
             .. cell.Roll.Take(2).Select((member, at) => member with { Person = new PersonId(300 + at) }),
         ];
-        Value.At(cell.Looks("answer", "{}").Prefill, "text").Print().ShouldBe("Bản nông thôn");
+        Value.At(cell.Preview("answer", "{}").Prefill, "text").Print().ShouldBe("Bản nông thôn");
         cell.On("03-02-2027")
             .Completes(
                 "answer",
@@ -80,22 +79,21 @@ public sealed class EverydayTests
             data: """{"members":[{"member":204,"how":"at-home"},{"member":205,"how":"at-home"},{"member":206}]}"""
         );
         Reached(cell).ShouldBe((20, 21, "95,23 %"));
-        cell.Waiting.ShouldBe("absentees");
+        cell.OpenSteps.ShouldBe("absentees");
     }
 
-    /// <summary>Scenario 24.</summary>
     [Fact]
-    public void Nine_of_twelve_tasks_are_finished_and_seven_of_them_by_their_first_day() =>
+    public void A_share_is_printed_without_decimals_if_whole_and_truncated_otherwise() =>
         (new Share(9, 12).Percent, new Share(7, 9).Percent).ShouldBe(("75 %", "77,77 %"));
 
     [Fact]
-    public void The_programme_of_the_next_year_opens_in_December_and_becomes_tasks()
+    public void The_programme_for_next_year_opens_in_December()
     {
-        var province = AProvince("2026-11-30", "work-programme");
+        var province = ProvinceOn("2026-11-30", "work-programme");
         province.AdvanceTo(new DateOnly(2026, 12, 2));
         province
-            .Cases.Where(one => one.State.Procedure == "work-programme")
-            .Select(one => one.State.Occasion!.Period!.Id)
+            .Cases.Where(@case => @case.State.Procedure == "work-programme")
+            .Select(@case => @case.State.Occasion!.Period!.Id)
             .Distinct()
             .ShouldBe(["2027"]);
     }
@@ -108,7 +106,7 @@ public sealed class EverydayTests
         return (reached, expected, new Share(reached ?? 0, expected ?? 1).Percent);
     }
 
-    /// <summary>The case of one who is asked by a shipped procedure.</summary>
+    /// <summary>Opens the sub-case of a cell that a shipped procedure consults.</summary>
     private static ACase Asked(
         string procedure,
         string step,
@@ -119,14 +117,16 @@ public sealed class EverydayTests
     {
         var asking = Shipped.Definition(procedure);
         var drawn = ((Consultation)asking.Nodes[step]).Opened.Opens[0].Drawn!;
-        until = Shelf.Calendar.AddWorkingDays(
-            Shelf.Day(day),
-            Shelf.Book.At(((Consultation)asking.Nodes[step]).AnswerWithin, Shelf.Day(day)).Duration.Duration.Amount
+        until = ShippedRules.Calendar.AddWorkingDays(
+            ShippedRules.Day(day),
+            ShippedRules
+                .Book.At(((Consultation)asking.Nodes[step]).AnswerWithin, ShippedRules.Day(day))
+                .Duration.Duration.Amount
         );
         var @case = ACase.Unopened(drawn);
-        @case.Others = asking;
+        @case.ParentDefinition = asking;
         var all = given
-            .ToImmutableSortedDictionary(one => one.Key, one => JsonSerializer.SerializeToElement(one.Value))
+            .ToImmutableSortedDictionary(pair => pair.Key, pair => JsonSerializer.SerializeToElement(pair.Value))
             .SetItem(AnswerDrawing.Until, JsonSerializer.SerializeToElement(until))
             .SetItem(AnswerDrawing.Number, JsonSerializer.SerializeToElement("QT 2027/0001"));
         @case
@@ -154,12 +154,14 @@ public sealed class EverydayTests
         return @case;
     }
 
-    private static SimulatedProvince AProvince(string day, string? recurring = null)
+    private static SimulatedProvince ProvinceOn(string day, string? recurring = null)
     {
         var scene = SceneTree.Build(new ScenarioScene(), Shipped.Tables, new ScenarioSubject());
         return new SimulatedProvince(
             scene,
-            recurring is null ? Shipped.Definitions : Shipped.Definitions.Where(one => one.Id == recurring),
+            recurring is null
+                ? Shipped.Definitions
+                : Shipped.Definitions.Where(definition => definition.Id == recurring),
             Instant.StartOf(DateOnly.Parse(day, System.Globalization.CultureInfo.InvariantCulture))
                 + TimeSpan.FromHours(8)
         );

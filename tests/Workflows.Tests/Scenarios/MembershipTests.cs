@@ -9,7 +9,7 @@ using static Procedures.Workflows.Tests.Scenarios.AProvince;
 
 namespace Procedures.Workflows.Tests.Scenarios;
 
-/// <summary>Transfers, removals and badges as far as they take several cases, or what the register knows already.</summary>
+/// <summary>Transfers, removals and badges that involve several cases or existing register entries.</summary>
 public sealed class MembershipTests
 {
     private static readonly PersonId Fifth = SceneTree.Official(5);
@@ -44,22 +44,22 @@ public sealed class MembershipTests
             .Lines("start -> review", "review.done -> over")
             .With("class", "\"C\"")
             .With("subject", "\"member\"")
-            .Drawn();
+            .Build();
 
     [Fact]
-    public void Under_inspection_there_is_no_letter_and_nobody_says_why_concluded_the_same_request_goes_on()
+    public void A_restricted_case_blocks_a_transfer_letter_with_a_neutral_message_until_it_ends()
     {
         var province = new AProvince("2027-01-11", null, [Restricted, Shipped.Definition("transfer")]);
         var review = province.About("test", Fifth);
         var transfer = province.About("transfer", Fifth);
         province.Does(transfer, "request", data: To(SceneTree.OtherCell, "2027-01-11")).Does(transfer, "self-review");
-        Sentence(province.Tries(transfer, "letter")).ShouldBe("Cần trao đổi với đảng ủy cơ sở trước khi tiếp tục.");
+        RefusalText(province.Tries(transfer, "letter")).ShouldBe("Cần trao đổi với đảng ủy cơ sở trước khi tiếp tục.");
         province.Does(review, "review").Does(transfer, "letter").Does(transfer, "reception");
         transfer.State.Outcome.ShouldBe("transferred");
     }
 
     [Fact]
-    public void Who_goes_in_a_circle_is_counted_by_one_cell_on_each_day()
+    public void A_member_who_transfers_away_and_back_is_counted_by_one_cell_on_each_day()
     {
         var province = new AProvince("2027-01-11", null, "transfer");
         Moves(province, Fifth, SceneTree.OtherCell, "2027-01-11");
@@ -86,7 +86,7 @@ public sealed class MembershipTests
     }
 
     [Fact]
-    public void Received_by_two_cells_on_one_day_the_last_one_counts_him()
+    public void After_two_transfers_on_one_day_the_last_cell_counts_the_member()
     {
         var province = new AProvince("2027-01-11", null, "transfer");
         Moves(province, Fifth, SceneTree.OtherCell, "2027-01-11");
@@ -96,11 +96,11 @@ public sealed class MembershipTests
     }
 
     [Fact]
-    public void A_second_transfer_and_one_to_his_own_cell_are_refused()
+    public void A_second_transfer_and_one_to_the_current_cell_are_refused()
     {
         var province = new AProvince("2027-01-11", null, "transfer");
         var transfer = province.About("transfer", Fifth);
-        Sentence(province.Tries(transfer, "request", data: To(SceneTree.Cell, "2027-01-11")))
+        RefusalText(province.Tries(transfer, "request", data: To(SceneTree.Cell, "2027-01-11")))
             .ShouldBe("Đảng viên 0005 đang sinh hoạt ở chính chi bộ này.");
         Should
             .Throw<InvalidOperationException>(() => province.About("transfer", Fifth))
@@ -112,24 +112,26 @@ public sealed class MembershipTests
     {
         var province = new AProvince("2027-01-11", null, "transfer");
         var transfer = province.About("transfer", Fifth);
-        province.Goes(transfer, "transferred");
+        province.RunsTo(transfer, "transferred");
         transfer.State.Outcome.ShouldBe("transferred");
         province.CountedBy(Fifth, "2027-01-11").ShouldNotContain(SceneTree.Cell);
     }
 
     [Fact]
-    public void What_is_under_way_about_him_goes_along_its_days_unchanged()
+    public void An_open_case_moves_with_a_transferred_member()
     {
         var province = new AProvince("2027-01-11", null, "transfer", "exemption");
         var exemption = province.About("exemption", Fifth);
         province.Does(exemption, "request");
         Moves(province, Fifth, SceneTree.OtherCell, "2027-01-11");
         exemption.State.Organisation.ShouldBe(SceneTree.OtherCell);
-        exemption.WorkItemOf("cell-vote")!.Assignees.ShouldAllBe(one => one.Organisation == SceneTree.OtherCell);
+        exemption
+            .WorkItemOf("cell-vote")!
+            .Assignees.ShouldAllBe(assignee => assignee.Organisation == SceneTree.OtherCell);
     }
 
     [Fact]
-    public void Who_leaves_the_commune_leaves_its_committee()
+    public void A_member_who_leaves_the_commune_leaves_its_committee()
     {
         var province = new AProvince("2027-01-11", null, "transfer");
         var directory = province.Simulated.Organisations;
@@ -160,7 +162,7 @@ public sealed class MembershipTests
     }
 
     [Fact]
-    public void Three_months_missed_in_one_year_are_suggested_two_and_one_in_two_years_are_not()
+    public void Removal_is_suggested_only_after_three_missed_months_in_one_calendar_year()
     {
         string[] Suggested(string clock, params string[] missed)
         {
@@ -186,7 +188,7 @@ public sealed class MembershipTests
                         new Subject(Subject.Member, Fifth, null, record.Name) { Facts = SubjectFacts.Of(record) },
                         record.Cell
                     )
-                    .Select(one => one.Words.Vi),
+                    .Select(suggestion => suggestion.Words.Vi),
             ];
         }
         Suggested("2027-06-05", "2027-01-03", "2027-03-03").ShouldBeEmpty();
@@ -196,7 +198,7 @@ public sealed class MembershipTests
         Suggested("2027-01-05", "2026-11-03", "2026-12-03", "2027-01-03").ShouldBeEmpty();
     }
 
-    /// <summary>The commune's list of a round, with members whose decision to admit is of these days.</summary>
+    /// <summary>Opens the commune's badge round, with members admitted on the given dates.</summary>
     private static (AProvince Province, SimulatedCase Round) Badges(
         string opens,
         params (int Official, string Decided)[] members
@@ -222,7 +224,10 @@ public sealed class MembershipTests
                 Day("2011-01-19")
             );
         province.On(opens);
-        return (province, province.Simulated.Cases.Single(one => one.State.Subject.Organisation == SceneTree.Commune));
+        return (
+            province,
+            province.Simulated.Cases.Single(@case => @case.State.Subject.Organisation == SceneTree.Commune)
+        );
     }
 
     private static int[] Listed(AProvince province, SimulatedCase round, string step = "badge-list") =>
@@ -234,7 +239,7 @@ public sealed class MembershipTests
         ];
 
     [Fact]
-    public void Thirty_years_on_the_day_of_the_round_are_in_it_and_a_day_later_in_the_next()
+    public void An_anniversary_on_the_award_date_is_in_that_round_and_a_day_later_in_the_next()
     {
         var (may, round) = Badges("2027-02-18", (5, "1997-05-19"), (6, "1997-05-20"));
         Listed(may, round).ShouldBe([5]);
@@ -243,10 +248,12 @@ public sealed class MembershipTests
     }
 
     [Fact]
-    public void Who_is_gravely_ill_may_have_it_a_year_early_and_not_a_day_more()
+    public void A_gravely_ill_member_may_get_the_badge_at_most_a_year_early()
     {
         var (province, round) = Badges("2027-02-18", (5, "1997-05-19"), (6, "1998-05-19"), (7, "1998-05-20"));
-        Sentence(province.Tries(round, "badge-list", data: new { rows = new[] { new { member = 6, milestone = 30 } } }))
+        RefusalText(
+                province.Tries(round, "badge-list", data: new { rows = new[] { new { member = 6, milestone = 30 } } })
+            )
             .ShouldBe(
                 "Đồng chí này chưa đủ tuổi Đảng trong đợt này; bệnh nặng hoặc truy tặng thì ghi ở “Trường hợp riêng”."
             );
@@ -264,13 +271,13 @@ public sealed class MembershipTests
                     },
                 },
             };
-        Sentence(province.Tries(round, "badge-list", data: With(7)))
+        RefusalText(province.Tries(round, "badge-list", data: With(7)))
             .ShouldStartWith("Bệnh nặng được xét sớm nhiều nhất 12 tháng");
         province.Does(round, "badge-list", data: With(6));
     }
 
     [Fact]
-    public void Who_has_died_may_have_it_a_year_early_by_the_day_of_his_admission()
+    public void A_posthumous_badge_may_be_at_most_a_year_early_and_needs_the_admission_date()
     {
         var (province, round) = Badges("2027-02-18", (5, "1997-05-19"));
         province.Simulated.Record(
@@ -296,11 +303,11 @@ public sealed class MembershipTests
                 },
             };
         foreach (var admitted in new[] { "1998-05-20", null })
-            Sentence(province.Tries(round, "badge-list", data: With(admitted)))
+            RefusalText(province.Tries(round, "badge-list", data: With(admitted)))
                 .ShouldBe("Truy tặng được xét sớm nhiều nhất 12 tháng; ghi ngày quyết định kết nạp để tính tuổi Đảng.");
         province
             .Does(round, "badge-list", data: With("1998-05-19"))
-            .Goes(round, "decision")
+            .RunsTo(round, "decision")
             .Does(
                 round,
                 "decision",
@@ -329,7 +336,7 @@ public sealed class MembershipTests
     }
 
     [Fact]
-    public void Whom_the_inspection_commission_puts_off_is_left_out_without_a_word_and_stands_in_the_next_round()
+    public void A_member_deferred_by_the_inspection_commission_moves_to_the_next_round()
     {
         var (province, round) = Badges("2027-02-18", (5, "1997-05-19"), (6, "1997-05-18"));
         province
@@ -351,7 +358,7 @@ public sealed class MembershipTests
                     },
                 }
             )
-            .Goes(round, "decision");
+            .RunsTo(round, "decision");
         Listed(province, round, "decision").ShouldBe([6]);
         province
             .Does(
@@ -374,12 +381,12 @@ public sealed class MembershipTests
         BadgesOf(province, 5).ShouldBeEmpty();
         var next = province
             .On("2027-06-04")
-            .Simulated.Cases.Last(one => one.State.Subject.Organisation == SceneTree.Commune);
+            .Simulated.Cases.Last(@case => @case.State.Subject.Organisation == SceneTree.Commune);
         Listed(province, next).ShouldBe([5]);
     }
 
     [Fact]
-    public void Where_nobody_is_due_the_list_waits_for_who_is_gravely_ill_and_then_closes_itself()
+    public void An_empty_round_stays_open_for_early_awards_and_then_closes_automatically()
     {
         var (province, round) = Badges("2027-02-18", (6, "1998-05-19"));
         Listed(province, round).ShouldBeEmpty();
@@ -388,8 +395,8 @@ public sealed class MembershipTests
         province.On("2027-03-11");
         round.State.Outcome.ShouldBe("none-due");
 
-        var (other, open) = Badges("2027-02-18", (6, "1998-05-19"));
-        other.Does(
+        var (secondProvince, open) = Badges("2027-02-18", (6, "1998-05-19"));
+        secondProvince.Does(
             open,
             "badge-list",
             data: new
@@ -419,12 +426,14 @@ public sealed class MembershipTests
     public void There_is_no_badge_for_thirty_five_years()
     {
         var (province, round) = Badges("2027-02-18", (5, "1997-05-19"));
-        Sentence(province.Tries(round, "badge-list", data: new { rows = new[] { new { member = 5, milestone = 35 } } }))
+        RefusalText(
+                province.Tries(round, "badge-list", data: new { rows = new[] { new { member = 5, milestone = 35 } } })
+            )
             .ShouldBe("Không có Huy hiệu cho số năm này.");
     }
 
     [Fact]
-    public void A_badge_for_somebody_under_discipline_is_refused_at_his_row_without_telling_why()
+    public void A_badge_for_a_sanctioned_member_is_refused_with_a_neutral_message()
     {
         var (province, round) = Badges("2027-02-18", (5, "1997-05-19"), (6, "1997-05-18"));
         province.Simulated.Register.Note(
@@ -438,7 +447,7 @@ public sealed class MembershipTests
                 JsonSerializer.SerializeToElement(new { grade = "reprimand", signedOn = "2026-12-15" })
             )
         );
-        province.Goes(round, "decision");
+        province.RunsTo(round, "decision");
         object Signed(string on) =>
             new
             {
@@ -461,7 +470,7 @@ public sealed class MembershipTests
             };
         var refused = province.Tries(round, "decision", data: Signed("2027-02-18")).ShouldBeOfType<Refused>().Refusal;
         refused.Errors.Keys.ShouldBe(["rows[0].member"]);
-        Sentence(new Refused(refused)).ShouldBe("Cần trao đổi với Ủy ban Kiểm tra trước khi tiếp tục.");
+        RefusalText(new Refused(refused)).ShouldBe("Cần trao đổi với Ủy ban Kiểm tra trước khi tiếp tục.");
         province.On("2027-06-16").Does(round, "decision", data: Signed("2027-06-16"));
     }
 }

@@ -8,7 +8,7 @@ public sealed partial class ProcedureTableTests
     private static readonly string Folder = Path.Combine(Path.GetDirectoryName(Shipped.Folder)!, "docs", "reference");
 
     [Fact]
-    public void Every_procedure_has_a_line_that_says_who_begins_it_and_where_it_is_told()
+    public void Every_procedure_is_listed_with_who_starts_it_and_a_working_link()
     {
         var lines = Line()
             .Matches(File.ReadAllText(Path.Combine(Folder, "procedures.md")))

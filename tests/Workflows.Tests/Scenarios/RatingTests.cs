@@ -6,7 +6,7 @@ using static Procedures.Workflows.Tests.Scenarios.AProvince;
 
 namespace Procedures.Workflows.Tests.Scenarios;
 
-/// <summary>Ratings as far as something else happens to whoever is rated.</summary>
+/// <summary>Ratings that overlap with a transfer or the end of the year.</summary>
 public sealed class RatingTests
 {
     private static readonly PersonId Fifth = SceneTree.Official(5);
@@ -34,35 +34,39 @@ public sealed class RatingTests
     }
 
     [Fact]
-    public void Scenario_8_who_moves_after_his_cell_has_voted_is_decided_by_its_committee_and_takes_the_result_along()
+    public void A_member_who_moves_after_the_vote_is_rated_by_the_former_committee()
     {
         var province = new AProvince("2026-11-02", null, "member-rating", "transfer");
         var rating = province.About("member-rating", Fifth);
         province
-            .Goes(rating, "cell-vote")
+            .RunsTo(rating, "cell-vote")
             .On("2026-11-22")
             .Does(rating, "cell-vote", data: new { meetingDate = "2026-11-22" });
         Moves(province, "2026-11-30");
         (rating.State.Organisation, province.CountedBy(Fifth, "2026-11-30").Single()).ShouldBe(
             (SceneTree.Cell, SceneTree.OtherCommuneCell)
         );
-        rating.WorkItemOf("cell-report")!.Assignees.ShouldAllBe(one => one.Organisation == SceneTree.Cell);
-        province.Goes(rating, "decision-vote");
-        rating.WorkItemOf("decision-vote")!.Assignees.ShouldAllBe(one => one.Organisation == SceneTree.Commune);
-        province.Goes(rating, "rated");
+        rating.WorkItemOf("cell-report")!.Assignees.ShouldAllBe(assignee => assignee.Organisation == SceneTree.Cell);
+        province.RunsTo(rating, "decision-vote");
+        rating
+            .WorkItemOf("decision-vote")!
+            .Assignees.ShouldAllBe(assignee => assignee.Organisation == SceneTree.Commune);
+        province.RunsTo(rating, "rated");
         Value
             .At(province.Simulated.Register.Records(RecordKinds.Rating, Fifth, null).Single().Data, "year")
             .Whole.ShouldBe(2026);
     }
 
     [Fact]
-    public void Who_moves_before_the_vote_is_rated_in_his_new_cell()
+    public void A_member_who_moves_before_the_vote_is_rated_in_the_new_cell()
     {
         var province = new AProvince("2026-11-02", null, "member-rating", "transfer");
         var rating = province.About("member-rating", Fifth);
         Moves(province, "2026-11-05");
         rating.State.Organisation.ShouldBe(SceneTree.OtherCommuneCell);
-        rating.WorkItemOf("former-cell-comment")!.Assignees.ShouldAllBe(one => one.Organisation == SceneTree.Cell);
+        rating
+            .WorkItemOf("former-cell-comment")!
+            .Assignees.ShouldAllBe(assignee => assignee.Organisation == SceneTree.Cell);
     }
 
     [Fact]

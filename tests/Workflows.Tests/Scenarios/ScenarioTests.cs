@@ -7,28 +7,28 @@ using Procedures.Steps;
 
 namespace Procedures.Workflows.Tests.Scenarios;
 
-/// <summary>The scenarios that lie beside the procedures, each variant of each under its own name.</summary>
+/// <summary>Runs each variant of every shipped scenario as its own test.</summary>
 public sealed class ScenarioTests
 {
     public static IEnumerable<TheoryDataRow<string, int>> Variants() =>
-        from one in Shipped.Scenarios()
-        from index in Enumerable.Range(0, one.Scenario.Cases.Length)
-        select new TheoryDataRow<string, int>(one.File, index)
+        from shipped in Shipped.Scenarios()
+        from index in Enumerable.Range(0, shipped.Scenario.Cases.Length)
+        select new TheoryDataRow<string, int>(shipped.File, index)
         {
             TestDisplayName = string.Create(
                 CultureInfo.InvariantCulture,
-                $"Scenario {one.Scenario.Specification:00} ({one.Scenario.Procedure}) {one.Scenario.En ?? one.Scenario.Name}: {one.Scenario.Cases[index].En ?? one.Scenario.Cases[index].Name}"
+                $"Scenario {shipped.Scenario.Specification:00} ({shipped.Scenario.Procedure}) {shipped.Scenario.En ?? shipped.Scenario.Name}: {shipped.Scenario.Cases[index].En ?? shipped.Scenario.Cases[index].Name}"
             ),
         };
 
     [Theory, MemberData(nameof(Variants))]
-    public void A_scenario_comes_out_as_it_is_told(string file, int variant)
+    public void A_shipped_scenario_passes(string file, int variant)
     {
-        var scenario = Shipped.Scenarios().Single(one => one.File == file).Scenario;
+        var scenario = Shipped.Scenarios().Single(shipped => shipped.File == file).Scenario;
         var run = ScenarioRun.Of(scenario, scenario.Cases[variant], Shipped.Tables, Shipped.Definitions);
         run.Failures.ShouldBeEmpty();
-        // events that other cases have had are not written anew
-        foreach (var entry in run.Province.Cases.SelectMany(one => one.Entries))
+        // the cached serialisation must match the uncached one
+        foreach (var entry in run.Province.Cases.SelectMany(@case => @case.Entries))
             Encoding.UTF8.GetString(CaseJson.WriteUtf8(entry.Events)).ShouldBe(CaseJson.Write(entry.Events));
         run.Province.Cases.SelectMany(StepsWithoutDeadline).Distinct().ShouldBeEmpty();
     }
@@ -48,10 +48,10 @@ public sealed class ScenarioTests
     }
 
     [Fact]
-    public void All_sixteen_scenarios_of_the_specification_are_told() =>
+    public void Scenarios_with_the_numbers_1_to_16_are_shipped() =>
         Shipped
             .Scenarios()
-            .Select(one => one.Scenario.Specification)
+            .Select(shipped => shipped.Scenario.Specification)
             .Where(row => row <= 16)
             .Distinct()
             .Order()

@@ -21,7 +21,7 @@ public sealed class StraightRunTests
         new(@case, scene) { TestDisplayName = $"Admission and recognition {where} (case {@case})" };
 
     [Theory, MemberData(nameof(Routes))]
-    public void An_applicant_becomes_a_probationer_and_an_official_member(string route, string scene)
+    public void An_applicant_becomes_a_probationary_and_then_a_full_member(string route, string scene)
     {
         var clock = route == "d" ? "2026-08-03" : "2026-01-05";
         var scenario = Scenario.Read(
@@ -37,6 +37,6 @@ public sealed class StraightRunTests
         );
         var run = ScenarioRun.Of(scenario, scenario.Cases[0], Shipped.Tables, Shipped.Definitions);
         run.Failures.ShouldBeEmpty();
-        run.Province.Cases.SelectMany(one => one.State.Faults).ShouldBeEmpty();
+        run.Province.Cases.SelectMany(@case => @case.State.Faults).ShouldBeEmpty();
     }
 }

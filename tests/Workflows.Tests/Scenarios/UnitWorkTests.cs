@@ -11,7 +11,7 @@ using static Procedures.Workflows.Tests.Scenarios.AProvince;
 
 namespace Procedures.Workflows.Tests.Scenarios;
 
-/// <summary>What cases know of the work of a unit, and what they tell it.</summary>
+/// <summary>How the everyday procedures use a unit's other cases, and whom they notify.</summary>
 public sealed class UnitWorkTests
 {
     private static readonly string[] Everyday =
@@ -48,7 +48,7 @@ public sealed class UnitWorkTests
         province.Simulated.Look(@case, @case.WorkItemOf(step)!.Id, Actor.Clock).Prefill;
 
     [Fact]
-    public void An_inspected_cell_finds_its_meetings_and_proposals_filled_in_and_only_remarks()
+    public void The_self_report_of_an_inspected_cell_is_prefilled_with_its_meetings_and_proposals()
     {
         var province = new AProvince("2027-02-08", null, Everyday);
         province.Does(
@@ -65,7 +65,7 @@ public sealed class UnitWorkTests
         );
         province
             .Does(inspection, "open-inspection", data: new { lookBackFrom = "2027-01-01" })
-            .Goes(inspection, "self-report");
+            .RunsTo(inspection, "self-report");
         var form = Form(province, inspection, "self-report");
         string[] fields = ["meetingsDue", "meetingsHeld", "attendance", "proposals", "proposalsAnswered", "overdue"];
         fields.Select(field => Value.At(form, field).Print()).ShouldBe(["2", "1", "100 %", "1", "0", "0"]);
@@ -74,14 +74,14 @@ public sealed class UnitWorkTests
     }
 
     [Fact]
-    public void Two_teams_do_not_come_in_one_quarter()
+    public void A_second_inspection_in_one_quarter_is_refused()
     {
         var province = new AProvince("2027-03-08", null, Everyday);
         var head = province.Holder("provincial-organisation-head", SceneTree.Province);
-        province.Goes(Opened(province, "inspection", SceneTree.Cell, head), "announce");
-        // nor does it help to begin anew
+        province.RunsTo(Opened(province, "inspection", SceneTree.Cell, head), "announce");
+        // opening another case does not help
         for (var times = 0; times < 2; times++)
-            Sentence(province.Tries(Opened(province, "inspection", SceneTree.Cell, head), "open-inspection"))
+            RefusalText(province.Tries(Opened(province, "inspection", SceneTree.Cell, head), "open-inspection"))
                 .ShouldBe("Đơn vị đã có một đoàn trong quý này; đồng chí chọn thời gian khác.");
         province.On("2027-04-01").Does(Opened(province, "inspection", SceneTree.Cell, head), "open-inspection");
     }
@@ -91,7 +91,7 @@ public sealed class UnitWorkTests
     [InlineData("urban", null, "Đô thị")]
     [InlineData("mountain", null, "Nông thôn")]
     [InlineData("urban", "ethnic-minority", "Đồng bào")]
-    public void A_cell_reads_the_wording_for_its_people_else_for_its_area_else_that_of_rural_areas(
+    public void A_cell_gets_the_minority_wording_or_that_of_its_area_or_else_the_rural_one(
         string? area,
         string? flag,
         string read
@@ -117,7 +117,7 @@ public sealed class UnitWorkTests
     }
 
     [Fact]
-    public void A_text_recalled_half_way_is_told_to_every_cell_below_and_to_no_other()
+    public void Recalling_a_resolution_notifies_only_the_cells_below()
     {
         var province = new AProvince("2027-01-15", null, Everyday);
         var text = Opened(
@@ -137,15 +137,15 @@ public sealed class UnitWorkTests
             )
             .ShouldBeOfType<Accepted>();
         (text.State.Status, text.State.WorkItems.Count).ShouldBe((CaseStatus.Withdrawn, 0));
-        var mail = province.Simulated.Mails.Single(one => one.Of == "tell-recalled");
+        var mail = province.Simulated.Mails.Single(sent => sent.Of == "tell-recalled");
         mail.Subject!.Vi.ShouldBe("Thu hồi: Nghị quyết 57");
-        var told = mail.To.Select(one => one.Person).ToArray();
-        told.ShouldContain(province.Holder("cell-secretary", SceneTree.Cell).Person!.Value);
-        told.ShouldNotContain(province.Holder("cell-secretary", SceneTree.OtherCommuneCell).Person!.Value);
+        var recipients = mail.To.Select(recipient => recipient.Person).ToArray();
+        recipients.ShouldContain(province.Holder("cell-secretary", SceneTree.Cell).Person!.Value);
+        recipients.ShouldNotContain(province.Holder("cell-secretary", SceneTree.OtherCommuneCell).Person!.Value);
     }
 
     [Fact]
-    public void Nobody_is_told_that_a_text_is_recalled_which_no_cell_has_seen()
+    public void Recalling_a_resolution_before_circulation_notifies_nobody()
     {
         var province = new AProvince("2027-01-15", null, Everyday);
         var text = Opened(
@@ -164,11 +164,11 @@ public sealed class UnitWorkTests
                 }
             )
             .ShouldBeOfType<Accepted>();
-        province.Simulated.Mails.SelectMany(one => one.To).ShouldBeEmpty();
+        province.Simulated.Mails.SelectMany(mail => mail.To).ShouldBeEmpty();
     }
 
     [Fact]
-    public void A_newer_text_takes_over_those_whom_the_old_one_has_not_reached()
+    public void Replacing_a_resolution_opens_a_new_case_for_the_same_audience()
     {
         var province = new AProvince("2027-01-15", null, Everyday);
         var text = Opened(
@@ -200,7 +200,7 @@ public sealed class UnitWorkTests
             )
             .ShouldBeOfType<Accepted>();
         text.State.Outcome.ShouldBe("superseded");
-        var newer = province.Simulated.Cases.Single(one => one.State.Procedure == "dissemination" && one != text);
+        var newer = province.Simulated.Cases.Single(@case => @case.State.Procedure == "dissemination" && @case != text);
         var form = Form(province, newer, "received");
         (Value.At(form, "number").Print(), Value.At(form, "audience").Print()).ShouldBe(
             ("51-CT/TW", "ethnic-minority")
@@ -208,7 +208,7 @@ public sealed class UnitWorkTests
     }
 
     [Fact]
-    public void Who_asks_no_cell_of_an_ethnic_minority_area_is_told_and_may_go_on()
+    public void A_consultation_without_an_ethnic_minority_cell_only_gives_a_warning()
     {
         var province = new AProvince("2027-01-04", null, Everyday);
         var asking = province.Of("consultation", SceneTree.Commune);
@@ -220,12 +220,12 @@ public sealed class UnitWorkTests
                 JsonElement.Parse($$"""{ "asked": [{ "organisation": {{SceneTree.Cell}} }] }""")
             )
             .Warnings;
-        warned.Select(one => one.Vi).ShouldBe(["Danh sách chưa có chi bộ vùng đồng bào dân tộc thiểu số nào."]);
+        warned.Select(warning => warning.Vi).ShouldBe(["Danh sách chưa có chi bộ vùng đồng bào dân tộc thiểu số nào."]);
         province.Does(asking, "need", "ask", new { asked = new[] { new { organisation = SceneTree.Cell.Value } } });
     }
 
     [Fact]
-    public void Whoever_made_a_remark_reads_what_became_of_it_and_nobody_else_does()
+    public void Only_the_author_of_a_remark_gets_the_reply()
     {
         var province = new AProvince("2027-01-04", null, Everyday);
         var asking = province.Of("consultation", SceneTree.Commune);
@@ -243,12 +243,12 @@ public sealed class UnitWorkTests
                 },
             }
         );
-        var told = JsonNode
+        var answers = JsonNode
             .Parse(
                 $$"""{ "scope": 2, "done": 2, "count": { "agree": 1, "changes": 1 }, "answers": [{ "who": "Chi bộ 1", "organisation": {{SceneTree.Cell}}, "answer": "changes", "text": "Bỏ điều 3" }, { "who": "Chi bộ 2", "organisation": {{SceneTree.OtherCell}}, "answer": "agree" }] }"""
             )!
             .AsObject();
-        province.Simulated.Complete(asking, "ask", new ExampleWork { Told = told }).ShouldBeOfType<Accepted>();
+        province.Simulated.Complete(asking, "ask", new ExampleWork { Told = answers }).ShouldBeOfType<Accepted>();
         var points = Value
             .At(Form(province, asking, "summary"), "points")
             .Items.OfType<ObjectValue>()
@@ -274,13 +274,14 @@ public sealed class UnitWorkTests
                 }
             )
             .Does(asking, "submit");
-        var mail = province.Simulated.Mails.Single(one => one.Of == "feedback");
-        mail.To.Select(one => one.Person).ShouldBe([province.Holder("cell-secretary", SceneTree.Cell).Person!.Value]);
+        var mail = province.Simulated.Mails.Single(sent => sent.Of == "feedback");
+        mail.To.Select(recipient => recipient.Person)
+            .ShouldBe([province.Holder("cell-secretary", SceneTree.Cell).Person!.Value]);
         ((NoticeSent)mail.Event).Body.Vi.ShouldBe("Đồng chí đã góp ý: “Bỏ điều 3”. Trả lời: Đã bỏ");
     }
 
     [Fact]
-    public void A_class_takes_its_roll_at_every_half_day_and_certifies_who_came_often_enough()
+    public void A_course_takes_attendance_each_half_day_and_certifies_regular_attendees()
     {
         var province = new AProvince("2027-03-22", null, Everyday);
         var course = province.Of("training-course", SceneTree.Commune);
@@ -336,7 +337,7 @@ public sealed class UnitWorkTests
         );
         Value
             .At(Form(province, course, "certificates"), "learners.member")
-            .Items.Select(one => one.Whole)
+            .Items.Select(member => member.Whole)
             .ShouldBe([5]);
         province.Does(course, "certificates");
         (
@@ -347,7 +348,7 @@ public sealed class UnitWorkTests
     }
 
     [Fact]
-    public void A_unit_finds_who_needs_the_course_and_has_not_had_it()
+    public void Learners_are_prefilled_with_those_who_still_need_the_course()
     {
         var province = new AProvince("2027-03-22", null, Everyday);
         var secretary = province.Holder("cell-secretary", SceneTree.Cell).Person!.Value.Value;
@@ -388,7 +389,7 @@ public sealed class UnitWorkTests
     }
 
     [Fact]
-    public void The_programme_of_a_year_begins_with_what_recurs_and_what_the_last_one_left()
+    public void A_new_programme_is_prefilled_with_recurring_and_unfinished_tasks()
     {
         var province = new AProvince("2026-02-02", null, "work-programme", "programme-task");
         var last = Opened(province, "work-programme", SceneTree.Commune, Actor.Clock, "2026");
@@ -415,11 +416,11 @@ public sealed class UnitWorkTests
                     },
                 }
             )
-            .Goes(last, "tasks");
+            .RunsTo(last, "tasks");
         var next = province
             .On("2026-12-07")
-            .Simulated.Cases.Single(one =>
-                one.State.Organisation == SceneTree.Commune && one.State.Occasion?.Period?.Id == "2027"
+            .Simulated.Cases.Single(@case =>
+                @case.State.Organisation == SceneTree.Commune && @case.State.Occasion?.Period?.Id == "2027"
             );
         var facts = new Facts(
             province.Simulated.Organisations,
@@ -460,18 +461,18 @@ public sealed class UnitWorkTests
     }
 
     [Fact]
-    public void Cells_that_propose_the_same_get_one_answer_also_when_it_is_given_higher_up()
+    public void Merged_proposals_get_the_same_answer_even_from_a_higher_level()
     {
         var province = new AProvince("2027-01-04", null, Everyday);
         var first = province.Of("proposal", SceneTree.Cell);
         var second = province.Of("proposal", SceneTree.OtherCell);
-        var other = province.Of("proposal", SceneTree.OtherCell);
+        var unrelated = province.Of("proposal", SceneTree.OtherCell);
         foreach (
             var (proposal, text) in new[]
             {
                 (first, "Xây cầu qua suối Ia Mơ"),
                 (second, "Làm cầu Ia Mơ"),
-                (other, "Mở lớp xóa mù chữ"),
+                (unrelated, "Mở lớp xóa mù chữ"),
             }
         )
             province.Does(proposal, "raise", data: new { text });
@@ -492,16 +493,16 @@ public sealed class UnitWorkTests
         province
             .Simulated.Mails.Where(mail => mail.Of == "tell")
             .SelectMany(mail => mail.To)
-            .Select(one => one.Person)
+            .Select(recipient => recipient.Person)
             .ShouldBe([
                 province.Holder("cell-secretary", SceneTree.Cell).Person!.Value,
                 province.Holder("cell-secretary", SceneTree.OtherCell).Person!.Value,
             ]);
-        other.WorkItemOf("handle").ShouldNotBeNull();
+        unrelated.WorkItemOf("handle").ShouldNotBeNull();
     }
 
     [Fact]
-    public void A_proposal_that_was_joined_waits_on_when_the_other_one_is_withdrawn_and_can_be_answered_by_itself()
+    public void A_merged_proposal_can_be_answered_separately_after_the_other_is_withdrawn()
     {
         var province = new AProvince("2027-01-04", null, Everyday);
         var first = province.Of("proposal", SceneTree.Cell);
@@ -519,12 +520,12 @@ public sealed class UnitWorkTests
                 }
             )
             .ShouldBeOfType<Accepted>();
-        province.Does(second, "handle", "answer").Goes(second, "");
+        province.Does(second, "handle", "answer").RunsTo(second, "");
         second.State.Outcome.ShouldBe("answered");
     }
 
     [Fact]
-    public void An_accusation_that_was_written_as_a_proposal_leaves_nothing_but_its_number()
+    public void A_proposal_passed_on_as_a_denunciation_does_not_keep_its_text()
     {
         var province = new AProvince("2027-01-04", null, Everyday);
         var proposal = province.Of("proposal", SceneTree.Cell);

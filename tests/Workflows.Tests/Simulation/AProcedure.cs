@@ -21,7 +21,7 @@ internal sealed class AProcedure
     /// <summary>A step whose outcomes are named; "back&lt;a&lt;b" returns to a or b, "ask?" asks for a supplement.</summary>
     public AProcedure Task(string id, params string[] outcomes) => Step(id, null, outcomes);
 
-    /// <summary>With further properties; without outcomes they may stand among them.</summary>
+    /// <summary>A step with more JSON properties, which may include its outcomes.</summary>
     public AProcedure Step(string id, string? more, params string[] outcomes)
     {
         var properties = JsonNode
@@ -75,7 +75,7 @@ internal sealed class AProcedure
         Node(
             id,
             "Elsa.FlowSwitch",
-            $$"""{ "mode": "{{mode}}", "cases": [ {{string.Join(", ", cases.Select(one => $$"""{ "label": "{{one.Port}}", "condition": { "type": "Condition", "value": {{one.Condition}} } }"""))}} ] }"""
+            $$"""{ "mode": "{{mode}}", "cases": [ {{string.Join(", ", cases.Select(branch => $$"""{ "label": "{{branch.Port}}", "condition": { "type": "Condition", "value": {{branch.Condition}} } }"""))}} ] }"""
         );
 
     public AProcedure Finish(string id) => Node(id, "Elsa.Finish");
@@ -128,26 +128,26 @@ internal sealed class AProcedure
             },
         }.ToJsonString();
 
-    public Definition Drawn()
+    public Definition Build()
     {
         WorkflowDocument.TryRead(Json, out var definition, out var problems).ShouldBeTrue(string.Join("\n", problems));
         return definition!;
     }
 
     /// <summary>A case of it in the usual scene, opened on 5 January 2026.</summary>
-    public ASimulatedCase Opened() => new(Drawn());
+    public ASimulatedCase Opened() => new(Build());
 
-    /// <summary>The same about the cell itself.</summary>
+    /// <summary>Opens a case about the cell.</summary>
     public ASimulatedCase OpenedAboutTheCell() =>
         new(
-            With("subject", "\"organisation\"").Drawn(),
+            With("subject", "\"organisation\"").Build(),
             new Subject(Subject.OrganisationKind, null, SceneTree.Cell, "")
         );
 
-    /// <summary>The same about a member of the cell, the fifth of its list where nobody is named.</summary>
+    /// <summary>Opens a case about a member of the cell, by default the fifth.</summary>
     public ASimulatedCase OpenedAbout(PersonId? member = null) =>
         new(
-            With("subject", "\"member\"").Drawn(),
+            With("subject", "\"member\"").Build(),
             new Subject(Subject.Member, member ?? SceneTree.Official(5), null, "")
         );
 }

@@ -54,7 +54,7 @@ internal sealed class ASimulatedCase
     public CaseState State => Case.State;
 
     /// <summary>The steps with open work, in order.</summary>
-    public string[] Waits => [.. State.WorkItems.Values.Select(item => item.Step).Order(StringComparer.Ordinal)];
+    public string[] OpenSteps => [.. State.WorkItems.Values.Select(item => item.Step).Order(StringComparer.Ordinal)];
 
     public int Item(string step) => Case.WorkItemOf(step).ShouldNotBeNull().Id;
 
@@ -77,7 +77,7 @@ internal sealed class ASimulatedCase
         Actor? by = null,
         string data = "{}"
     ) =>
-        Gives(
+        Handle(
             new CompleteWorkItem(
                 Item(step),
                 null,
@@ -92,15 +92,15 @@ internal sealed class ASimulatedCase
             }
         );
 
-    public Decision Gives(Command command) => Province.Handle(Case, command);
+    public Decision Handle(Command command) => Province.Handle(Case, command);
 
     public ASimulatedCase Accepts(Command command)
     {
-        Gives(command).ShouldBeOfType<Accepted>();
+        Handle(command).ShouldBeOfType<Accepted>();
         return this;
     }
 
-    public string Refuses(Command command) => Gives(command).ShouldBeOfType<Refused>().Refusal.Code;
+    public string Refuses(Command command) => Handle(command).ShouldBeOfType<Refused>().Refusal.Code;
 
     public ASimulatedCase On(string day)
     {

@@ -11,7 +11,7 @@ internal abstract record Block
     /// <summary>The block came to its end.</summary>
     public static readonly Block Done = new Over(true);
 
-    /// <summary>The way ended in the middle.</summary>
+    /// <summary>The path ended early.</summary>
     public static readonly Block Dead = new Over(false);
 
     public abstract IEnumerable<(string Step, string Outcome)> Offers { get; }
@@ -42,7 +42,7 @@ internal abstract record Block
         public override Block After(string step, string outcome) => this;
     }
 
-    /// <summary>Something to do; "stop" ends the way when it may.</summary>
+    /// <summary>A task. The outcome "stop", if allowed, ends the path.</summary>
     public sealed record Step(string Id, bool MayStop) : Block
     {
         public override IEnumerable<(string, string)> Offers => MayStop ? [(Id, "done"), (Id, "stop")] : [(Id, "done")];
@@ -64,7 +64,7 @@ internal abstract record Block
             : this with { First = left };
     }
 
-    /// <summary>A step that chooses; both ways meet again.</summary>
+    /// <summary>A step that chooses; both paths meet again.</summary>
     public sealed record Choice(string Id, Block Left, Block Right, Block? Chosen = null) : Block
     {
         public override IEnumerable<(string, string)> Offers => Chosen?.Offers ?? [(Id, "left"), (Id, "right")];

@@ -11,7 +11,7 @@ public sealed class BlockModelTests
     private static readonly string[] Modes = ["WaitAllActive", "WaitAllActive", "WaitAny", "WaitAll"];
 
     [Fact]
-    public void Whatever_is_drawn_and_whoever_acts_first_the_case_is_where_the_model_says() =>
+    public void Random_workflows_completed_in_random_order_agree_with_the_model() =>
         Check.One(
             Config.QuickThrowOnFailure.WithReplay(12, 29).WithMaxTest(100),
             Prop.ForAll(Gen.Choose(0, int.MaxValue - 1).ToArbitrary(), (int seed) => Follow(seed))
@@ -22,12 +22,12 @@ public sealed class BlockModelTests
         var chance = new Random(seed);
         var names = 0;
         var block = Random(chance, 4, mayStop: true, ref names);
-        var @case = new ASimulatedCase(BlockDrawing.Of(block).Drawn());
+        var @case = new ASimulatedCase(BlockDrawing.Of(block).Build());
         var model = block.Begun;
         for (var act = 0; act < 40 && !model.IsOver; act++)
         {
             var waits = model.Offers.Select(offer => offer.Step).Distinct().Order(StringComparer.Ordinal).ToArray();
-            @case.Waits.ShouldBe(waits, $"seed {seed}, before act {act}, of {block}");
+            @case.OpenSteps.ShouldBe(waits, $"seed {seed}, before act {act}, of {block}");
             var offers = model.Offers.ToArray();
             var (step, outcome) = offers[chance.Next(offers.Length)];
             @case.Does(step, outcome);
@@ -62,7 +62,7 @@ public sealed class BlockModelTests
             default:
                 var mode = Modes[chance.Next(Modes.Length)];
                 var branches = ImmutableArray.CreateBuilder<Block>();
-                // A branch that may die is refused beside a join of all by the checks of a definition.
+                // The checks refuse a branch that can end before a WaitAll join.
                 for (var count = chance.Next(2, 4); count > 0; count--)
                     branches.Add(Random(chance, depth - 1, mayStop && mode != "WaitAll", ref names));
                 return new Block.Fork(id, mode, branches.ToImmutable(), chance.Next(3) == 0 ? $"p{names++}" : null);

@@ -5,7 +5,7 @@ using Procedures.Workflows.Tests.Checks;
 
 namespace Procedures.Workflows.Tests.Simulation;
 
-/// <summary>What a case is called, whom it may be about, and who is told.</summary>
+/// <summary>The title and subject of a case, and the recipients of its notices.</summary>
 public sealed class CaseNameTests
 {
     private const string Proposal =
@@ -20,7 +20,7 @@ public sealed class CaseNameTests
             .Lines("start -> propose", "propose.done -> last", "last.done -> over");
 
     [Fact]
-    public void A_case_about_an_organisation_is_called_like_the_organisation()
+    public void A_case_about_an_organisation_is_named_after_the_organisation()
     {
         var @case = Proposals().OpenedAboutTheCell();
         @case.State.Subject.Name.ShouldBe("Chi bộ Mẫu 01");
@@ -40,7 +40,7 @@ public sealed class CaseNameTests
     }
 
     [Fact]
-    public void A_choice_or_an_organisation_names_the_case_with_its_words() =>
+    public void An_organisation_field_gives_the_case_its_name_instead_of_its_id() =>
         Proposals()
             .With("title", "\"propose.to\"")
             .OpenedAboutTheCell()
@@ -70,7 +70,7 @@ public sealed class CaseNameTests
     }
 
     [Fact]
-    public void A_field_of_a_step_that_only_its_circle_may_know_names_nothing_and_the_drawing_is_refused()
+    public void A_restricted_field_is_not_used_as_the_title_and_fails_the_checks()
     {
         var drawn = new AProcedure()
             .With("title", "\"propose.topic\"")
@@ -88,11 +88,12 @@ public sealed class CaseNameTests
     }
 
     [Fact]
-    public void One_subject_has_one_open_case_unless_the_drawing_says_that_there_may_be_several()
+    public void One_subject_has_one_open_case_unless_the_workflow_allows_several()
     {
         var about = new Subject(Subject.OrganisationKind, null, SceneTree.Cell, "");
-        var one = Proposals().OpenedAboutTheCell();
-        one.Province.Open("test", SceneTree.Cell, about, ASimulatedCase.Secretary)
+        var single = Proposals().OpenedAboutTheCell();
+        single
+            .Province.Open("test", SceneTree.Cell, about, ASimulatedCase.Secretary)
             .Decision.ShouldBeOfType<Refused>()
             .Refusal.Code.ShouldBe("already-open");
         var several = Proposals()
@@ -119,7 +120,7 @@ public sealed class CaseNameTests
             .Task("last")
             .Finish("over")
             .Lines("start -> told", "told -> last", "last.done -> over")
-            .Drawn();
+            .Build();
         var province = new SimulatedProvince(
             SceneTree.Build(new ScenarioScene(), Scenarios.Shipped.Tables),
             [drawn],

@@ -16,7 +16,7 @@ public sealed class ComputedDayTests
     [InlineData("""{ "firstWorkingDayOnOrAfter": { "addDays": ["today", 11] } }""", 19)]
     [InlineData("""{ "min": ["terms.limit", { "addDays": ["today", 12] }] }""", 17)]
     [InlineData("""{ "addDays": ["today", 11] }""", 16)]
-    public void A_due_day_follows_a_day_off_and_its_removal_without_drifting(string formula, int movedTo)
+    public void A_due_date_follows_a_day_off_and_its_removal_without_drifting(string formula, int movedTo)
     {
         var @case = DueBy(formula).On("2026-01-08");
         var calendar = @case.Province.Calendar;
@@ -29,7 +29,7 @@ public sealed class ComputedDayTests
     }
 
     [Fact]
-    public void After_a_loop_has_moved_the_day_it_is_recounted_from_that_loop()
+    public void A_due_date_set_in_a_loop_is_recounted_from_that_pass()
     {
         var @case = DueBy(TenDays).On("2026-01-08").Does("work", "again").On("2026-01-12");
         @case.Case.DeadlineOf("work")!.Due.ShouldBe(new(2026, 1, 21));
@@ -40,7 +40,7 @@ public sealed class ComputedDayTests
     }
 
     [Fact]
-    public void A_day_that_was_granted_stays()
+    public void A_granted_extension_ignores_a_new_day_off()
     {
         var @case = DueBy(TenDays).On("2026-01-19").Does("consent", "agree");
 
@@ -62,8 +62,8 @@ public sealed class ComputedDayTests
 
         AnnounceDayOff(@case.On("2026-01-08"), 13);
 
-        @case.On("2026-01-18").Waits.ShouldBeEmpty();
-        @case.On("2026-01-19").Waits.ShouldBe(["last"]);
+        @case.On("2026-01-18").OpenSteps.ShouldBeEmpty();
+        @case.On("2026-01-19").OpenSteps.ShouldBe(["last"]);
     }
 
     private static ASimulatedCase DueBy(string formula) =>

@@ -3,13 +3,13 @@ using Procedures.Simulation;
 
 namespace Procedures.Workflows.Tests.Simulation;
 
-/// <summary>Deadlines of a running case: passing, side roads, waits, loops. 5 January 2026 is a Monday; a deadline of five working days ends on Saturday 10 January, a make-up day.</summary>
+/// <summary>Deadlines of a running case: passing, side paths, waits, loops. 5 January 2026 is a Monday; a deadline of five working days ends on Saturday 10 January, a make-up day.</summary>
 public sealed class DeadlineRunTests
 {
     private const string FiveDays =
         """ "deadline": { "rule": "sla.admission.cell-comment", "from": null, "statutory": false, "ladder": "ladder.internal" } """;
 
-    private static AProcedure WithSideRoad() =>
+    private static AProcedure WithSidePath() =>
         new AProcedure()
             .Node("start", "Elsa.Start")
             .Step("first", FiveDays, "done", "again<first")
@@ -31,71 +31,71 @@ public sealed class DeadlineRunTests
             );
 
     [Fact]
-    public void A_deadline_that_fires_twice_opens_its_side_road_once()
+    public void A_deadline_that_fires_twice_opens_its_side_path_once()
     {
-        var @case = WithSideRoad().Opened().On("2026-01-12");
-        @case.Waits.ShouldBe(["consent", "first"]);
+        var @case = WithSidePath().Opened().On("2026-01-12");
+        @case.OpenSteps.ShouldBe(["consent", "first"]);
         var deadline = @case.Case.DeadlineOf("first")!.Id;
         @case
             .Accepts(new TimePassed(deadline) { By = Actor.Clock })
             .Accepts(new TimePassed(deadline) { By = Actor.Clock })
-            .Waits.ShouldBe(["consent", "first"]);
+            .OpenSteps.ShouldBe(["consent", "first"]);
     }
 
     [Fact]
     public void A_timer_that_fires_after_the_step_was_done_finds_nothing_to_do()
     {
-        var @case = WithSideRoad().Opened();
+        var @case = WithSidePath().Opened();
         var deadline = @case.Case.DeadlineOf("first")!.Id;
         @case
             .Does("first")
-            .Gives(new TimePassed(deadline) { By = Actor.Clock })
+            .Handle(new TimePassed(deadline) { By = Actor.Clock })
             .ShouldBeOfType<Accepted>()
             .Events.ShouldBeEmpty();
     }
 
     [Fact]
-    public void A_side_road_that_comes_to_its_host_is_absorbed_and_changes_the_deadline_only()
+    public void A_side_path_that_returns_to_the_overdue_step_changes_only_its_deadline()
     {
-        var @case = WithSideRoad().Opened().On("2026-01-12").Does("consent", "agree");
-        @case.Waits.ShouldBe(["first"]);
+        var @case = WithSidePath().Opened().On("2026-01-12").Does("consent", "agree");
+        @case.OpenSteps.ShouldBe(["first"]);
         @case.Case.DeadlineOf("first")!.Due.ShouldBe(new(2026, 1, 22));
         @case.State.Tokens.Count.ShouldBe(1);
-        @case.On("2026-01-23").Waits.ShouldBe(["consent", "first"]);
+        @case.On("2026-01-23").OpenSteps.ShouldBe(["consent", "first"]);
     }
 
     [Fact]
-    public void A_side_road_may_close_its_host_and_go_on_alone()
+    public void A_side_path_can_close_the_overdue_task_and_continue()
     {
-        var @case = WithSideRoad().Opened().On("2026-01-12").Does("consent", "refuse");
-        @case.Waits.ShouldBe(["other"]);
+        var @case = WithSidePath().Opened().On("2026-01-12").Does("consent", "refuse");
+        @case.OpenSteps.ShouldBe(["other"]);
         @case.Does("other").State.Outcome.ShouldBe("over");
     }
 
     [Fact]
-    public void Completing_the_host_closes_its_side_road() =>
-        WithSideRoad().Opened().On("2026-01-12").Does("first").Waits.ShouldBe(["last"]);
+    public void Completing_the_overdue_task_closes_its_side_path() =>
+        WithSidePath().Opened().On("2026-01-12").Does("first").OpenSteps.ShouldBe(["last"]);
 
     [Fact]
-    public void A_step_that_goes_back_to_itself_keeps_its_deadline_and_its_side_road()
+    public void A_step_that_goes_back_to_itself_keeps_its_deadline_and_its_side_path()
     {
-        var @case = WithSideRoad().Opened().On("2026-01-08").Does("first", "again");
+        var @case = WithSidePath().Opened().On("2026-01-08").Does("first", "again");
         @case.Case.DeadlineOf("first")!.Due.ShouldBe(new(2026, 1, 10));
-        @case.On("2026-01-12").Does("first", "again").Waits.ShouldBe(["consent", "first"]);
+        @case.On("2026-01-12").Does("first", "again").OpenSteps.ShouldBe(["consent", "first"]);
         @case.Does("consent", "agree").Case.DeadlineOf("first")!.Due.ShouldBe(new(2026, 1, 22));
     }
 
     [Fact]
     public void Reminders_go_out_once_each_and_never_on_a_day_off()
     {
-        var @case = WithSideRoad().Opened().On("2026-01-31");
+        var @case = WithSidePath().Opened().On("2026-01-31");
         @case
             .Province.Mails.Select(mail => (mail.Rung, mail.On))
             .ShouldBe([(-2, new(2026, 1, 8)), (0, new(2026, 1, 10)), (2, new(2026, 1, 13))]);
     }
 
     [Fact]
-    public void A_deadline_known_after_a_rung_has_passed_does_not_send_it_after_the_fact()
+    public void A_reminder_dated_before_the_task_opened_is_not_sent()
     {
         var @case = new AProcedure()
             .Task("first")
@@ -113,7 +113,7 @@ public sealed class DeadlineRunTests
     }
 
     [Fact]
-    public void A_wait_goes_on_by_itself_on_its_day_and_at_once_when_the_day_is_past()
+    public void A_wait_ends_on_its_date_or_at_once_if_the_date_is_past()
     {
         AProcedure Waiting(string until) =>
             new AProcedure()
@@ -123,14 +123,14 @@ public sealed class DeadlineRunTests
                 .Finish("over")
                 .Lines("first.done -> wait", "wait.due -> last", "last.done -> over");
         var @case = Waiting("""{ "addDays": ["case.openedOn", 3] }""").Opened().Does("first");
-        @case.Waits.ShouldBeEmpty();
-        @case.On("2026-01-07").Waits.ShouldBeEmpty();
-        @case.On("2026-01-08").Waits.ShouldBe(["last"]);
-        Waiting("\"case.openedOn\"").Opened().Does("first").Waits.ShouldBe(["last"]);
+        @case.OpenSteps.ShouldBeEmpty();
+        @case.On("2026-01-07").OpenSteps.ShouldBeEmpty();
+        @case.On("2026-01-08").OpenSteps.ShouldBe(["last"]);
+        Waiting("\"case.openedOn\"").Opened().Does("first").OpenSteps.ShouldBe(["last"]);
     }
 
     [Fact]
-    public void A_supplement_rests_the_askers_deadline_until_it_is_back()
+    public void A_supplement_pauses_the_deadline_of_the_requesting_step()
     {
         var @case = new AProcedure()
             .Node("start", "Elsa.Start")
@@ -145,9 +145,9 @@ public sealed class DeadlineRunTests
     }
 
     [Fact]
-    public void A_changed_calendar_is_previewed_and_then_moves_open_deadlines_with_a_line_in_the_case()
+    public void A_changed_calendar_is_previewed_and_then_moves_open_deadlines_with_a_history_entry()
     {
-        var @case = WithSideRoad().Opened();
+        var @case = WithSidePath().Opened();
         var without = @case.Province.Calendar.Without(new(2026, 1, 10));
         @case
             .Province.Preview(without)

@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Workflows.Tests.Simulation;
 
-/// <summary>Times in which a case may not be looked into. The violation ended on 15 January 2022, five years count, and what is deferred is added.</summary>
+/// <summary>Deferrals extend the limitation period, which here is five years from 15 January 2022.</summary>
 public sealed class DeferralTests
 {
     private static ASimulatedCase Opened() =>
@@ -34,7 +34,7 @@ public sealed class DeferralTests
         Value.At(@case.Does("screen").State.Visits["screen"].Data, "limit").Print();
 
     [Fact]
-    public void Days_of_a_drawn_deferral_are_not_counted_and_its_handler_is_reminded_on_the_next_working_day()
+    public void A_deferral_extends_the_limit_and_reminds_the_assignee_on_the_next_working_day()
     {
         var @case = Opened()
             .On("2026-11-09")
@@ -46,7 +46,7 @@ public sealed class DeferralTests
     }
 
     [Fact]
-    public void An_event_lets_the_case_rest_where_it_is()
+    public void An_interrupt_suspends_the_case_at_its_step_and_extends_the_limit()
     {
         var @case = Opened()
             .On("2026-11-02")
@@ -58,13 +58,13 @@ public sealed class DeferralTests
                 }
             );
         @case.State.Status.ShouldBe(CaseStatus.Suspended);
-        @case.Waits.ShouldBe(["screen"]);
+        @case.OpenSteps.ShouldBe(["screen"]);
         @case.On("2026-11-23").Accepts(new Resume("Ra viện", new(2026, 11, 23)) { By = ASimulatedCase.Secretary });
         Limit(@case).ShouldBe("05/02/2027"); // 21 days more
     }
 
     [Fact]
-    public void Who_stops_a_case_by_hand_gains_no_time()
+    public void A_manual_suspension_does_not_extend_the_limit()
     {
         var @case = Opened()
             .Accepts(new Suspend("Chờ ý kiến", new(2026, 1, 5)) { By = ASimulatedCase.Secretary })

@@ -25,7 +25,7 @@ public sealed class JoinedCaseTests
         .Finish("closed")
         .Finish("over")
         .Lines("start -> screen", "screen.done -> over", "screen.merge -> closed")
-        .Drawn();
+        .Build();
 
     private readonly SimulatedProvince province = new(
         SceneTree.Build(new ScenarioScene(), Shipped.Tables),
@@ -64,7 +64,7 @@ public sealed class JoinedCaseTests
         );
 
     [Fact]
-    public void Its_papers_and_what_was_typed_go_to_the_open_case_and_it_ends()
+    public void Merging_moves_papers_and_entries_to_the_other_case_and_closes_this_one()
     {
         var first = Open(5);
         var second = Open(5);
@@ -78,16 +78,18 @@ public sealed class JoinedCaseTests
     }
 
     [Fact]
-    public void A_case_about_somebody_else_or_one_that_has_ended_is_not_there()
+    public void A_case_cannot_merge_into_one_about_another_person()
     {
-        var other = Open(6);
+        var ofAnotherMember = Open(6);
         var alone = Open(5);
-        Merge(alone, other.State.Number).ShouldBeOfType<Refused>().Refusal.Code.ShouldBe("outcome-not-offered");
+        Merge(alone, ofAnotherMember.State.Number)
+            .ShouldBeOfType<Refused>()
+            .Refusal.Code.ShouldBe("outcome-not-offered");
         province
             .Look(alone, alone.WorkItemOf("screen")!.Id, ASimulatedCase.Secretary)
-            .Outcomes.Select(one => one.Outcome.Id)
+            .Outcomes.Select(offered => offered.Outcome.Id)
             .ShouldBe(["done"]);
         Open(5);
-        Merge(alone, other.State.Number).ShouldBeOfType<Refused>().Refusal.Errors.Keys.ShouldBe(["into"]);
+        Merge(alone, ofAnotherMember.State.Number).ShouldBeOfType<Refused>().Refusal.Errors.Keys.ShouldBe(["into"]);
     }
 }

@@ -9,7 +9,7 @@ using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Simulation;
 
-/// <summary>The monthly meeting as it is shipped, by the scenarios of its specification that a story of one cell cannot tell. Cells meet on the 3rd.</summary>
+/// <summary>The shipped monthly meeting, in situations that a scenario file cannot cover. Cells meet on the 3rd.</summary>
 public sealed class MonthlyMeetingTests
 {
     private const string Monthly = "cell-meeting";
@@ -46,25 +46,22 @@ public sealed class MonthlyMeetingTests
         );
 
     private static SimulatedCase[] Of(SimulatedProvince province, OrganisationId cell) =>
-        [.. province.Cases.Where(one => one.State.Subject.Organisation == cell)];
+        [.. province.Cases.Where(@case => @case.State.Subject.Organisation == cell)];
 
     [Theory]
     [InlineData("2027-01-10", "2027-01")]
     [InlineData("2027-01-17", "2027-01")]
     [InlineData("2027-01-18", "2027-02")]
     [InlineData("2027-01-20", "2027-02")]
-    public void Scenario_4_a_cell_founded_in_January_owes_its_meeting_from_the_month_of_which_it_has_fifteen_days(
-        string founded,
-        string first
-    )
+    public void A_new_cell_owes_a_meeting_from_its_first_month_with_fifteen_days(string founded, string first)
     {
         var province = Province("2027-01-04", null, Founded(founded));
         province.AdvanceTo(Day("2027-01-31"));
-        Of(province, New).Select(one => one.State.Occasion!.Period!.Id).Min(StringComparer.Ordinal).ShouldBe(first);
+        Of(province, New).Select(@case => @case.State.Occasion!.Period!.Id).Min(StringComparer.Ordinal).ShouldBe(first);
     }
 
     [Fact]
-    public void Scenario_4_a_cell_dissolved_as_of_12_January_is_in_no_denominator()
+    public void A_cell_dissolved_during_a_month_owes_no_meeting_for_it()
     {
         var province = Province("2027-01-04", null, Founded("2020-01-01"));
         province.AdvanceTo(Day("2027-01-12"));
@@ -77,8 +74,12 @@ public sealed class MonthlyMeetingTests
         province.AdvanceTo(Day("2027-02-13"));
         Of(province, New).ShouldHaveSingleItem().State.Outcome.ShouldBe(PeriodEnds.OutOfScope);
         var owed = province
-            .Cases.Where(one => one.State is { Outcome: not PeriodEnds.OutOfScope, Occasion.Period.Id: "2027-01" })
-            .Select(one => new PeriodMeeting(one.State.Subject.Organisation!.Value, "2027-01", one.State.Outcome));
+            .Cases.Where(@case => @case.State is { Outcome: not PeriodEnds.OutOfScope, Occasion.Period.Id: "2027-01" })
+            .Select(@case => new PeriodMeeting(
+                @case.State.Subject.Organisation!.Value,
+                "2027-01",
+                @case.State.Outcome
+            ));
         MeetingRhythm.Of(owed, ["2027-01"]).Owing.ShouldNotContain(cell => cell.Cell == New);
     }
 
@@ -88,20 +89,16 @@ public sealed class MonthlyMeetingTests
         var province = Province("2026-01-05", new ScenarioScene { Kind = "grassroots-cell" });
         province.Organisations.TypeAt(SceneTree.Cell, Day("2026-01-23")).ShouldBe(OrganisationTypes.GrassrootsCell);
         province.AdvanceTo(Day("2026-01-23"));
-        Of(province, SceneTree.Cell).Select(one => one.State.Occasion!.Period!.Id).ShouldContain("2026-02");
+        Of(province, SceneTree.Cell).Select(@case => @case.State.Occasion!.Period!.Id).ShouldContain("2026-02");
     }
 
     [Theory]
     [InlineData("online", OrganisationFlags.OnlineMeeting, "Chi bộ chưa được cho phép họp trực tuyến.")]
     [InlineData("groups", OrganisationFlags.PartyGroups, "Chi bộ chưa có tổ đảng để họp theo tổ.")]
-    public void A_cell_meets_in_another_way_than_in_person_only_from_the_day_of_its_consent(
-        string way,
-        string flag,
-        string refused
-    )
+    public void Meeting_online_or_in_groups_needs_consent_by_the_meeting_date(string way, string flag, string refused)
     {
         var province = Province("2027-01-04");
-        var january = Of(province, SceneTree.Cell).Single(one => one.State.Occasion!.Period!.Id == "2027-01");
+        var january = Of(province, SceneTree.Cell).Single(@case => @case.State.Occasion!.Period!.Id == "2027-01");
         var cell = province.Organisations.Get(SceneTree.Cell);
         // from the day after the meeting: too late for it
         province.Reorganise(
@@ -121,7 +118,7 @@ public sealed class MonthlyMeetingTests
     }
 
     [Fact]
-    public void Who_misses_several_months_in_a_row_is_counted_over_them()
+    public void Consecutive_absences_are_counted_across_months()
     {
         var province = Province("2027-01-04");
         foreach (
@@ -129,7 +126,7 @@ public sealed class MonthlyMeetingTests
         )
         {
             province.AdvanceTo(Day(on));
-            var meeting = Of(province, SceneTree.Cell).Single(one => one.State.Occasion!.Period!.Id == month);
+            var meeting = Of(province, SceneTree.Cell).Single(@case => @case.State.Occasion!.Period!.Id == month);
             province
                 .Complete(
                     meeting,
@@ -154,7 +151,7 @@ public sealed class MonthlyMeetingTests
                 )
                 .ShouldBeOfType<Accepted>();
         }
-        var march = Of(province, SceneTree.Cell).Single(one => one.State.Occasion!.Period!.Id == "2027-03");
+        var march = Of(province, SceneTree.Cell).Single(@case => @case.State.Occasion!.Period!.Id == "2027-03");
         Value.At(march.State.Visits["meeting"].Record!.Value, "longestAbsence").Whole.ShouldBe(3);
     }
 
@@ -172,7 +169,7 @@ public sealed class MonthlyMeetingTests
             .Finish("held")
             .Finish("not-held")
             .Lines("start -> meeting", "meeting.held -> held", "meeting.not-held -> not-held")
-            .Drawn();
+            .Build();
         var conference = new ASimulatedCase(drawn);
         conference
             .Province.Complete(conference.Case, "meeting")
@@ -189,10 +186,10 @@ public sealed class MonthlyMeetingTests
     }
 
     [Fact]
-    public void Nobody_is_invited_to_a_day_of_another_month()
+    public void An_invitation_for_a_date_in_another_month_is_refused()
     {
         var province = Province("2026-12-24");
-        var january = Of(province, SceneTree.Cell).Single(one => one.State.Occasion!.Period!.Id == "2027-01");
+        var january = Of(province, SceneTree.Cell).Single(@case => @case.State.Occasion!.Period!.Id == "2027-01");
         var late = new ExampleWork { Data = new() { ["plannedOn"] = "2027-02-02" } };
         province
             .Complete(january, "meeting", late)

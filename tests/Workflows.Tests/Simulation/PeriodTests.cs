@@ -8,7 +8,7 @@ using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Simulation;
 
-/// <summary>The regular meeting of every cell: opened by itself, closed by itself, entered later. Cells meet on the 3rd; Tết is from 5 to 11 February 2027.</summary>
+/// <summary>The regular meeting of every cell: automatic opening and closing, and late entry. Cells meet on the 3rd; Tết is from 5 to 11 February 2027.</summary>
 public sealed class PeriodTests
 {
     private const string Meeting = """
@@ -30,7 +30,7 @@ public sealed class PeriodTests
             )
             .Finish("held")
             .Lines("start -> meeting", "meeting.held -> held")
-            .Drawn();
+            .Build();
 
     private static DateOnly Day(string day) => DateOnly.ParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture);
 
@@ -63,8 +63,8 @@ public sealed class PeriodTests
         );
 
     private static SimulatedCase? Of(SimulatedProvince province, OrganisationId cell, string period) =>
-        province.Cases.SingleOrDefault(one =>
-            one.State.Subject.Organisation == cell && one.State.Occasion?.Period?.Id == period
+        province.Cases.SingleOrDefault(@case =>
+            @case.State.Subject.Organisation == cell && @case.State.Occasion?.Period?.Id == period
         );
 
     private static Decision Enters(SimulatedProvince province, SimulatedCase @case, string on) =>
@@ -96,7 +96,7 @@ public sealed class PeriodTests
             (Day("2027-01-03"), Day("2027-02-12"))
         );
         province.AdvanceTo(Day("2026-12-30"));
-        province.Cases.Count(one => one.State.Occasion!.Period!.Id == "2027-01").ShouldBe(4);
+        province.Cases.Count(@case => @case.State.Occasion!.Period!.Id == "2027-01").ShouldBe(4);
     }
 
     [Fact]
@@ -110,7 +110,7 @@ public sealed class PeriodTests
     }
 
     [Fact]
-    public void What_somebody_opens_by_hand_for_a_period_that_has_its_case_is_refused_with_the_number_of_the_case()
+    public void A_second_case_for_a_period_is_refused_with_the_number_of_the_first()
     {
         var province = Province("2027-01-04");
         var refusal = province
@@ -128,7 +128,7 @@ public sealed class PeriodTests
     }
 
     [Fact]
-    public void What_is_not_entered_ends_by_itself_two_misses_are_told_once_and_a_meeting_typed_later_still_counts()
+    public void An_unentered_meeting_closes_automatically_two_misses_alert_once_and_late_entry_counts()
     {
         var province = Province("2027-01-01");
         var january = Of(province, SceneTree.Cell, "2027-01")!;
@@ -179,19 +179,19 @@ public sealed class PeriodTests
     [InlineData("2027-01-17", "2027-01")]
     [InlineData("2027-01-18", "2027-02")]
     [InlineData("2027-01-20", "2027-02")]
-    public void A_new_cell_is_due_for_the_month_of_which_it_has_fifteen_days(string founded, string first)
+    public void A_new_cell_owes_a_meeting_from_its_first_month_with_fifteen_days(string founded, string first)
     {
         var province = Province("2027-01-04", NewCell(20, founded));
         province.AdvanceTo(Day("2027-01-31"));
         province
-            .Cases.Where(one => one.State.Subject.Organisation == new OrganisationId(20))
-            .Select(one => one.State.Occasion!.Period!.Id)
+            .Cases.Where(@case => @case.State.Subject.Organisation == new OrganisationId(20))
+            .Select(@case => @case.State.Occasion!.Period!.Id)
             .Min(StringComparer.Ordinal)
             .ShouldBe(first);
     }
 
     [Fact]
-    public void The_month_in_which_a_cell_is_dissolved_counts_nowhere()
+    public void The_month_in_which_a_cell_is_dissolved_is_out_of_scope()
     {
         var province = Province("2027-01-04", NewCell(20, "2020-01-01"));
         var january = Of(province, new(20), "2027-01").ShouldNotBeNull();
@@ -226,12 +226,12 @@ public sealed class PeriodTests
             "Sáp nhập"
         );
         province.AdvanceTo(Day("2027-04-01"));
-        april.ShouldAllBe(one => one.State.Outcome == PeriodEnds.OutOfScope);
+        april.ShouldAllBe(@case => @case.State.Outcome == PeriodEnds.OutOfScope);
         Of(province, new(22), "2027-04").ShouldNotBeNull().State.IsClosed.ShouldBeFalse();
         Of(province, new(20), "2027-03").ShouldNotBeNull().State.Organisation.ShouldBe(new(22));
     }
 
-    // under a commune of the old ladder, the table names nobody for a cell that is no grassroots cell
+    // before the reform, no body is competent for a plain cell directly under a commune
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -278,15 +278,15 @@ public sealed class PeriodTests
         var holder = @case.State.WorkItems.Values.Single().Assignees.Single();
         var secretary = new Actor(holder.Person, holder.Name, holder.Role, holder.Organisation);
         var tree = @case.Province.Organisations;
-        var other = tree.Body(holder.Organisation, Bodies.StandingCommittee, Day("2026-03-02"))
+        var colleague = tree.Body(holder.Organisation, Bodies.StandingCommittee, Day("2026-03-02"))
             .First(seat => seat.Person != holder.Person)
             .Person.Value;
         var form = JsonSerializer.SerializeToElement(
             new
             {
                 chair = holder.Person.Value,
-                minutesTaker = other,
-                secondPerson = other,
+                minutesTaker = colleague,
+                secondPerson = colleague,
             }
         );
         @case.Accepts(new AskInWriting(@case.Item("decide"), form) { By = secretary });
@@ -304,7 +304,7 @@ public sealed class PeriodTests
     }
 
     [Fact]
-    public void A_case_that_is_opened_about_a_person_in_a_merged_cell_lies_at_the_successor()
+    public void A_case_that_is_opened_about_a_person_in_a_merged_cell_belongs_to_the_successor()
     {
         var earlier = WaitingForCompetentBody();
         var province = earlier.Province;
@@ -361,7 +361,7 @@ public sealed class PeriodTests
             .On("2026-03-02");
 
     [Fact]
-    public void A_cell_with_a_day_of_its_own_meets_on_it()
+    public void The_meeting_day_in_a_cell_profile_sets_the_planned_date()
     {
         var scene = SceneTree.Build(new ScenarioScene(), Shipped.Tables);
         var province = new SimulatedProvince(scene, [Drawn], Instant.StartOf(Day("2027-01-04")));
@@ -386,7 +386,7 @@ public sealed class PeriodTests
     [InlineData("\"quarter\"", "2027-Q2", "quý II/2027", "2027-04-01", "2027-06-30")]
     [InlineData("\"half-year\"", "2027-H1", "6 tháng đầu năm 2027", "2027-01-01", "2027-06-30")]
     [InlineData("\"year\"", "2027", "năm 2027", "2027-01-01", "2027-12-31")]
-    public void A_period_has_an_id_that_lasts_and_a_name_that_officials_say(
+    public void A_period_has_a_stable_id_and_a_Vietnamese_name(
         string every,
         string id,
         string name,
@@ -403,7 +403,7 @@ public sealed class PeriodTests
             .Task("first")
             .Finish("over")
             .Lines("first.done -> over")
-            .Drawn();
+            .Build();
         var province = new SimulatedProvince(
             SceneTree.Build(new ScenarioScene(), Shipped.Tables),
             [drawn],

@@ -137,7 +137,7 @@ public sealed class ProvinceTests
         );
 
     [Fact]
-    public void A_scenario_that_does_not_come_out_says_at_which_step_and_how()
+    public void A_failed_scenario_reports_the_step_and_the_difference()
     {
         var scenario = Scenario.Read(
             """

@@ -7,7 +7,7 @@ using Procedures.Simulation;
 
 namespace Procedures.Workflows.Tests.Simulation;
 
-/// <summary>What a finished step changes in the register. The cell has 20 official members and 2 probationers; number 1 is its secretary, 2 his deputy. Today is 5 January 2026.</summary>
+/// <summary>What a finished step changes in the register. The cell has 20 official members and 2 probationers; number 1 is its secretary, 2 the deputy. Today is 5 January 2026.</summary>
 public sealed class RegisterEffectTests
 {
     private const string People =
@@ -41,7 +41,7 @@ public sealed class RegisterEffectTests
         ];
 
     [Fact]
-    public void An_election_sets_the_whole_committee_and_who_is_not_elected_again_leaves_the_day_before()
+    public void An_election_replaces_the_whole_committee_from_its_date()
     {
         var @case = Drawn(
                 """{ "kind": "seats-set", "body": { "value": "cell-committee" }, "rows": "decide.elected", "from": "today" }"""
@@ -53,7 +53,7 @@ public sealed class RegisterEffectTests
     }
 
     [Fact]
-    public void An_election_that_is_entered_late_seats_a_member_only_until_he_left()
+    public void An_election_that_is_entered_late_seats_a_member_only_until_they_left()
     {
         var @case = Drawn(
                 """{ "kind": "membership-ended", "of": "decide.person", "state": { "value": "left" }, "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
@@ -122,7 +122,7 @@ public sealed class RegisterEffectTests
     }
 
     [Fact]
-    public void A_mark_stands_beside_the_state_until_its_last_day_and_a_member_who_is_suspended_has_no_part_in_votes()
+    public void A_suspension_lasts_until_its_last_day_and_leaves_the_state_unchanged()
     {
         var @case = Drawn(
                 """{ "kind": "marked", "mark": { "value": "suspended" }, "from": "today", "until": { "addDays": [ "today", 89 ] } }"""
@@ -138,7 +138,7 @@ public sealed class RegisterEffectTests
     }
 
     [Fact]
-    public void Who_moves_out_of_the_province_is_counted_there_and_again_here_when_he_is_back()
+    public void A_member_who_leaves_the_province_is_counted_again_on_returning()
     {
         var @case = Drawn(
                 """{ "kind": "moved-out", "from": "today", "place": { "value": "Đảng bộ tỉnh khác" }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
@@ -154,7 +154,7 @@ public sealed class RegisterEffectTests
     }
 
     [Fact]
-    public void A_membership_that_ended_wrongly_goes_on_with_its_dates()
+    public void A_restored_membership_keeps_its_original_dates()
     {
         var @case = Drawn(
                 """{ "kind": "membership-ended", "state": { "value": "expelled" }, "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
@@ -167,7 +167,7 @@ public sealed class RegisterEffectTests
     }
 
     [Fact]
-    public void Who_is_restored_by_a_decision_votes_from_the_day_it_was_signed()
+    public void A_member_restored_by_a_decision_votes_from_the_day_it_was_signed()
     {
         var @case = Drawn(
                 """{ "kind": "membership-ended", "state": { "value": "expelled" }, "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
@@ -180,7 +180,7 @@ public sealed class RegisterEffectTests
     }
 
     [Fact]
-    public void Who_is_removed_from_his_posts_leaves_them_wherever_he_holds_them()
+    public void Removal_ends_posts_and_seats_in_every_organisation()
     {
         const string posts =
             """{ "kind": "post-given", "role": { "value": "cell-deputy" }, "from": "today", "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""";
@@ -200,14 +200,14 @@ public sealed class RegisterEffectTests
         (int Posts, int Seats) Held(DateOnly on) =>
             (
                 @case.Province.Organisations.PostsOf(SceneTree.Official(5), on).Count(),
-                @case.Province.Organisations.AllSeats.Count(one =>
-                    one.Person == SceneTree.Official(5) && one.Covers(on)
+                @case.Province.Organisations.AllSeats.Count(held =>
+                    held.Person == SceneTree.Official(5) && held.Covers(on)
                 )
             );
     }
 
     [Fact]
-    public void A_new_row_takes_the_place_of_the_one_that_is_named_not_of_the_latest()
+    public void A_new_record_replaces_the_named_one_instead_of_the_latest()
     {
         const string row = """ "kind": "recorded", "record": { "value": "sanction" }, "from": "today" """;
         var @case = Drawn(
@@ -219,7 +219,7 @@ public sealed class RegisterEffectTests
         @case.Does("decide", "again").On("2026-02-02").Does("decide");
         @case
             .Province.Register.Records(RecordKinds.Sanction, SceneTree.Official(5), null)
-            .Select(one => Value.At(one.Data, "grade").Print())
+            .Select(record => Value.At(record.Data, "grade").Print())
             .ShouldBe(["removal", "reprimand"]);
     }
 
@@ -242,7 +242,7 @@ public sealed class RegisterEffectTests
     }
 
     [Fact]
-    public void A_record_that_changes_keeps_what_is_not_named_and_the_old_row_stays()
+    public void Changing_a_record_keeps_its_other_values()
     {
         var @case = Drawn(
                 """{ "kind": "recorded", "record": { "value": "congress" }, "from": "today", "values": { "seats": { "value": 5 }, "termName": { "value": "2025–2030" } }, "when": { "field": "visits.decide", "op": "at-most", "value": 1 } }""",
@@ -287,11 +287,11 @@ public sealed class RegisterEffectTests
         @case.Does("decide", data: To(SceneTree.OtherCell.Value, 20));
         Member(@case, 1).Cell.ShouldBe(SceneTree.OtherCell);
         @case.Province.Organisations.Get(SceneTree.Cell).Dissolved.ShouldBe(Today.AddDays(-1));
-        Counted(@case.Province);
+        ShouldCountEachMemberOnce(@case.Province);
     }
 
     [Fact]
-    public void An_effect_that_lacks_a_value_is_refused_in_words()
+    public void An_effect_that_lacks_a_value_is_refused_with_a_message()
     {
         var @case = Drawn(
                 """{ "kind": "moved-to-cell", "each": "decide.elected", "of": "member", "cell": "decide.cell", "from": "today" }"""
@@ -325,7 +325,7 @@ public sealed class RegisterEffectTests
             )
             .OpenedAboutTheCell();
         @case.Does("decide");
-        var made = @case.Province.Organisations.All.Single(one => one.Name == "Chi bộ thôn 9");
+        var made = @case.Province.Organisations.All.Single(unit => unit.Name == "Chi bộ thôn 9");
         @case.Province.Organisations.ParentAt(made.Id, Today).ShouldBe(SceneTree.Grassroots);
     }
 
@@ -346,17 +346,17 @@ public sealed class RegisterEffectTests
     }
 
     [Fact]
-    public void Nobody_arrives_from_elsewhere_before_his_admission()
+    public void An_arrival_dated_before_admission_is_refused()
     {
         var drawing = Drawn(
             """{ "kind": "moved-in", "cell": "case.organisation", "from": { "value": "2026-01-02" }, "joinDate": "today" }"""
         );
 
-        Sentence(new ASimulatedCase(drawing.Drawn()).Tries("decide")).ShouldContain("vào Đảng ngày 05/01/2026");
+        Sentence(new ASimulatedCase(drawing.Build()).Tries("decide")).ShouldContain("vào Đảng ngày 05/01/2026");
     }
 
     [Fact]
-    public void Nobody_returns_from_elsewhere_before_the_admission_that_the_register_has()
+    public void A_return_dated_before_the_registered_admission_is_refused()
     {
         var drawing = Drawn(
             """{ "on": "again", "kind": "moved-out", "from": "today" }""",
@@ -383,8 +383,8 @@ public sealed class RegisterEffectTests
             By = ASimulatedCase.Secretary,
         };
 
-        Sentence(@case.Gives(move)).ShouldEndWith("thành lập ngày 09/01/2026.");
-        @case.Gives(move with { On = new(2026, 1, 9) }).ShouldBeOfType<Accepted>();
+        Sentence(@case.Handle(move)).ShouldEndWith("thành lập ngày 09/01/2026.");
+        @case.Handle(move with { On = new(2026, 1, 9) }).ShouldBeOfType<Accepted>();
     }
 
     [Fact]
@@ -394,7 +394,7 @@ public sealed class RegisterEffectTests
             """{ "on": "again", "kind": "person-became-applicant", "cell": "case.organisation", "from": "today" }""",
             """{ "on": "done", "kind": "became-probationary", "cell": "case.organisation", "joinDate": { "value": "2026-01-07" }, "probationEnd": { "value": "2027-01-07" } }"""
         );
-        var @case = new ASimulatedCase(drawing.Drawn()).Does("decide", "again").On("2026-01-12");
+        var @case = new ASimulatedCase(drawing.Build()).Does("decide", "again").On("2026-01-12");
         var province = @case.Province;
         var merged = province.Organisations.Get(SceneTree.Cell) with
         {
@@ -424,20 +424,20 @@ public sealed class RegisterEffectTests
     }
 
     /// <summary>Everybody is counted by exactly one cell that exists.</summary>
-    private static void Counted(SimulatedProvince province)
+    private static void ShouldCountEachMemberOnce(SimulatedProvince province)
     {
         var cells = province
-            .Organisations.All.Where(one =>
-                one.Exists(province.Today)
-                && OrganisationTypes.IsCell(province.Organisations.TypeAt(one.Id, province.Today))
+            .Organisations.All.Where(unit =>
+                unit.Exists(province.Today)
+                && OrganisationTypes.IsCell(province.Organisations.TypeAt(unit.Id, province.Today))
             )
-            .Select(one => one.Id)
+            .Select(unit => unit.Id)
             .ToArray();
         ImmutableArray<PersonId> counted =
         [
             .. cells
                 .SelectMany(cell => province.Register.Roll(cell, province.Today, province.Now))
-                .Select(one => one.Person),
+                .Select(member => member.Person),
         ];
         counted.ShouldBeUnique();
         counted.Length.ShouldBe(

@@ -7,7 +7,7 @@ using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Simulation;
 
-/// <summary>Sanctions that lapse by themselves, are held while a restricted case is open, and bar what nobody outside learns the reason of.</summary>
+/// <summary>Sanctions expire automatically, unless a restricted case is open. They block some actions without revealing why.</summary>
 public sealed class SanctionTests
 {
     private static readonly PersonId Person = SceneTree.Official(5);
@@ -29,10 +29,10 @@ public sealed class SanctionTests
                     "effects": [ { "kind": "record-changed", "record": { "value": "sanction" }, "which": { "max": [ { "values": "records.sanction", "of": "id", "that": { "field": "state", "op": "is", "value": "under-review" } } ] } } ] } ]
                 """
             )
-            .Drawn();
+            .Build();
 
     /// <summary>A reprimand announced on 15 December 2025, and a review opened on 10 December 2026.</summary>
-    private static ScenarioRun Told(params string[] steps)
+    private static ScenarioRun RunScenario(params string[] steps)
     {
         var scenario = Scenario.Read(
             $$"""
@@ -61,24 +61,24 @@ public sealed class SanctionTests
     }
 
     [Fact]
-    public void With_a_review_opened_on_10_12_it_is_held_and_who_handles_the_review_is_asked()
+    public void An_open_review_holds_back_the_expiry_of_a_sanction_and_notifies_its_assignee()
     {
-        var run = Told("""{ "at": "2026-12-16" }""");
+        var run = RunScenario("""{ "at": "2026-12-16" }""");
         (SanctionIn(run).State, SanctionIn(run).To).ShouldBe((RegisterRecord.UnderReview, new DateOnly(2026, 12, 15)));
         var asked = run.Province.Mails.ShouldHaveSingleItem();
         (asked.On, asked.To.Single().Person).ShouldBe((new DateOnly(2026, 12, 15), SceneTree.Secretary));
     }
 
     [Fact]
-    public void It_lapses_when_the_handler_says_so_or_when_the_review_ends()
+    public void A_held_sanction_expires_when_the_assignee_confirms_or_the_review_ends()
     {
-        SanctionIn(Told("""{ "at": "2026-12-16", "do": "event", "interrupt": "earlier-sanction" }"""))
+        SanctionIn(RunScenario("""{ "at": "2026-12-16", "do": "event", "interrupt": "earlier-sanction" }"""))
             .State.ShouldBeNull();
-        SanctionIn(Told("""{ "at": "2026-12-20", "do": "complete", "step": "review" }""")).State.ShouldBeNull();
+        SanctionIn(RunScenario("""{ "at": "2026-12-20", "do": "complete", "step": "review" }""")).State.ShouldBeNull();
     }
 
     [Fact]
-    public void After_a_removal_nobody_gives_a_post_for_12_months_and_nobody_is_told_why()
+    public void A_removal_blocks_appointments_for_12_months_with_a_neutral_message()
     {
         var appointed = new AProcedure()
             .Node("start", "Elsa.Start")
@@ -99,7 +99,7 @@ public sealed class SanctionTests
     }
 
     [Fact]
-    public void While_a_review_is_open_a_transfer_is_refused_and_the_review_hears_of_it_once_a_day()
+    public void While_a_review_is_open_a_transfer_is_refused_and_the_review_is_notified_once_a_day()
     {
         var moved = new AProcedure()
             .Node("start", "Elsa.Start")
@@ -107,7 +107,7 @@ public sealed class SanctionTests
             .Finish("over")
             .Lines("start -> move", "move.done -> over")
             .With("subject", "\"member\"")
-            .Drawn();
+            .Build();
         var province = new SimulatedProvince(
             SceneTree.Build(new(), Shipped.Tables),
             [Restricted, moved with { Id = "transfer" }],
@@ -129,7 +129,7 @@ public sealed class SanctionTests
     }
 
     [Fact]
-    public void A_badge_comes_six_nine_or_twelve_months_later()
+    public void A_sanction_delays_a_badge_by_six_nine_or_twelve_months()
     {
         int Months(string rule, DateOnly on) => Shipped.Tables.Rules.At(rule, on).Duration.Duration.Amount;
         DateOnly? Until(string grade) =>
@@ -140,7 +140,7 @@ public sealed class SanctionTests
     }
 
     [Fact]
-    public void The_secretary_and_the_committee_are_told_of_a_sanction_in_force_the_inspection_commission_of_all_and_nobody_else_of_any()
+    public void Secretaries_see_current_sanctions_inspectors_see_all_and_others_see_none()
     {
         var directory = SceneTree.Build(new(), Shipped.Tables).Organisations;
         var today = new DateOnly(2026, 12, 1);

@@ -29,8 +29,8 @@ public sealed class ScopeTests
                 "last.again -> fork"
             );
         var second = drawn.Opened().Does("a").Does("a2").Does("b").Does("last", "again").Does("a").Does("a2", "back");
-        second.Waits.ShouldBe(["a", "b"]);
-        second.Does("b").Does("a").Does("a2").Waits.ShouldBe(["last"]);
+        second.OpenSteps.ShouldBe(["a", "b"]);
+        second.Does("b").Does("a").Does("a2").OpenSteps.ShouldBe(["last"]);
     }
 
     [Fact]
@@ -62,8 +62,8 @@ public sealed class ScopeTests
             .Does("a")
             .Does("x")
             .Does("b");
-        @case.Waits.ShouldBe(["y"]);
-        @case.Does("y").Waits.ShouldBe(["last"]);
+        @case.OpenSteps.ShouldBe(["y"]);
+        @case.Does("y").OpenSteps.ShouldBe(["last"]);
         @case.State.Tokens.Values.ShouldHaveSingleItem().Scope.ShouldBe(0);
     }
 }

@@ -8,7 +8,7 @@ using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Simulation;
 
-/// <summary>The monthly meeting where the province has it scored, by its scenarios 6 and 7. Cells meet on the 3rd.</summary>
+/// <summary>The monthly meeting in a province that scores its meetings. Cells meet on the 3rd.</summary>
 public sealed class ScoredMeetingTests
 {
     private const string Monthly = "cell-meeting",
@@ -17,10 +17,7 @@ public sealed class ScoredMeetingTests
     [Theory]
     [InlineData(4, "89,4 Khá")]
     [InlineData(5, "95,7 Tốt")]
-    public void Scenario_6_a_meeting_without_a_draft_is_fair_with_four_of_five_tasks_done_and_good_with_all(
-        int done,
-        string score
-    )
+    public void A_meeting_without_a_draft_is_fair_with_four_of_five_tasks_done_and_good_with_all(int done, string score)
     {
         var province = Province("2026-12-24");
         var january = Of(province, Monthly, "2027-01");
@@ -43,7 +40,7 @@ public sealed class ScoredMeetingTests
     }
 
     [Fact]
-    public void Scenario_7_a_March_meeting_with_its_topic_holds_both_and_90_minutes_are_worth_three_of_five_points()
+    public void A_combined_meeting_of_90_minutes_counts_for_both_and_scores_three_for_length()
     {
         var province = Province("2027-01-15");
         var quarter = Of(province, Thematic, "2027-Q1");
@@ -139,10 +136,10 @@ public sealed class ScoredMeetingTests
     }
 
     private static SimulatedCase Of(SimulatedProvince province, string procedure, string period) =>
-        province.Cases.Single(one =>
-            one.State.Procedure == procedure
-            && one.State.Subject.Organisation == SceneTree.Cell
-            && one.State.Occasion?.Period?.Id == period
+        province.Cases.Single(@case =>
+            @case.State.Procedure == procedure
+            && @case.State.Subject.Organisation == SceneTree.Cell
+            && @case.State.Occasion?.Period?.Id == period
         );
 
     private static DateOnly Day(string day) => DateOnly.ParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture);

@@ -74,7 +74,7 @@ public sealed class SequelTests
                     "interrupts",
                     """[ { "id": "prosecuted", "command": "event", "vi": "Khởi tố", "opens": [ { "procedure": "other", "data": { "ground": "prosecuted.reason" } } ] } ]"""
                 )
-                .Drawn()
+                .Build()
         );
         province
             .Handle(
@@ -85,19 +85,19 @@ public sealed class SequelTests
                 }
             )
             .ShouldBeOfType<Accepted>();
-        var other = province.Cases.Single(one => one != @case);
-        (other.State.Procedure, other.State.Subject.Person, other.State.Number).ShouldBe(
+        var sequel = province.Cases.Single(opened => opened != @case);
+        (sequel.State.Procedure, sequel.State.Subject.Person, sequel.State.Number).ShouldBe(
             ("other", SceneTree.Official(5), "TT 2026/0002")
         );
         Value
-            .At(province.Look(other, other.WorkItemOf("look")!.Id, ASimulatedCase.Secretary).Prefill, "ground")
+            .At(province.Look(sequel, sequel.WorkItemOf("look")!.Id, ASimulatedCase.Secretary).Prefill, "ground")
             .Print()
             .ShouldBe("Quyết định khởi tố");
         @case.WorkItemOf("verify").ShouldNotBeNull();
     }
 
     [Fact]
-    public void An_outcome_opens_one_for_each_person_who_is_named_and_meant()
+    public void An_outcome_opens_a_case_for_each_row_that_meets_the_condition()
     {
         var (province, @case) = Opened(
             new AProcedure()
@@ -112,7 +112,7 @@ public sealed class SequelTests
                 )
                 .Finish("over")
                 .Lines("start -> persons", "persons.done -> over")
-                .Drawn()
+                .Build()
         );
         province
             .Handle(
@@ -134,8 +134,8 @@ public sealed class SequelTests
             )
             .ShouldBeOfType<Accepted>();
         province
-            .Cases.Where(one => one != @case)
-            .Select(one => one.State.Subject.Person)
+            .Cases.Where(opened => opened != @case)
+            .Select(opened => opened.State.Subject.Person)
             .ShouldBe([SceneTree.Official(3), SceneTree.Official(6)]);
     }
 }

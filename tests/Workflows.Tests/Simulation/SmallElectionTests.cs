@@ -9,7 +9,7 @@ namespace Procedures.Workflows.Tests.Simulation;
 public sealed class SmallElectionTests
 {
     [Fact]
-    public void It_is_held_by_the_examples_of_its_forms()
+    public void A_minimal_election_completes_with_its_example_values()
     {
         var drawn = File.ReadAllText(
                 Path.Combine(AppContext.BaseDirectory, "Examples", "drawings", "small-election.json")

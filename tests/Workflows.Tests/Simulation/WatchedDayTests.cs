@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Workflows.Tests.Simulation;
 
-/// <summary>A step that watches a day which may be put off once: a suspension of thirty days from 5 January 2026.</summary>
+/// <summary>A step that watches an end date, which can be extended: a suspension of thirty days from 5 January 2026.</summary>
 public sealed class WatchedDayTests
 {
     private static ASimulatedCase Opened() =>
@@ -27,15 +27,15 @@ public sealed class WatchedDayTests
             .OpenedAbout();
 
     [Fact]
-    public void It_ends_by_itself_the_day_after_the_last()
+    public void The_step_ends_automatically_after_the_watched_date()
     {
         var @case = Opened().On("2026-02-04");
-        @case.Waits.ShouldBe(["watch"]);
+        @case.OpenSteps.ShouldBe(["watch"]);
         @case.On("2026-02-05").State.Outcome.ShouldBe("over");
     }
 
     [Fact]
-    public void What_somebody_has_typed_by_then_is_kept()
+    public void A_saved_draft_is_kept_when_the_step_ends_automatically()
     {
         var @case = Opened();
         @case.Province.SaveDraft(
@@ -47,7 +47,7 @@ public sealed class WatchedDayTests
     }
 
     [Fact]
-    public void A_day_that_was_put_off_moves_the_deadline_and_the_end_with_it()
+    public void An_extension_moves_both_the_deadline_and_the_automatic_end()
     {
         var @case = Opened();
         @case.Case.DeadlineOf("watch")!.Due.ShouldBe(new(2026, 2, 4));
@@ -55,7 +55,7 @@ public sealed class WatchedDayTests
             .Does("watch", "extend", data: """{ "until": "2026-02-20" }""")
             .Case.DeadlineOf("watch")!
             .Due.ShouldBe(new(2026, 2, 20));
-        @case.On("2026-02-20").Waits.ShouldBe(["watch"]);
+        @case.On("2026-02-20").OpenSteps.ShouldBe(["watch"]);
         @case.On("2026-02-21").State.Outcome.ShouldBe("over");
     }
 }

@@ -105,7 +105,7 @@ public sealed class FormReaderTests
     [InlineData("repeat", "\"x\"", "Trường: cần một danh sách các dòng.")]
     [InlineData("date", "\"2026-03-03\"", "Trường không được ở tương lai (hôm nay 02/03/2026).")]
     [InlineData("choice", "\"x\"", "Trường: không có lựa chọn “x”.")]
-    public void A_value_of_the_wrong_kind_is_refused_in_a_sentence(string type, string sent, string sentence) =>
+    public void A_value_of_the_wrong_kind_is_refused_with_a_message(string type, string sent, string sentence) =>
         Refused(
             $$"""{ "id": "f", "type": "{{type}}", "vi": "Trường", "en": "Field" }""",
             $$"""{ "f": {{sent}} }""",
@@ -125,7 +125,7 @@ public sealed class FormReaderTests
         Refused(People, $$"""{ "total": 15, "for": {{sent}} }""", "for", sentence);
 
     [Fact]
-    public void A_limit_of_a_number_that_is_no_field_is_not_called_a_day() =>
+    public void The_message_for_a_constant_number_limit_does_not_mention_a_date() =>
         Refused(
             """{ "id": "seats", "type": "number", "vi": "Số ghế", "en": "Seats", "notBefore": [{ "value": 3 }] }""",
             """{ "seats": 1 }""",
@@ -134,11 +134,11 @@ public sealed class FormReaderTests
         );
 
     [Fact]
-    public void A_whole_number_is_one_however_it_was_written() =>
+    public void A_whole_number_is_stored_as_an_integer_however_it_was_sent() =>
         Read(People, """{ "total": 15.0, "for": "15" }""").Data.GetRawText().ShouldBe("""{"total":15,"for":15}""");
 
     [Fact]
-    public void Texts_have_a_greatest_length()
+    public void A_text_over_the_maximum_length_is_refused()
     {
         Refused(
             """{ "id": "f", "type": "text", "vi": "Trường" , "en": "Field"}""",
@@ -191,7 +191,7 @@ public sealed class FormReaderTests
     }
 
     [Fact]
-    public void A_date_keeps_its_order_to_others()
+    public void A_date_outside_its_limits_is_refused()
     {
         const string Fields = """
             { "id": "meetingDate", "type": "date", "vi": "Ngày họp", "en": "Meeting date" },
@@ -284,7 +284,7 @@ public sealed class FormReaderTests
     }
 
     [Fact]
-    public void What_is_asked_only_for_the_likely_outcome_has_an_example_too()
+    public void An_example_fills_only_the_fields_shown_for_its_outcome()
     {
         var step = Step(
             """

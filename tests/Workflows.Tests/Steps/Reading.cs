@@ -10,7 +10,7 @@ using Procedures.Steps;
 
 namespace Procedures.Workflows.Tests.Steps;
 
-/// <summary>A kind that the product does not have: a text is read to a cell, once it has been announced, and enough must listen. What the engine lets a kind do is tried on it.</summary>
+/// <summary>A kind of step that exists only to test the engine's extension points. A reading is announced, then held with a quorum.</summary>
 public sealed record Reading(string Id, Text Label) : HumanStep(Id, Label)
 {
     public const string Announce = "announce",

@@ -20,7 +20,7 @@ public sealed class TypedDayTests
     ];
 
     [Fact]
-    public void Every_day_is_read_in_every_form_that_people_write()
+    public void Every_date_is_parsed_in_every_common_format()
     {
         var days = Gen.Choose(new DateOnly(1900, 1, 1).DayNumber, new DateOnly(2200, 12, 31).DayNumber)
             .Select(DateOnly.FromDayNumber);
@@ -33,7 +33,7 @@ public sealed class TypedDayTests
     }
 
     [Fact]
-    public void Whatever_else_is_typed_is_answered_in_a_sentence()
+    public void Any_input_gives_a_date_or_an_error_message()
     {
         var letters = Gen.Elements([.. "0123456789/-. aà\u0301"]);
         Check.One(
@@ -53,7 +53,7 @@ public sealed class TypedDayTests
     [InlineData("٠٥/02/2026", "cần một ngày, ví dụ 05/02/2026.")]
     [InlineData("3/13/2026", "cần một ngày, ví dụ 05/02/2026.")]
     [InlineData(null, "cần một ngày, ví dụ 05/02/2026.")]
-    public void A_slip_is_named(string? typed, string sentence)
+    public void An_invalid_date_gets_a_specific_message(string? typed, string sentence)
     {
         TypedDay.Read(typed).ShouldBeNull();
         TypedDay.Wrong(typed).Vi.ShouldBe(sentence);

@@ -1,21 +1,21 @@
 using Procedures.Rules;
 using Procedures.Votes;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Votes;
 
 public sealed class MeetingCountingTests
 {
-    private static readonly DateOnly Day1 = Day("03-02-2027");
-    private static readonly Threshold Half = Book.At("quorum.meeting", Day1).Threshold.Threshold;
-    private static readonly WhoCounts Cell = WhoCounts.By(Book.At("vote.base.cell", Day1));
-    private static readonly WhoCounts Congress = Words(
+    private static readonly DateOnly MeetingDate = Day("03-02-2027");
+    private static readonly Threshold Half = Book.At("quorum.meeting", MeetingDate).Threshold.Threshold;
+    private static readonly WhoCounts Cell = WhoCounts.By(Book.At("vote.base.cell", MeetingDate));
+    private static readonly WhoCounts Congress = BaseRule(
         "official-on-meeting-date",
         "minus-suspended",
         "minus-exempt-and-absent",
         "minus-temporary-elsewhere-and-absent"
     );
-    private static readonly WhoCounts Election = Words(
+    private static readonly WhoCounts Election = BaseRule(
         "official-on-meeting-date",
         "minus-suspended",
         "minus-exempt-and-absent",
@@ -26,27 +26,27 @@ public sealed class MeetingCountingTests
     [Theory]
     [InlineData(9, true, "Có mặt 9/17, cần 9.")]
     [InlineData(8, false, "Cần có mặt 9/17; có mặt 8, thiếu 1: không đủ điều kiện họp.")]
-    public void Scenario_5_of_twenty_with_two_exempt_and_one_elsewhere_nine_must_be_there_and_nine_in_favour(
+    public void Exempt_and_temporarily_transferred_members_lower_the_quorum_and_the_majority(
         int came,
         bool valid,
         string words
     )
     {
         var roll = Roll(came, absent: 17 - came, exempt: 2, elsewhere: 1);
-        var summoned = VoteBase.OfCell(Cell, Members(roll), Day1, roll.Attendance);
+        var summoned = VoteBase.OfCell(Cell, Members(roll), MeetingDate, roll.Attendance);
         var count = MeetingCounting.Count(summoned, roll.Attendance, Half);
         (count.Summoned.Size, count.Needed, count.Present, count.IsValid, count.Words.Vi).ShouldBe(
             (17, 9, came, valid, words)
         );
         MeetingCounting
-            .CountMotion(summoned, roll.Attendance, Book.At("vote.cell.ordinary", Day1).Threshold.Threshold)
+            .CountMotion(summoned, roll.Attendance, Book.At("vote.cell.ordinary", MeetingDate).Threshold.Threshold)
             .Needed.ShouldBe(9);
     }
 
     [Theory]
     [InlineData(0, 17, 12, 9)]
     [InlineData(1, 18, 12, 10)]
-    public void Scenario_15_an_exempt_member_who_comes_and_votes_makes_the_base_larger(
+    public void An_exempt_member_who_comes_and_votes_makes_the_base_larger(
         int exemptWhoCame,
         int size,
         int twoThirds,
@@ -56,7 +56,7 @@ public sealed class MeetingCountingTests
         var roll = Roll(17 + exemptWhoCame, exempt: 3 - exemptWhoCame);
         if (exemptWhoCame > 0)
             roll = new(roll.Rows.SetItem(0, roll.Rows[0] with { Member = roll.Rows[0].Member with { Exempt = true } }));
-        var @base = VoteBase.OfCell(Cell, Members(roll), Day1, roll.Attendance);
+        var @base = VoteBase.OfCell(Cell, Members(roll), MeetingDate, roll.Attendance);
         (@base.Size, Threshold.AtLeast(2, 3).VotesNeeded(@base.Size), Half.VotesNeeded(@base.Size)).ShouldBe(
             (size, twoThirds, half)
         );
@@ -68,24 +68,25 @@ public sealed class MeetingCountingTests
         var roll = Roll(17, excused: 3);
         MeetingCounting
             .Count(
-                VoteBase.OfCell(Congress, Members(roll), Day1, roll.Attendance),
+                VoteBase.OfCell(Congress, Members(roll), MeetingDate, roll.Attendance),
                 roll.Attendance,
                 Threshold.AtLeast(2, 3)
             )
             .Words.Vi.ShouldBe("Có mặt 17/20, cần 14.");
-        Half.VotesNeeded(VoteBase.OfCell(Election, Members(roll), Day1, roll.Attendance).Size).ShouldBe(9);
+        Half.VotesNeeded(VoteBase.OfCell(Election, Members(roll), MeetingDate, roll.Attendance).Size).ShouldBe(9);
         var latecomer = Roll(18, excused: 2);
-        Half.VotesNeeded(VoteBase.OfCell(Election, Members(latecomer), Day1, latecomer.Attendance).Size).ShouldBe(10);
+        Half.VotesNeeded(VoteBase.OfCell(Election, Members(latecomer), MeetingDate, latecomer.Attendance).Size)
+            .ShouldBe(10);
     }
 
     [Theory]
     [InlineData(5, true, "Có mặt 17/17, cần 9.")]
     [InlineData(4, false, "Cần có người dự của 5/8 tổ chức trực thuộc; mới có 4, thiếu 1: không đủ điều kiện họp.")]
-    public void Enough_who_come_from_too_few_organisations_make_no_meeting(int there, bool valid, string words)
+    public void A_meeting_is_invalid_if_too_few_organisations_are_represented(int there, bool valid, string words)
     {
         var roll = Roll(17);
         var count = MeetingCounting.Count(
-            VoteBase.OfCell(Cell, Members(roll), Day1, roll.Attendance),
+            VoteBase.OfCell(Cell, Members(roll), MeetingDate, roll.Attendance),
             roll.Attendance,
             Half
         );
@@ -95,45 +96,48 @@ public sealed class MeetingCountingTests
     }
 
     [Fact]
-    public void Who_is_elsewhere_for_a_time_counts_at_a_congress_when_he_comes_and_never_at_a_meeting()
+    public void A_temporarily_transferred_member_counts_only_when_attending_a_congress()
     {
         RollMember away = VoteBaseTests.Official(1) with { TemporaryElsewhere = true };
         var came = new Attendance([away.Person], []);
-        VoteBase.OfCell(Congress, [away], Day1, came).Size.ShouldBe(1);
-        VoteBase.OfCell(Congress, [away], Day1, Attendance.Unknown).Size.ShouldBe(0);
-        VoteBase.OfCell(Cell, [away], Day1, came).Size.ShouldBe(0);
+        VoteBase.OfCell(Congress, [away], MeetingDate, came).Size.ShouldBe(1);
+        VoteBase.OfCell(Congress, [away], MeetingDate, Attendance.Unknown).Size.ShouldBe(0);
+        VoteBase.OfCell(Cell, [away], MeetingDate, came).Size.ShouldBe(0);
     }
 
     [Fact]
-    public void Who_is_here_for_a_time_stands_on_the_roll_and_is_in_no_base()
+    public void A_temporary_member_is_on_the_roll_but_not_in_the_base()
     {
         var guest = VoteBaseTests.Official(1) with { TemporaryHere = true };
         var roll = new MeetingRoll([new(guest, RollStates.Present)]);
         (roll.Attended, roll.Due).ShouldBe((1, 1));
-        VoteBase.OfCell(Cell, [guest], Day1, roll.Attendance).Excluded.Single().Reason.ShouldBe("temporary-here");
+        VoteBase
+            .OfCell(Cell, [guest], MeetingDate, roll.Attendance)
+            .Excluded.Single()
+            .Reason.ShouldBe("temporary-here");
     }
 
     [Fact]
     public void The_person_concerned_counts_where_the_rule_says_so()
     {
-        var one = VoteBaseTests.Official(1);
+        var member = VoteBaseTests.Official(1);
         VoteBase
-            .OfCell(Words("official-on-meeting-date"), [one], Day1, Attendance.Unknown, one.Person)
+            .OfCell(BaseRule("official-on-meeting-date"), [member], MeetingDate, Attendance.Unknown, member.Person)
             .Size.ShouldBe(0);
         VoteBase
             .OfCell(
-                Words("official-on-meeting-date", "with-person-concerned"),
-                [one],
-                Day1,
+                BaseRule("official-on-meeting-date", "with-person-concerned"),
+                [member],
+                MeetingDate,
                 Attendance.Unknown,
-                one.Person
+                member.Person
             )
             .Size.ShouldBe(1);
         VoteBase
-            .OfCommittee(WhoCounts.Everybody, [one], one.Person)
+            .OfCommittee(WhoCounts.Everybody, [member], member.Person)
             .Excluded.Single()
             .Reason.ShouldBe("person-concerned");
-        VoteBase.OfCommittee(Words("with-person-concerned"), [one], one.Person).Size.ShouldBe(1);
+        VoteBase.OfCommittee(BaseRule("with-person-concerned"), [member], member.Person).Size.ShouldBe(1);
     }
 
     [Fact]
@@ -141,12 +145,12 @@ public sealed class MeetingCountingTests
     {
         var suspended = VoteBaseTests.Official(1) with { Suspended = true };
         VoteBase.OfCommittee(WhoCounts.Everybody, [suspended]).Size.ShouldBe(1);
-        VoteBase.OfCommittee(Words("minus-suspended"), [suspended]).Size.ShouldBe(0);
+        VoteBase.OfCommittee(BaseRule("minus-suspended"), [suspended]).Size.ShouldBe(0);
     }
 
     [Fact]
-    public void A_word_that_says_nothing_about_a_base_is_refused() =>
-        Should.Throw<UnfitRule>(() => Words("minus-suspendet"));
+    public void An_unknown_keyword_in_a_base_rule_is_refused() =>
+        Should.Throw<UnfitRule>(() => BaseRule("minus-suspendet"));
 
     [Fact]
     public void A_meeting_of_nobody_or_of_too_few_is_no_valid_meeting()
@@ -154,7 +158,7 @@ public sealed class MeetingCountingTests
         MeetingCounting.Count(new VoteBase([], []), Attendance.Unknown, Half).IsValid.ShouldBeFalse();
         var roll = Roll(2);
         var count = MeetingCounting.Count(
-            VoteBase.OfCell(Cell, Members(roll), Day1, roll.Attendance),
+            VoteBase.OfCell(Cell, Members(roll), MeetingDate, roll.Attendance),
             roll.Attendance,
             Half,
             minimum: 3
@@ -190,7 +194,7 @@ public sealed class MeetingCountingTests
     {
         var roll = Roll(17);
         var motion = MeetingCounting.CountMotion(
-            VoteBase.OfCell(Cell, Members(roll), Day1, roll.Attendance),
+            VoteBase.OfCell(Cell, Members(roll), MeetingDate, roll.Attendance),
             roll.Attendance,
             Half,
             votesFor,
@@ -205,32 +209,32 @@ public sealed class MeetingCountingTests
     }
 
     [Fact]
-    public void A_share_of_those_present_is_taken_of_who_came()
+    public void A_threshold_of_those_present_ignores_absent_members()
     {
         var roll = Roll(9, absent: 8);
-        var came = VoteBase.OfCell(Cell, Members(roll), Day1, roll.Attendance).WhoCame(roll.Attendance);
+        var came = VoteBase.OfCell(Cell, Members(roll), MeetingDate, roll.Attendance).WhoCame(roll.Attendance);
         MeetingCounting.CountMotion(came, roll.Attendance, Half, 5, 4, 0).IsAdopted.ShouldBeTrue();
     }
 
     [Fact]
-    public void Absences_in_a_row_end_with_a_meeting_that_he_attends_and_rest_while_he_is_not_expected()
+    public void Consecutive_absences_reset_on_attendance_and_pause_during_exemption()
     {
-        var one = VoteBaseTests.Official(1);
-        var two = VoteBaseTests.Official(2);
-        var three = VoteBaseTests.Official(3);
-        var before = new Dictionary<PersonId, int> { [one.Person] = 3, [two.Person] = 2 };
+        var absent = VoteBaseTests.Official(1);
+        var exempt = VoteBaseTests.Official(2);
+        var excused = VoteBaseTests.Official(3);
+        var before = new Dictionary<PersonId, int> { [absent.Person] = 3, [exempt.Person] = 2 };
         var roll = new MeetingRoll([
-            new(one, RollStates.Absent),
-            new(two, RollStates.Exempt),
-            new(three, RollStates.Excused),
+            new(absent, RollStates.Absent),
+            new(exempt, RollStates.Exempt),
+            new(excused, RollStates.Excused),
         ]).After(before);
         roll.Rows.Select(row => row.Missed).ShouldBe([4, 2, 1]);
         roll.LongestAbsence.ShouldBe(4);
-        new MeetingRoll([new(one, RollStates.Present)]).After(before).LongestAbsence.ShouldBe(0);
+        new MeetingRoll([new(absent, RollStates.Present)]).After(before).LongestAbsence.ShouldBe(0);
     }
 
     [Fact]
-    public void What_the_register_says_of_somebody_need_not_be_said_again()
+    public void The_roll_state_is_prefilled_from_the_register()
     {
         RollStates.KnownOf(VoteBaseTests.Official(1)).ShouldBeNull();
         RollStates.KnownOf(VoteBaseTests.Official(1) with { Exempt = true }).ShouldBe("exempt");
@@ -240,8 +244,8 @@ public sealed class MeetingCountingTests
         RollStates.KnownOf(VoteBaseTests.Official(1) with { Exempt = true, Suspended = true }).ShouldBe("suspended");
     }
 
-    private static WhoCounts Words(params string[] words) =>
-        WhoCounts.By(Book.At("vote.base.cell", Day1) with { Content = new ListRule([.. words]) });
+    private static WhoCounts BaseRule(params string[] words) =>
+        WhoCounts.By(Book.At("vote.base.cell", MeetingDate) with { Content = new ListRule([.. words]) });
 
     private static IEnumerable<RollMember> Members(MeetingRoll roll) => roll.Rows.Select(row => row.Member);
 

@@ -15,7 +15,7 @@ public sealed class ThresholdTests
     [InlineData(20, 14)] // 13.33 rounds up
     [InlineData(21, 14)]
     [InlineData(1_000_000_000, 666_666_667)]
-    public void At_least_two_thirds(int @base, int needed) =>
+    public void At_least_two_thirds_rounds_up(int @base, int needed) =>
         Threshold.AtLeast(2, 3).VotesNeeded(@base).ShouldBe(needed);
 
     [Theory]
@@ -25,17 +25,19 @@ public sealed class ThresholdTests
     [InlineData(10, 6)] // a tie is not more than a half
     [InlineData(20, 11)]
     [InlineData(2_000_000_000, 1_000_000_001)]
-    public void More_than_a_half(int @base, int needed) => Threshold.MoreThan(1, 2).VotesNeeded(@base).ShouldBe(needed);
+    public void More_than_a_half_is_not_met_by_a_tie(int @base, int needed) =>
+        Threshold.MoreThan(1, 2).VotesNeeded(@base).ShouldBe(needed);
 
     [Theory]
     [InlineData(10, 5)] // a tie is at least a half
     [InlineData(9, 5)]
-    public void At_least_a_half(int @base, int needed) => Threshold.AtLeast(1, 2).VotesNeeded(@base).ShouldBe(needed);
+    public void At_least_a_half_is_met_by_a_tie(int @base, int needed) =>
+        Threshold.AtLeast(1, 2).VotesNeeded(@base).ShouldBe(needed);
 
     [Theory]
     [InlineData(0)]
     [InlineData(-1)]
-    public void A_base_of_nobody_is_refused_by_name(int @base)
+    public void An_empty_base_throws(int @base)
     {
         Should.Throw<EmptyVoteBase>(() => Threshold.AtLeast(2, 3).VotesNeeded(@base));
         Should.Throw<EmptyVoteBase>(() => Threshold.MoreThan(1, 2).VotesNeeded(@base));
@@ -72,7 +74,7 @@ public sealed class ThresholdTests
     }
 
     [Fact]
-    public void A_threshold_has_words()
+    public void A_threshold_is_described_in_both_languages()
     {
         (Threshold.AtLeast(2, 3).Vi, Threshold.AtLeast(2, 3).En).ShouldBe(("ít nhất 2/3", "at least 2/3"));
         (Threshold.MoreThan(1, 2).Vi, Threshold.MoreThan(1, 2).En).ShouldBe(("trên 1/2", "more than 1/2"));

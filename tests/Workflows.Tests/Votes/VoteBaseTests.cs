@@ -1,5 +1,5 @@
 using Procedures.Votes;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Votes;
 
@@ -8,7 +8,7 @@ public sealed class VoteBaseTests
     private static readonly DateOnly Meeting = Day("03-02-2026");
 
     /// <summary>The rule of today's votes of a cell.</summary>
-    internal static readonly WhoCounts Today = WhoCounts.By(Book.At("vote.base.cell", Meeting));
+    internal static readonly WhoCounts CellRule = WhoCounts.By(Book.At("vote.base.cell", Meeting));
 
     [Fact]
     public void Twenty_two_members_of_whom_two_are_probationary_make_a_base_of_twenty()
@@ -31,15 +31,15 @@ public sealed class VoteBaseTests
         Changed([.. roll, Official(5)]).ShouldBeTrue();
         Changed(roll[1..]).ShouldBeTrue();
 
-        bool Changed(RollMember[] now) => VoteBase.HasChanged(Today, counted, excluded, now, Meeting);
+        bool Changed(RollMember[] now) => VoteBase.HasChanged(CellRule, counted, excluded, now, Meeting);
     }
 
     [Fact]
-    public void Away_on_business_stays_in_the_base() =>
+    public void A_member_away_on_business_stays_in_the_base() =>
         Base([Official(1) with { AwayOnBusiness = true }]).Size.ShouldBe(1);
 
     [Fact]
-    public void Minutes_say_of_the_suspended_only_how_many_they_are()
+    public void Minutes_count_suspended_members_without_naming_them()
     {
         ExclusionReasons
             .OnMinutes([
@@ -55,7 +55,7 @@ public sealed class VoteBaseTests
     }
 
     [Fact]
-    public void In_temporary_activity_elsewhere_does_not_count() =>
+    public void A_temporarily_transferred_member_does_not_count() =>
         ReasonFor(Official(1) with { TemporaryElsewhere = true }).ShouldBe("temporary-elsewhere");
 
     [Fact]
@@ -63,7 +63,7 @@ public sealed class VoteBaseTests
         ReasonFor(Official(1) with { Suspended = true }).ShouldBe("suspended");
 
     [Fact]
-    public void An_exempt_member_counts_when_he_comes_and_only_then()
+    public void An_exempt_member_counts_only_when_present()
     {
         var exempt = Official(1) with { Exempt = true };
         ReasonFor(exempt).ShouldBe("exempt-and-absent");
@@ -78,29 +78,29 @@ public sealed class VoteBaseTests
         Base([Official(1) with { VotingFrom = Day(votingFrom) }]).Size.ShouldBe(counts ? 1 : 0);
 
     [Fact]
-    public void Scenario_14_a_vote_on_20_April_does_not_count_him_and_one_on_11_May_does()
+    public void A_member_counts_only_in_votes_after_the_recognition()
     {
         var recognised = Official(1) with { VotingFrom = Day("08-05-2026") };
         VoteBase
-            .OfCell(Today, [recognised], Day("20-04-2026"), Attendance.Unknown)
+            .OfCell(CellRule, [recognised], Day("20-04-2026"), Attendance.Unknown)
             .Excluded.Single()
             .Reason.ShouldBe("not-yet-voting");
-        VoteBase.OfCell(Today, [recognised], Day("11-05-2026"), Attendance.Unknown).Size.ShouldBe(1);
+        VoteBase.OfCell(CellRule, [recognised], Day("11-05-2026"), Attendance.Unknown).Size.ShouldBe(1);
     }
 
     [Fact]
-    public void An_official_member_without_a_voting_date_does_not_count() =>
+    public void A_full_member_without_a_voting_date_does_not_count() =>
         ReasonFor(Official(1) with { VotingFrom = null }).ShouldBe("not-yet-voting");
 
     [Fact]
     public void The_person_concerned_does_not_count() =>
         VoteBase
-            .OfCell(Today, [Official(1), Official(2)], Meeting, Attendance.Unknown, new PersonId(2))
+            .OfCell(CellRule, [Official(1), Official(2)], Meeting, Attendance.Unknown, new PersonId(2))
             .Excluded.Single()
             .Reason.ShouldBe("person-concerned");
 
     [Fact]
-    public void Who_has_left_does_not_count() =>
+    public void A_former_member_does_not_count() =>
         ReasonFor(Official(1) with { State = "struck-off" }).ShouldBe("not-a-member");
 
     [Fact]
@@ -123,7 +123,7 @@ public sealed class VoteBaseTests
     }
 
     [Fact]
-    public void Every_reason_has_words()
+    public void Every_reason_has_a_label_in_both_languages()
     {
         foreach (var reason in ExclusionReasons.All)
         {
@@ -134,7 +134,7 @@ public sealed class VoteBaseTests
     }
 
     private static VoteBase Base(IEnumerable<RollMember> roll, params PersonId[] attending) =>
-        VoteBase.OfCell(Today, roll, Meeting, new Attendance([.. attending], []));
+        VoteBase.OfCell(CellRule, roll, Meeting, new Attendance([.. attending], []));
 
     private static string ReasonFor(RollMember member)
     {

@@ -1,7 +1,7 @@
 using Procedures.Rules;
 using Procedures.Votes;
 using Procedures.Workflows.Tests.Rules;
-using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Votes;
 
@@ -11,10 +11,10 @@ public sealed class VoteCountingTests
     private static readonly Threshold Half = Threshold.MoreThan(1, 2);
 
     [Theory]
-    [InlineData("scenario 1: 14 of 20", 20, 20, 14, VoteVerdict.Reached, 14, 0)]
-    [InlineData("scenario 2: 13 of 20", 20, 17, 13, VoteVerdict.NotReached, 14, 1)]
+    [InlineData("14 of 20", 20, 20, 14, VoteVerdict.Reached, 14, 0)]
+    [InlineData("13 of 20", 20, 17, 13, VoteVerdict.NotReached, 14, 1)]
     [InlineData("exactly two thirds", 15, 15, 10, VoteVerdict.Reached, 10, 0)]
-    [InlineData("scenario 13: 2 of 3 suffice", 3, 3, 2, VoteVerdict.Reached, 2, 0)]
+    [InlineData("2 of 3 suffice", 3, 3, 2, VoteVerdict.Reached, 2, 0)]
     [InlineData("all present and nobody for", 20, 20, 0, VoteVerdict.NotReached, 14, 14)]
     [InlineData("just a quorum, all for", 20, 14, 14, VoteVerdict.Reached, 14, 0)]
     [InlineData("no quorum, even if all are for", 20, 13, 13, VoteVerdict.NoMeeting, 14, 1)]
@@ -36,7 +36,7 @@ public sealed class VoteCountingTests
     }
 
     [Theory]
-    [InlineData("scenario 1: 5 of 9", 9, 9, 5, VoteVerdict.Reached)]
+    [InlineData("5 of 9", 9, 9, 5, VoteVerdict.Reached)]
     [InlineData("4 of 9", 9, 9, 4, VoteVerdict.NotReached)]
     [InlineData("a tie", 10, 10, 5, VoteVerdict.NotReached)]
     [InlineData("just enough present, all for", 9, 5, 5, VoteVerdict.Reached)]
@@ -50,13 +50,13 @@ public sealed class VoteCountingTests
     ) => VoteCounting.Count(Ballot(present, votesFor), Committee(size), Half, Half).Verdict.ShouldBe(verdict, what);
 
     [Theory]
-    [InlineData(9, VoteVerdict.NotReached)] // scenario 10
+    [InlineData(9, VoteVerdict.NotReached)]
     [InlineData(10, VoteVerdict.Reached)]
     public void A_delegated_committee_of_fifteen_needs_ten(int votesFor, VoteVerdict verdict) =>
         VoteCounting.Count(Ballot(15, votesFor), Committee(15), TwoThirds, Half).Verdict.ShouldBe(verdict);
 
     [Fact]
-    public void The_words_show_the_arithmetic()
+    public void The_explanation_shows_the_arithmetic()
     {
         var missed = VoteCounting.Count(Ballot(17, 13), Cell(20), TwoThirds, TwoThirds);
         missed.Vi.ShouldBe("Cần 14/20 phiếu (ít nhất 2/3 đảng viên chính thức); được 13, thiếu 1: không đạt");
@@ -73,7 +73,7 @@ public sealed class VoteCountingTests
     }
 
     [Fact]
-    public void The_words_name_the_source_where_it_is_given()
+    public void The_explanation_cites_the_legal_basis_if_given()
     {
         var basis = new LegalBasis("Quy định", "Ban Chấp hành Trung ương", "208-QĐ/TW", Day("26-07-2026"), null, null);
         VoteCounting
@@ -82,7 +82,7 @@ public sealed class VoteCountingTests
     }
 
     [Fact]
-    public void A_base_of_nobody_is_a_problem_with_a_name_and_never_a_crash()
+    public void An_empty_base_gives_an_error_instead_of_an_exception()
     {
         VoteCounting.Check(Ballot(0, 0), 0, committee: false).Single().Path.ShouldBe("base");
         VoteCounting.Count(Ballot(0, 0), Cell(0), TwoThirds, TwoThirds).Verdict.ShouldBe(VoteVerdict.NoMeeting);
@@ -208,7 +208,7 @@ public sealed class VoteCountingTests
 
     private static VoteBase Cell(int size) =>
         VoteBase.OfCell(
-            VoteBaseTests.Today,
+            VoteBaseTests.CellRule,
             Enumerable.Range(1, size).Select(VoteBaseTests.Official),
             Day("03-02-2026"),
             Attendance.Unknown

@@ -10,7 +10,7 @@ namespace Procedures.Workflows.Tests.Votes.Elections;
 /// <summary>A cell on the day of its congress, with the shipped rules of that day. People are numbers; "12" is official member 12.</summary>
 internal sealed record ACongress
 {
-    public static readonly DateOnly Day = Shelf.Day("15-05-2027");
+    public static readonly DateOnly Day = ShippedRules.Day("15-05-2027");
 
     public DateOnly On { get; init; } = Day;
     public int Officials { get; init; } = 20;
@@ -22,7 +22,7 @@ internal sealed record ACongress
 
     public ImmutableArray<int> Posts { get; init; } = [];
 
-    public static Threshold MoreThanHalf => Shelf.Book.At("vote.election", Day).Threshold.Threshold;
+    public static Threshold MoreThanHalf => ShippedRules.Book.At("vote.election", Day).Threshold.Threshold;
 
     public ListRules Rules =>
         new(Rule("vote.election").Threshold.Threshold)
@@ -38,9 +38,9 @@ internal sealed record ACongress
     public Electorate Electorate =>
         new("Chi bộ thôn 3", On, [.. Enumerable.Range(1, Officials).Select(Official), .. Others], Present, Base)
         {
-            Committee = Committee.Select(one => new PersonId(one)).ToHashSet(),
-            Among = Among?.Select(one => new PersonId(one)).ToHashSet(),
-            Posts = Posts.Select(one => new PersonId(one)).ToHashSet(),
+            Committee = Committee.Select(number => new PersonId(number)).ToHashSet(),
+            Among = Among?.Select(number => new PersonId(number)).ToHashSet(),
+            Posts = Posts.Select(number => new PersonId(number)).ToHashSet(),
         };
 
     public CandidateList List(int seats, int[] proposed, params FloorName[] floor) =>
@@ -49,7 +49,7 @@ internal sealed record ACongress
     public CandidateList List(ListSheet sheet) => CandidateList.Of(sheet, Rules, Electorate);
 
     public ListSheet Sheet(int seats, int[] proposed, params FloorName[] floor) =>
-        new(seats, [.. proposed.Select(one => new PersonId(one))])
+        new(seats, [.. proposed.Select(number => new PersonId(number))])
         {
             Floor = [.. floor],
             For = Present,
@@ -61,7 +61,7 @@ internal sealed record ACongress
             new(number),
             string.Create(CultureInfo.InvariantCulture, $"Người {number:00}"),
             "official",
-            Shelf.Day("01-01-2020"),
+            ShippedRules.Day("01-01-2020"),
             false,
             false,
             false,
@@ -71,7 +71,7 @@ internal sealed record ACongress
     public static FloorName Nominated(int who, int supporters, int by = 19) =>
         new(new(who), new PersonId(by), Agreed: true, supporters);
 
-    /// <summary>An election of so many seats with as many names as votes; names are numbered from 1.</summary>
+    /// <summary>An election before its first ballot. The candidates are numbered from 1.</summary>
     public static ElectionCourse Of(int seats, int names) =>
         new()
         {
@@ -79,13 +79,13 @@ internal sealed record ACongress
             Next = new(
                 1,
                 RoundKind.First,
-                [.. Enumerable.Range(1, names).Select(one => new Candidate(new(one), Official(one).Name))],
+                [.. Enumerable.Range(1, names).Select(number => new Candidate(new(number), Official(number).Name))],
                 seats
             ),
             Stage = ElectionStage.Ballot,
         };
 
-    private RuleValue Rule(string id) => Shelf.Book.At(id, On);
+    private RuleValue Rule(string id) => ShippedRules.Book.At(id, On);
 }
 
 internal static class Counting
@@ -111,5 +111,5 @@ internal static class Counting
     public static int[] Numbers(this IEnumerable<Candidate> names) => [.. names.Select(name => name.Member.Value)];
 
     public static int[] Numbers(this IEnumerable<ElectedMember> elected) =>
-        [.. elected.Select(one => one.Member.Value)];
+        [.. elected.Select(winner => winner.Member.Value)];
 }

@@ -5,11 +5,11 @@ using static Procedures.Workflows.Tests.Votes.Elections.ACongress;
 
 namespace Procedures.Workflows.Tests.Votes.Elections;
 
-/// <summary>The list of an office: who stands, who does not and why. Scenarios are those of the specification of a congress, by their numbers.</summary>
+/// <summary>The list of candidates: who is on it, who is not, and why.</summary>
 public sealed class CandidateListTests
 {
     [Fact]
-    public void Scenario_1_three_seats_and_four_names_are_a_surplus_of_one_of_one()
+    public void Four_candidates_for_three_seats_are_the_largest_allowed_surplus()
     {
         var list = new ACongress().List(3, [1, 2, 3], Nominated(4, 6));
         list.Problems.ShouldBeEmpty();
@@ -18,7 +18,7 @@ public sealed class CandidateListTests
     }
 
     [Fact]
-    public void Scenario_4_of_three_names_from_the_floor_one_lacks_support_and_one_is_too_many()
+    public void Of_three_names_from_the_floor_one_lacks_support_and_one_is_too_many()
     {
         var list = new ACongress
         {
@@ -29,7 +29,7 @@ public sealed class CandidateListTests
         list.Problems.ShouldBeEmpty();
         (list.Most, list.IsTooLong).ShouldBe((9, true));
         list.Names.Numbers().ShouldBe([1, 2, 3, 4, 5, 6, 7, 8, 9]);
-        list.Away.Select(one => one.Vi)
+        list.Away.Select(reason => reason.Vi)
             .ShouldBe([
                 "Người 11 được 9/30 người đồng ý giới thiệu, cần 10: chưa được vào danh sách.",
                 "Người 10: danh sách quá dài, đại hội không giữ lại.",
@@ -37,12 +37,12 @@ public sealed class CandidateListTests
     }
 
     [Fact]
-    public void Scenario_4_three_names_for_three_seats_are_no_surplus() =>
+    public void A_list_without_a_surplus_is_refused() =>
         Problem(new ACongress().List(3, [1, 2, 3]), "floor")
             .ShouldBe("Danh sách có 3 người, cần bầu 3; phải có số dư, đồng chí giới thiệu thêm.");
 
     [Fact]
-    public void Between_equals_at_the_cut_the_meeting_chooses()
+    public void The_meeting_breaks_a_tie_for_the_last_place_on_the_list()
     {
         var congress = new ACongress();
         var sheet = congress.Sheet(3, [1, 2, 3], Nominated(4, 8), Nominated(5, 8));
@@ -59,7 +59,7 @@ public sealed class CandidateListTests
     [InlineData(17, 5, false)]
     [InlineData(20, 7, true)]
     [InlineData(20, 6, false)] // exactly 30 %, and more is needed
-    public void Scenario_5_a_name_from_the_floor_needs_more_than_thirty_per_cent_of_those_present(
+    public void A_name_from_the_floor_needs_more_than_thirty_per_cent_of_those_present(
         int present,
         int supporters,
         bool stands
@@ -71,7 +71,7 @@ public sealed class CandidateListTests
             .ShouldBe(stands);
 
     [Fact]
-    public void Scenario_5_who_sits_on_the_convening_committee_stands_only_on_its_list_whatever_the_support()
+    public void A_member_of_the_convening_committee_cannot_nominate_or_be_nominated_from_the_floor()
     {
         var congress = new ACongress { Committee = [1, 2, 5] };
         var list = congress.List(3, [1, 2, 3, 4], Nominated(5, 17));
@@ -90,17 +90,17 @@ public sealed class CandidateListTests
     [InlineData("24-04-2027", false)]
     [InlineData("28-04-2027", true)]
     [InlineData("15-05-2027", true)]
-    public void Scenario_6_who_was_recognised_stands_from_the_signing_on(string on, bool stands)
+    public void A_new_full_member_may_stand_once_the_recognition_is_signed(string on, bool stands)
     {
-        var recognised = Official(21) with { VotingFrom = Shelf.Day("28-04-2027") };
-        var list = new ACongress { On = Shelf.Day(on), Others = [recognised] }.List(3, [1, 2, 3, 4, 21]);
-        list.Away.Select(one => one.Vi)
+        var recognised = Official(21) with { VotingFrom = ShippedRules.Day("28-04-2027") };
+        var list = new ACongress { On = ShippedRules.Day(on), Others = [recognised] }.List(3, [1, 2, 3, 4, 21]);
+        list.Away.Select(reason => reason.Vi)
             .ShouldBe(
                 stands
                     ? []
                     :
                     [
-                        $"Người 21 không được ứng cử, nhận đề cử: ngày {Shelf.Day(on):dd/MM/yyyy} chưa ký quyết định công nhận.",
+                        $"Người 21 không được ứng cử, nhận đề cử: ngày {ShippedRules.Day(on):dd/MM/yyyy} chưa ký quyết định công nhận.",
                     ]
             );
     }
@@ -109,14 +109,14 @@ public sealed class CandidateListTests
     [InlineData("probationary", false, "đảng viên dự bị")]
     [InlineData("official", true, "đang bị đình chỉ, khởi tố hoặc tạm giam")]
     [InlineData("elsewhere", false, "không thuộc Chi bộ thôn 3 ngày đó")]
-    public void Who_may_not_stand_is_told_why(string state, bool suspended, string why) =>
+    public void An_ineligible_nominee_is_left_out_with_the_reason(string state, bool suspended, string why) =>
         new ACongress { Others = [Official(21) with { State = state, Suspended = suspended }] }
             .List(3, [1, 2, 3, 4, 21])
             .Away.Single()
             .Vi.ShouldBe($"Người 21 không được ứng cử, nhận đề cử: {why}.");
 
     [Fact]
-    public void A_secretary_is_one_of_the_committee_and_whoever_is_not_is_told_every_reason()
+    public void A_nominee_who_is_ineligible_on_several_grounds_gets_every_reason()
     {
         var congress = new ACongress { Among = [1, 2, 3], Others = [Official(21) with { Suspended = true }] };
         congress
@@ -128,7 +128,7 @@ public sealed class CandidateListTests
     }
 
     [Fact]
-    public void Who_was_elected_to_a_post_does_not_stand_for_the_next_one()
+    public void A_member_elected_to_a_post_does_not_stand_for_the_next_one()
     {
         var list = new ACongress { Among = [1, 2, 3], Posts = [1] }.List(1, [1, 2]);
         list.Names.Numbers().ShouldBe([2]);
@@ -136,7 +136,7 @@ public sealed class CandidateListTests
     }
 
     [Fact]
-    public void Scenario_12_who_stands_does_not_count_votes()
+    public void A_candidate_cannot_count_votes()
     {
         var congress = new ACongress();
         var list = congress.List(
@@ -156,7 +156,7 @@ public sealed class CandidateListTests
     }
 
     [Fact]
-    public void A_counting_board_has_one_head_and_official_members()
+    public void A_counting_board_has_one_head_and_full_members()
     {
         var congress = new ACongress { Others = [Official(21) with { State = "probationary" }] };
         var list = congress.List(
@@ -181,7 +181,7 @@ public sealed class CandidateListTests
     }
 
     [Fact]
-    public void Who_withdraws_leaves_the_list_when_the_meeting_agrees()
+    public void A_candidate_who_withdraws_leaves_the_list_when_the_meeting_agrees()
     {
         var congress = new ACongress();
         var sheet = congress.Sheet(3, [1, 2, 3, 4], Nominated(5, 6)) with
@@ -192,7 +192,7 @@ public sealed class CandidateListTests
     }
 
     [Fact]
-    public void Who_does_not_accept_is_not_on_the_list() =>
+    public void A_nominee_who_does_not_accept_is_not_on_the_list() =>
         new ACongress()
             .List(3, [1, 2, 3, 4], Nominated(5, 17) with { Agreed = false })
             .Away.Single()
@@ -210,11 +210,11 @@ public sealed class CandidateListTests
     }
 
     [Fact]
-    public void A_ballot_names_people_as_Vietnamese_lists_do()
+    public void Candidates_are_sorted_in_Vietnamese_order()
     {
-        var an = Official(21) with { Name = "Rơ Châm Bình" };
-        var binh = Official(22) with { Name = "Nguyễn Văn An" };
-        new ACongress { Officials = 19, Others = [an, binh] }
+        var binh = Official(21) with { Name = "Rơ Châm Bình" };
+        var an = Official(22) with { Name = "Nguyễn Văn An" };
+        new ACongress { Officials = 19, Others = [binh, an] }
             .List(3, [21, 22, 1, 2])
             .Names.Select(name => name.Name)
             .ShouldBe(["Nguyễn Văn An", "Rơ Châm Bình", "Người 01", "Người 02"]);

@@ -9,7 +9,7 @@ namespace Procedures.Workflows.Tests.Votes.Elections;
 public sealed class ElectionModelTests
 {
     [Fact]
-    public void However_a_congress_votes_nobody_is_elected_past_a_better_one_and_no_seat_is_filled_twice() =>
+    public void In_random_elections_the_most_votes_win_and_nobody_is_elected_twice() =>
         Check.One(
             Config.QuickThrowOnFailure.WithReplay(12, 29).WithMaxTest(500),
             Prop.ForAll(Gen.Choose(0, int.MaxValue - 1).ToArbitrary(), (int seed) => Hold(seed))
@@ -38,10 +38,10 @@ public sealed class ElectionModelTests
                 election = chance.Next(4) == 0 ? election.Stopped() : election.Again(newList: false);
         }
         election.Elected.Length.ShouldBe(seats - election.Open, $"seed {seed}");
-        election.Elected.Select(one => one.Member).ShouldBeUnique();
+        election.Elected.Select(candidate => candidate.Member).ShouldBeUnique();
     }
 
-    /// <summary>Ballots one by one, so that the counts are such as can come about.</summary>
+    /// <summary>Casts ballots one by one, so that the totals are possible.</summary>
     private static RoundCount Cast(Round round, int @base, Random chance)
     {
         var ballots = chance.Next(1, @base + 1);
@@ -76,17 +76,19 @@ public sealed class ElectionModelTests
     private static void Agree(Round round, RoundCount count, int @base, ElectionCourse after, string where)
     {
         var elected = after.Rounds[^1].Result!.Elected;
-        var others = count.Names.Where(name => elected.All(one => one.Member != name.Member)).ToArray();
+        var notElected = count.Names.Where(name => elected.All(candidate => candidate.Member != name.Member)).ToArray();
         elected.Length.ShouldBeLessThanOrEqualTo(round.Seats, where);
         if (round.Kind != RoundKind.Tie)
-            elected.ShouldAllBe(one => one.For * 2 > @base, where);
-        if (elected.Length > 0 && others.Length > 0)
-            elected.Min(one => one.For).ShouldBeGreaterThan(others.Max(one => one.For), where);
-        // a seat stays open only because nobody else has enough, or because equals stand at it
+            elected.ShouldAllBe(candidate => candidate.For * 2 > @base, where);
+        if (elected.Length > 0 && notElected.Length > 0)
+            elected
+                .Min(candidate => candidate.For)
+                .ShouldBeGreaterThan(notElected.Max(candidate => candidate.For), where);
+        // a seat stays open only because nobody else has enough, or because of a tie
         if (after.Open > 0 && after.Next!.Kind != RoundKind.Tie)
-            others.ShouldAllBe(one => one.For * 2 <= @base, where);
+            notElected.ShouldAllBe(candidate => candidate.For * 2 <= @base, where);
         if (after.Next is { Kind: RoundKind.Tie } tie)
-            tie.Names.Select(name => count.Names.First(one => one.Member == name.Member).For)
+            tie.Names.Select(name => count.Names.First(candidate => candidate.Member == name.Member).For)
                 .Distinct()
                 .Count()
                 .ShouldBe(1, where);

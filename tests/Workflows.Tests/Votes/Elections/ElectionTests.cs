@@ -4,27 +4,27 @@ using static Procedures.Workflows.Tests.Votes.Elections.ACongress;
 
 namespace Procedures.Workflows.Tests.Votes.Elections;
 
-/// <summary>Rounds of an election. Scenarios are those of the specification of a congress, by their numbers.</summary>
+/// <summary>Rounds of an election.</summary>
 public sealed class ElectionTests
 {
     [Fact]
-    public void Scenario_1_three_are_elected_and_the_fourth_lacks_one_vote()
+    public void Three_are_elected_and_the_fourth_lacks_one_vote()
     {
         var election = Of(seats: 3, names: 4).Votes(17, 17, [16, 14, 11, 8]);
         election.Stage.ShouldBe(ElectionStage.Complete);
         election
-            .Elected.Select(one => (one.Member.Value, one.Votes, one.Round, one.Rank))
+            .Elected.Select(winner => (winner.Member.Value, winner.Votes, winner.Round, winner.Rank))
             .ShouldBe([(1, 16, 1, 1), (2, 14, 1, 2), (3, 11, 1, 3)]);
         election.Rounds.Single().Result!.Needed.ShouldBe(9);
         ElectionWords
-            .Of(election, Shelf.Book.At("vote.election", Day))
+            .Of(election, ShippedRules.Book.At("vote.election", Day))
             .Vi.ShouldBe(
                 "Trúng cử 3/3: Người 01 16, Người 02 14, Người 03 11 (cần 9/17 phiếu, trên 1/2 đảng viên được tính – 190-QĐ/TW ngày 10-10-2024, điều 30)"
             );
     }
 
     [Fact]
-    public void Scenario_1_a_single_name_is_elected_by_the_boxes_for_him()
+    public void A_single_candidate_is_elected_by_votes_in_favour()
     {
         var election = Of(seats: 1, names: 1);
         var count = new RoundCount(17, 17, 17, 17, [new(new(1), For: 16, Against: 1)]);
@@ -33,7 +33,7 @@ public sealed class ElectionTests
     }
 
     [Fact]
-    public void Scenario_2_equals_across_the_last_seat_stand_again_alone_and_the_most_votes_win()
+    public void A_tie_for_the_last_seat_leads_to_a_run_off_that_the_most_votes_win()
     {
         var tied = Of(seats: 3, names: 4).Votes(17, 17, [15, 12, 10, 10]);
         tied.Elected.Numbers().ShouldBe([1, 2]);
@@ -41,7 +41,7 @@ public sealed class ElectionTests
         (tied.Next!.Kind, tied.Next.Seats).ShouldBe((RoundKind.Tie, 1));
         tied.Next.Names.Numbers().ShouldBe([3, 4]);
         ElectionWords
-            .Of(tied, Shelf.Book.At("vote.election", Day))
+            .Of(tied, ShippedRules.Book.At("vote.election", Day))
             .Vi.ShouldEndWith("Người 03, Người 04 cùng 10 phiếu: bầu lại riêng giữa những người này, lấy 1 người");
 
         var decided = tied.Votes(17, 15, [8, 7]);
@@ -51,7 +51,7 @@ public sealed class ElectionTests
     }
 
     [Fact]
-    public void Scenario_2_equals_again_are_asked_about_and_nobody_wins_by_age_or_seniority()
+    public void A_second_tie_elects_nobody_and_the_meeting_chooses_whether_to_continue()
     {
         var equal = Of(seats: 3, names: 4).Votes(17, 17, [15, 12, 10, 10]).Votes(17, 16, [8, 8]);
         equal.Stage.ShouldBe(ElectionStage.Asks);
@@ -63,7 +63,7 @@ public sealed class ElectionTests
     }
 
     [Fact]
-    public void Scenario_3_too_few_have_enough_votes_and_a_seat_stays_open()
+    public void Too_few_have_enough_votes_and_a_seat_stays_open()
     {
         var four = Of(seats: 5, names: 6).Votes(20, 20, [19, 17, 14, 11, 10, 9]);
         (four.Stage, four.Elected.Length, four.Open).ShouldBe((ElectionStage.Asks, 4, 1));
@@ -78,7 +78,7 @@ public sealed class ElectionTests
     }
 
     [Fact]
-    public void Scenario_8_a_latecomer_changes_the_rounds_after_him_only()
+    public void A_latecomer_affects_only_later_rounds()
     {
         MoreThanHalf.VotesNeeded(17).ShouldBe(9);
         var committee = Of(seats: 3, names: 4).Votes(17, 17, [16, 14, 11, 8]);
@@ -88,7 +88,7 @@ public sealed class ElectionTests
     }
 
     [Fact]
-    public void Scenario_9_more_ballots_than_were_issued_void_the_round_and_it_is_held_again()
+    public void More_ballots_than_were_issued_void_the_round_and_it_is_held_again()
     {
         var election = Of(seats: 3, names: 4);
         var surplus = election.Votes(17, 16, 14, 11, 8) with { Collected = 18 };
@@ -100,17 +100,13 @@ public sealed class ElectionTests
         var voided = election.Voided(surplus, 17, "Thừa một phiếu sau hai lần đếm");
         voided.Rounds.Single().Void.ShouldBe("Thừa một phiếu sau hai lần đếm");
         (voided.Next!.Number, voided.Next.Kind, voided.Held).ShouldBe((2, RoundKind.First, 0));
-        voided.Votes(17, 17, [16, 14, 11, 8]).Elected.ShouldAllBe(one => one.Round == 2);
+        voided.Votes(17, 17, [16, 14, 11, 8]).Elected.ShouldAllBe(winner => winner.Round == 2);
     }
 
     [Theory]
     [InlineData(9, 6, true)]
     [InlineData(8, 7, false)]
-    public void Scenario_10_a_name_marked_in_both_boxes_or_none_counts_neither_way(
-        int votesFor,
-        int against,
-        bool elected
-    )
+    public void A_name_marked_in_both_boxes_or_none_counts_neither_way(int votesFor, int against, bool elected)
     {
         var election = Of(seats: 1, names: 1);
         var count = new RoundCount(17, 17, 17, 17, [new(new(1), votesFor, against)]);
@@ -119,9 +115,9 @@ public sealed class ElectionTests
     }
 
     [Fact]
-    public void Scenario_11_a_small_cell_finds_no_secretary_in_three_rounds()
+    public void The_election_of_a_secretary_stops_after_three_failed_rounds()
     {
-        var most = Shelf.Book.At("election.secretary.rounds", Day).Count;
+        var most = ShippedRules.Book.At("election.secretary.rounds", Day).Count;
         var first = Of(seats: 1, names: 2).Votes(8, 8, [4, 4], most);
         first.Stage.ShouldBe(ElectionStage.Asks);
         var second = first.Again(newList: false).Votes(8, 7, [4, 3], most);
@@ -130,20 +126,20 @@ public sealed class ElectionTests
         var third = alone.Counted(new(8, 8, 8, 8, [new(new(1), 4, 4)]), 8, MoreThanHalf, most: most);
         (third.Stage, third.Open, third.Held).ShouldBe((ElectionStage.Incomplete, 1, 3));
         ElectionWords
-            .Of(third, Shelf.Book.At("vote.election", Day))
+            .Of(third, ShippedRules.Book.At("vote.election", Day))
             .Vi.ShouldContain(
                 "Đã bầu 3 lần, chưa đồng chí nào đủ số phiếu. Đề nghị dừng bầu và báo cáo cấp trên xem xét, chỉ định"
             );
     }
 
     [Fact]
-    public void Scenario_11_a_cell_of_nine_with_one_away_counts_eight() => MoreThanHalf.VotesNeeded(8).ShouldBe(5);
+    public void A_base_of_eight_needs_five_votes() => MoreThanHalf.VotesNeeded(8).ShouldBe(5);
 
     [Theory]
     [InlineData(new[] { 18, 14, 11, 8 }, "counts[0].for", "Người 01 được 18 phiếu, nhiều nhất là 17.")]
     [InlineData(new[] { 17, 17, 17, 1 }, "counts", "Cộng các tên được 52, phải từ 17 đến 51.")]
     [InlineData(new[] { 5, 5, 5, 1 }, "counts", "Cộng các tên được 16, phải từ 17 đến 51.")]
-    public void Names_add_up_to_what_the_ballots_allow(int[] votes, string path, string refused)
+    public void Counts_that_the_ballots_cannot_produce_are_refused(int[] votes, string path, string refused)
     {
         var election = Of(seats: 3, names: 4);
         var problem = election.Next!.Check(election.Votes(17, votes)).Single();
@@ -158,17 +154,17 @@ public sealed class ElectionTests
             .Vi.ShouldBe("Người 01: đồng ý 10 và không đồng ý 7 là 17, nhiều nhất là 16.");
 
     [Fact]
-    public void Of_three_equals_for_two_seats_the_first_is_elected_and_the_others_stand_again()
+    public void Of_three_tied_candidates_for_two_seats_the_first_is_elected_and_the_others_stand_again()
     {
         var tied = Of(seats: 2, names: 3).Votes(20, 20, [12, 12, 12]);
         (tied.Elected.Length, tied.Next!.Names.Length, tied.Next.Seats).ShouldBe((0, 3, 2));
-        var one = tied.Votes(20, 20, [14, 10, 10]);
-        one.Elected.Numbers().ShouldBe([1]);
-        (one.Next!.Names.Length, one.Next.Seats).ShouldBe((2, 1));
+        var afterRunOff = tied.Votes(20, 20, [14, 10, 10]);
+        afterRunOff.Elected.Numbers().ShouldBe([1]);
+        (afterRunOff.Next!.Names.Length, afterRunOff.Next.Seats).ShouldBe((2, 1));
     }
 
     [Fact]
-    public void A_reopened_list_is_for_the_seats_that_are_left_and_its_surplus_too()
+    public void A_reopened_list_and_its_surplus_are_based_on_the_remaining_seats()
     {
         var four = Of(seats: 5, names: 6).Votes(20, 20, [19, 17, 14, 11, 10, 9]).Again(newList: true);
         four.Stage.ShouldBe(ElectionStage.List);
@@ -188,6 +184,6 @@ public sealed class ElectionTests
     }
 
     [Fact]
-    public void Equals_who_are_all_elected_share_a_rank() =>
-        Of(seats: 3, names: 4).Votes(17, 17, [15, 12, 12, 5]).Elected.Select(one => one.Rank).ShouldBe([1, 2, 2]);
+    public void Elected_candidates_with_equal_votes_share_a_rank() =>
+        Of(seats: 3, names: 4).Votes(17, 17, [15, 12, 12, 5]).Elected.Select(winner => winner.Rank).ShouldBe([1, 2, 2]);
 }

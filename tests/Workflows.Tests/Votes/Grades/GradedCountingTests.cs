@@ -42,15 +42,15 @@ public sealed class GradedCountingTests
     private static GradedResult Count(ImmutableArray<BallotGrade> ballot, int[] votes, int needed = 11) =>
         GradedCounting.Count(
             ballot,
-            ballot.Zip(votes).ToDictionary(one => one.First.Grade.Id, one => one.Second),
+            ballot.Zip(votes).ToDictionary(pair => pair.First.Grade.Id, pair => pair.Second),
             needed
         );
 
     [Theory]
-    [InlineData("excellent", "majority", 12, 12, 4, 1, 0)] // scenario 1
-    [InlineData("good", "accumulated", 12, 5, 7, 4, 1)] // scenario 2
-    [InlineData(null, null, 10, 6, 3, 1, 0)] // scenario 3: seven were spoilt
-    [InlineData("good", "accumulated", 14, 5, 9, 2, 0)] // scenario 3, a week later
+    [InlineData("excellent", "majority", 12, 12, 4, 1, 0)]
+    [InlineData("good", "accumulated", 12, 5, 7, 4, 1)]
+    [InlineData(null, null, 10, 6, 3, 1, 0)] // seven were spoilt
+    [InlineData("good", "accumulated", 14, 5, 9, 2, 0)]
     public void The_first_grade_that_votes_add_up_to_is_the_result(
         string? grade,
         string? how,
@@ -63,7 +63,7 @@ public sealed class GradedCountingTests
     }
 
     [Fact]
-    public void The_result_is_said_with_its_arithmetic()
+    public void The_explanation_shows_the_arithmetic()
     {
         Words([7, 7, 3, 0]).ShouldBe("Cần 11/20 phiếu; Xuất sắc 7, cộng dồn Tốt 14: xếp loại Hoàn thành tốt nhiệm vụ");
         Words([12, 4, 1, 0]).ShouldBe("Cần 11/20 phiếu; Xuất sắc 12: xếp loại Hoàn thành xuất sắc nhiệm vụ");
@@ -79,7 +79,7 @@ public sealed class GradedCountingTests
     }
 
     [Fact]
-    public void What_is_no_grade_is_called_by_its_own_word() =>
+    public void The_explanation_can_use_another_noun_for_grade() =>
         GradedWords
             .Of(Count(Ballot(Discipline), [1, 3, 7, 9]), 11, 20, null, new("hình thức", "form"))
             .Vi.ShouldBe(
@@ -87,7 +87,7 @@ public sealed class GradedCountingTests
             );
 
     [Fact]
-    public void A_reason_that_is_a_sentence_is_said_alone()
+    public void A_reason_that_is_a_full_sentence_is_shown_unchanged()
     {
         GradedWords
             .NotOpen("Đảng viên 0005", new("Tốt"), new("bị kỷ luật trong năm"))
@@ -102,11 +102,11 @@ public sealed class GradedCountingTests
     }
 
     [Fact]
-    public void Votes_for_expulsion_flow_down_and_no_sum_ends_there() =>
+    public void Too_few_votes_for_expulsion_count_towards_the_next_sanction() =>
         Count(Ballot(Discipline, decides: true), [10, 1, 5, 0]).Result!.Grade.Id.ShouldBe("removal");
 
     [Fact]
-    public void What_a_body_may_only_propose_is_not_made_of_votes_for_something_else()
+    public void A_removal_cannot_be_proposed_by_accumulated_votes()
     {
         Count(Ballot(Discipline, decides: false), [10, 1, 5, 0]).Result.ShouldBeNull("the whole tally goes up");
         Count(Ballot(Discipline, decides: false), [0, 11, 5, 0])

@@ -27,8 +27,8 @@ public sealed class QuotaCountingTests
         string group = Outside
     ) => Enumerable.Range(1, count).Select(i => new QuotaRow($"{name}{i}", group, grade, points, votes, 20));
 
-    /// <summary>Scenario 5: 63 at "good" or better, 15 of them proposed as excellent: ten higher, four equal, one lower.</summary>
-    private static QuotaRow[] Sixty(params int[] tie)
+    /// <summary>63 at "good" or better, 15 of them proposed as excellent: ten higher, four equal, one lower.</summary>
+    private static QuotaRow[] RowsWithTie(params int[] tie)
     {
         QuotaRow[] equals =
         [
@@ -46,9 +46,9 @@ public sealed class QuotaCountingTests
     }
 
     [Fact]
-    public void Equals_at_the_last_places_are_put_to_the_vote()
+    public void A_tie_for_the_last_places_needs_a_vote()
     {
-        var group = Count(Sixty()).Single();
+        var group = Count(RowsWithTie()).Single();
         (group.Base, group.Allowed, group.Count, group.Places).ShouldBe((63, 12, 15, 2));
         group.Tied.ShouldBe(["equal1", "equal2", "equal3", "equal4"]);
         group
@@ -64,7 +64,7 @@ public sealed class QuotaCountingTests
     [InlineData("low1 equal2 equal3 equal4", 7, 4, 3, 2)] // five of nine are needed
     public void The_most_votes_win_the_places_and_the_others_become_good(string over, params int[] votes)
     {
-        var group = Count(Sixty(votes)).Single();
+        var group = Count(RowsWithTie(votes)).Single();
         group.Tied.ShouldBeEmpty();
         group.Over.ShouldBe(over.Split(' '), ignoreOrder: true);
         group
@@ -75,7 +75,9 @@ public sealed class QuotaCountingTests
                     + " đồng chí xuống mức dưới."
             );
 
-        var moved = Count(Sixty(votes).Select(row => group.Over.Contains(row.Key) ? row with { Grade = "good" } : row))
+        var moved = Count(
+                RowsWithTie(votes).Select(row => group.Over.Contains(row.Key) ? row with { Grade = "good" } : row)
+            )
             .Single();
         moved.Refusal(new("Xuất sắc")).ShouldBeNull();
         if (group.Over.Length == 3)
@@ -114,9 +116,9 @@ public sealed class QuotaCountingTests
     }
 
     [Fact]
-    public void Of_the_others_there_are_ten_places_and_none_for_the_equals()
+    public void A_cap_relative_to_the_others_leaves_no_place_for_the_tied_rows()
     {
-        var group = Count(Sixty(), Fifth with { Of = CapRule.Others }).Single();
+        var group = Count(RowsWithTie(), Fifth with { Of = CapRule.Others }).Single();
         (group.Allowed, group.Over.Length, group.Tied.Length).ShouldBe((10, 5, 0));
     }
 
@@ -130,7 +132,7 @@ public sealed class QuotaCountingTests
     }
 
     [Fact]
-    public void Who_was_decided_on_another_day_keeps_his_place()
+    public void A_member_whose_grade_is_already_decided_keeps_their_place()
     {
         var rows = Rows(2, "excellent", 60, 11, "fixed")
             .Select(row => row with { Fixed = true })
@@ -156,18 +158,19 @@ public sealed class QuotaCountingTests
                 QuotaRow[] rows =
                 [
                     .. made.Select(
-                        (one, i) =>
-                            new QuotaRow($"{i}", one.of, one.grade, one.points, one.votes, 20)
+                        (sample, i) =>
+                            new QuotaRow($"{i}", sample.of, sample.grade, sample.points, sample.votes, 20)
                             {
-                                TieFor = one.tie < 2 ? null : one.tie,
+                                TieFor = sample.tie < 2 ? null : sample.tie,
                             }
                     ),
                 ];
-                return Told(rows) == Told([.. rows.OrderBy(one => int.Parse(one.Key) * 7919 % 1009 ^ seed)]);
+                return Summary(rows)
+                    == Summary([.. rows.OrderBy(candidate => int.Parse(candidate.Key) * 7919 % 1009 ^ seed)]);
             })
         );
 
-        string Told(QuotaRow[] rows) =>
+        string Summary(QuotaRow[] rows) =>
             string.Join(
                 "\n",
                 Count(rows)
@@ -178,7 +181,7 @@ public sealed class QuotaCountingTests
     }
 
     [Fact]
-    public void Nobody_is_over_once_those_named_have_moved_down()
+    public void The_quota_is_met_once_the_excess_rows_are_downgraded()
     {
         var row =
             from points in Gen.Choose(80, 84)
@@ -193,12 +196,19 @@ public sealed class QuotaCountingTests
                 QuotaRow[] rows =
                 [
                     .. made.Select(
-                        (one, i) =>
-                            new QuotaRow($"{i}", Outside, one.grade, one.points, one.votes, 20) { TieFor = one.tie }
+                        (sample, i) =>
+                            new QuotaRow($"{i}", Outside, sample.grade, sample.points, sample.votes, 20)
+                            {
+                                TieFor = sample.tie,
+                            }
                     ),
                 ];
                 var over = Count(rows).SelectMany(group => group.Over).ToHashSet();
-                return Count(rows.Select(one => over.Contains(one.Key) ? one with { Grade = "good" } : one))
+                return Count(
+                        rows.Select(candidate =>
+                            over.Contains(candidate.Key) ? candidate with { Grade = "good" } : candidate
+                        )
+                    )
                     .All(group => !group.IsOver);
             })
         );

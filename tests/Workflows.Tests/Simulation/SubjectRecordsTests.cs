@@ -7,10 +7,10 @@ using Procedures.Simulation;
 namespace Procedures.Workflows.Tests.Simulation;
 
 /// <summary>What a form asks about the subject's own rows of the register.</summary>
-public sealed class OwnRecordsTests
+public sealed class SubjectRecordsTests
 {
     [Fact]
-    public void A_sanction_is_chosen_among_those_that_count_and_its_values_are_read_by_its_number()
+    public void Only_valid_sanctions_are_offered_and_the_chosen_one_fills_the_form()
     {
         var @case = new AProcedure()
             .Node("start", "Elsa.Start")
@@ -31,7 +31,7 @@ public sealed class OwnRecordsTests
             "sanction"
         ];
         options
-            .Select(one => one.Label.Vi)
+            .Select(option => option.Label.Vi)
             .ShouldBe(["Cảnh cáo, 12-QĐ/ĐU, từ ngày 02/01/2026", "Cách chức, 40-QĐ/TU, từ ngày 03/01/2026"]);
         @case
             .Tries("appeal", data: """{ "sanction": "2" }""")
@@ -68,7 +68,7 @@ public sealed class OwnRecordsTests
     }
 
     [Fact]
-    public void The_committees_of_the_subject_fill_the_rows_of_who_is_told()
+    public void The_committees_of_the_subject_are_prefilled_as_recipients()
     {
         var @case = new AProcedure()
             .Node("start", "Elsa.Start")

@@ -7,26 +7,26 @@ using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Checks;
 
-/// <summary>Every drawing that is shipped, by the rules and the competence of today: whatever is wrong with one keeps the program from starting.</summary>
-public sealed partial class DrawnProceduresTests
+/// <summary>Checks every shipped workflow against the current rules. An error in one of them stops the program from starting.</summary>
+public sealed partial class ShippedWorkflowChecksTests
 {
     private static readonly DateOnly Today = new(2026, 12, 1);
 
-    // days of other bodies, and of reminders that no rule sets
+    // their texts give the deadlines of other bodies, and reminders that no rule sets
     private static readonly string[] SayNumbers = ["suspension", "thematic-meeting"];
 
     private static readonly CheckFacts Facts = CheckExamples.Facts with
     {
         Today = Today,
-        Procedures = id => Shipped.Definitions.FirstOrDefault(one => one.Id == id),
+        Procedures = id => Shipped.Definitions.FirstOrDefault(definition => definition.Id == id),
         Sheets = [],
         Templates = Shipped.Templates,
     };
 
-    public static TheoryData<string> Procedures() => [.. Shipped.Definitions.Select(one => one.Id)];
+    public static TheoryData<string> Procedures() => [.. Shipped.Definitions.Select(definition => definition.Id)];
 
     [Theory, MemberData(nameof(Procedures))]
-    public void A_drawing_has_no_error_and_no_warning(string procedure) =>
+    public void A_shipped_workflow_has_no_error_and_no_warning(string procedure) =>
         new[] { new DateOnly(2026, 1, 5), Today }
             .SelectMany(day =>
                 DefinitionChecks.Defects(WorkflowDocument.Parse(Text(procedure)), Facts with { Today = day })
@@ -40,14 +40,14 @@ public sealed partial class DrawnProceduresTests
         var objects = Objects(JsonNode.Parse(Text(procedure))).ToArray();
         if (!SayNumbers.Contains(procedure))
             objects
-                .SelectMany(one => one.Select(pair => pair.Value).OfType<JsonValue>())
+                .SelectMany(node => node.Select(pair => pair.Value).OfType<JsonValue>())
                 .Select(value => value.ToString())
                 .Where(words => Number().IsMatch(words))
                 .ShouldBeEmpty();
-        objects.Where(one => one["vi"] is JsonValue && one["en"] is null).ShouldBeEmpty();
+        objects.Where(node => node["vi"] is JsonValue && node["en"] is null).ShouldBeEmpty();
         objects
-            .Where(one =>
-                one["metadata"] is not null && one["instructions"] is not null && one["en"]?["instructions"] is null
+            .Where(node =>
+                node["metadata"] is not null && node["instructions"] is not null && node["en"]?["instructions"] is null
             )
             .ShouldBeEmpty();
     }
@@ -55,8 +55,8 @@ public sealed partial class DrawnProceduresTests
     [Theory, MemberData(nameof(Procedures))]
     public void No_two_steps_are_drawn_over_each_other(string procedure) =>
         Objects(JsonNode.Parse(Text(procedure)))
-            .Where(one => one["position"] is not null)
-            .Select(one => one["position"]!.ToJsonString())
+            .Where(node => node["position"] is not null)
+            .Select(node => node["position"]!.ToJsonString())
             .ShouldBeUnique();
 
     private static string Text(string procedure) =>
@@ -65,7 +65,7 @@ public sealed partial class DrawnProceduresTests
     private static IEnumerable<JsonObject> Objects(JsonNode? node) =>
         node switch
         {
-            JsonObject one => one.Select(property => property.Value).SelectMany(Objects).Prepend(one),
+            JsonObject owner => owner.Select(property => property.Value).SelectMany(Objects).Prepend(owner),
             JsonArray many => many.SelectMany(Objects),
             _ => [],
         };

@@ -2,10 +2,10 @@ using Procedures.Simulation;
 
 namespace Procedures.Workflows.Tests.Scenarios;
 
-/// <summary>What comes in between in the two procedures: moves, withdrawals, replacements, reviews, other routes.</summary>
-public sealed class BetweenTests
+/// <summary>Interruptions of admission and recognition: moves, withdrawals, replacements, reviews, other routes.</summary>
+public sealed class InterruptionTests
 {
-    private static void Tell(string procedure, string given, string steps)
+    private static void ShouldPass(string procedure, string given, string steps)
     {
         var scenario = Scenario.Read(
             $$"""{ "specification": 0, "name": "between", "procedure": "{{procedure}}", "cases": [ { "name": "between", "given": { {{given}} }, "steps": [ {{steps}} ] } ] }"""
@@ -14,10 +14,10 @@ public sealed class BetweenTests
     }
 
     private static void Admission(string steps, string scene = "{}") =>
-        Tell("admission", $$""" "clock": "2026-01-05", "scene": {{scene}} """, """{ "do": "open" }, """ + steps);
+        ShouldPass("admission", $$""" "clock": "2026-01-05", "scene": {{scene}} """, """{ "do": "open" }, """ + steps);
 
     private static void Recognition(string steps, string scene = "{}") =>
-        Tell(
+        ShouldPass(
             "recognition",
             $$""" "clock": "2026-01-05", "scene": {{scene}}, "subject": { "joinDate": "2025-04-01" } """,
             """{ "at": "2026-01-06", "expect": { "opened": "recognition" } }, """ + steps
@@ -33,7 +33,7 @@ public sealed class BetweenTests
         );
 
     [Fact]
-    public void Who_withdraws_after_the_decision_loses_it() =>
+    public void A_withdrawal_after_the_decision_voids_the_decision() =>
         Admission(
             """
             { "do": "go", "to": "ceremony" },
@@ -42,7 +42,7 @@ public sealed class BetweenTests
         );
 
     [Fact]
-    public void A_member_record_is_not_withdrawn_from() =>
+    public void A_withdrawal_after_the_ceremony_is_refused() =>
         Admission(
             """
             { "do": "go", "to": "member-record" }, { "do": "withdraw", "expect": { "refused": "cannot-withdraw" } }
@@ -50,7 +50,7 @@ public sealed class BetweenTests
         );
 
     [Fact]
-    public void A_case_that_moves_while_it_is_prepared_makes_its_statements_anew_at_the_new_cell() =>
+    public void A_move_during_preparation_needs_new_sponsor_statements() =>
         Admission(
             """
             { "do": "go", "to": "cell-committee-check" },
@@ -61,7 +61,7 @@ public sealed class BetweenTests
         );
 
     [Fact]
-    public void A_case_that_moves_out_of_one_branch_leaves_the_others_where_they_are() =>
+    public void A_move_restarts_one_branch_and_leaves_the_others_unchanged() =>
         Admission(
             """
             { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" }, { "do": "complete", "step": "cv" }, { "do": "complete", "step": "sponsor-statements" },
@@ -118,7 +118,7 @@ public sealed class BetweenTests
         );
 
     [Fact]
-    public void A_political_matter_beyond_competence_suspends_the_case_and_is_looked_at_again_on_its_day() =>
+    public void A_political_matter_beyond_competence_suspends_the_case_and_is_followed_up_on_the_review_date() =>
         Admission(
             """
             { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" }, { "do": "complete", "step": "cv" }, { "do": "complete", "step": "plan-verification" }, { "do": "complete", "step": "verification-letters" },
@@ -132,7 +132,7 @@ public sealed class BetweenTests
         );
 
     [Fact]
-    public void Each_letter_that_nobody_answered_is_asked_after_once() =>
+    public void An_unanswered_letter_is_followed_up() =>
         Admission(
             """
             { "do": "complete", "step": "open-dossier" }, { "do": "complete", "step": "application" }, { "do": "complete", "step": "cv" },
@@ -166,7 +166,7 @@ public sealed class BetweenTests
         );
 
     [Fact]
-    public void What_a_level_asks_for_comes_straight_back_to_it() =>
+    public void A_supplement_returns_directly_to_the_level_that_requested_it() =>
         Admission(
             """
             { "do": "go", "to": "sectional-appraisal" },
@@ -184,7 +184,7 @@ public sealed class BetweenTests
         );
 
     [Fact]
-    public void A_suspended_case_rests_its_statutory_span() =>
+    public void A_suspended_case_pauses_its_statutory_span() =>
         Admission(
             """
             { "do": "go", "to": "dossier-appraisal" },
@@ -194,7 +194,7 @@ public sealed class BetweenTests
         );
 
     [Fact]
-    public void The_recognition_follows_the_member_and_his_new_helper() =>
+    public void A_recognition_moves_with_the_member_and_records_the_new_helper() =>
         Recognition(
             """
             { "do": "complete", "step": "open-recognition" },
@@ -236,7 +236,7 @@ public sealed class BetweenTests
         );
 
     [Fact]
-    public void The_time_to_complain_outlives_the_case_and_ends_on_its_day() =>
+    public void The_complaint_period_continues_after_the_case_ends_and_then_expires() =>
         Recognition(
             """
             { "at": "2026-04-02", "do": "go", "to": "removal-vote", "with": { "cell-committee-check": { "question": "remove" } } },

@@ -8,8 +8,8 @@ using Delegate = Procedures.Running.Delegate;
 
 namespace Procedures.Workflows.Tests.Running;
 
-/// <summary>Who may know a need-to-know case, moment by moment.</summary>
-public sealed class CircleTests
+/// <summary>Who has access to a restricted case at each moment.</summary>
+public sealed class RestrictedAccessTests
 {
     private static readonly Actor Head = Person(130),
         Inspector = Person(131),
@@ -27,9 +27,9 @@ public sealed class CircleTests
     private const string Circle =
         """{"never":["screen.involved"],"afterClose":"circle.after-close","knows":{"verify":["team.members"]},"sees":{"register":["decide"]}}""";
 
-    /// <summary>The cell's secretary opens it; the inspection commission screens, names a team and decides; who keeps the register notes it.</summary>
-    private static Drawn Review(string @class = "\"C\"") =>
-        new Drawn()
+    /// <summary>The cell's secretary opens it; the inspection commission screens, names a team and decides; an officer updates the register.</summary>
+    private static WorkflowBuilder Review(string @class = "\"C\"") =>
+        new WorkflowBuilder()
             .With("class", @class)
             .With("circle", Circle)
             .Task("open")
@@ -70,26 +70,26 @@ public sealed class CircleTests
     }
 
     [Fact]
-    public void Who_has_the_work_knows_the_case_and_who_handed_it_on_has_an_hour_to_look_at_what_he_sent()
+    public void The_assignee_has_access_and_keeps_it_for_an_hour_after_completing_the_task()
     {
         var @case = Opened();
-        Known(@case).ShouldBe("101");
+        PeopleWithAccess(@case).ShouldBe("101");
         @case.Completes("open");
-        Known(@case).ShouldBe("101 131");
-        Known(@case, after: TimeSpan.FromHours(1)).ShouldBe("131");
+        PeopleWithAccess(@case).ShouldBe("101 131");
+        PeopleWithAccess(@case, after: TimeSpan.FromHours(1)).ShouldBe("131");
     }
 
     [Fact]
-    public void Work_that_is_taken_back_brings_back_who_did_it()
+    public void Undoing_a_step_restores_access_for_its_assignee()
     {
         var @case = Opened();
         @case.Completes("open");
         @case.Does(new TakeBack(@case.Events.OfType<WorkItemCompleted>().Single().WorkItem) { By = Secretary });
-        Known(@case, after: TimeSpan.FromHours(2)).ShouldBe("101");
+        PeopleWithAccess(@case, after: TimeSpan.FromHours(2)).ShouldBe("101");
     }
 
     [Fact]
-    public void To_everybody_else_the_case_is_a_number_that_nobody_has_given()
+    public void People_without_access_get_not_found()
     {
         var @case = Opened();
         foreach (var outsider in new[] { Administrator, CommitteeSecretary, Officer, Stranger })
@@ -100,30 +100,31 @@ public sealed class CircleTests
     }
 
     [Fact]
-    public void The_person_concerned_learns_nothing_even_by_the_post_that_would_get_the_work()
+    public void The_subject_gets_no_access_even_as_holder_of_the_assigned_post()
     {
         var @case = Opened(subject: 131);
         @case.Completes("open");
-        Who(@case, "screen").ShouldBe("130");
-        Known(@case).ShouldBe("101 130");
+        AssigneesOf(@case, "screen").ShouldBe("130");
+        PeopleWithAccess(@case).ShouldBe("101 130");
         @case.Refuses(new AddComment("?") { By = Inspector }, "not-found");
         @case.Refuses(new AskToKnow("Tôi cần biết") { By = Inspector }, "not-found");
     }
 
     [Fact]
-    public void The_work_of_who_is_involved_goes_to_the_next_in_the_chain_then_to_the_same_post_above()
+    public void The_task_of_an_involved_person_goes_to_the_next_post_and_then_to_the_level_above()
     {
-        Who(Screened(), "team").ShouldBe("130");
-        Who(Screened("""[{"member":130}]"""), "team").ShouldBe("131");
-        Who(Screened("""[{"member":130},{"member":131}]"""), "team").ShouldBe("104");
-        Who(Screened("""[{"member":130},{"member":131},{"member":104},{"member":105}]"""), "team").ShouldBe("132");
+        AssigneesOf(Screened(), "team").ShouldBe("130");
+        AssigneesOf(Screened("""[{"member":130}]"""), "team").ShouldBe("131");
+        AssigneesOf(Screened("""[{"member":130},{"member":131}]"""), "team").ShouldBe("104");
+        AssigneesOf(Screened("""[{"member":130},{"member":131},{"member":104},{"member":105}]"""), "team")
+            .ShouldBe("132");
     }
 
     [Fact]
-    public void Who_turns_out_to_be_involved_is_out_at_once_whatever_he_has_just_done()
+    public void A_person_marked_as_involved_loses_access_at_once()
     {
         var @case = Screened("""[{"member":131}]""");
-        Known(@case).ShouldBe("101 130");
+        PeopleWithAccess(@case).ShouldBe("101 130");
         @case.Refuses(new AddComment("?") { By = Inspector }, "not-found");
     }
 
@@ -144,16 +145,16 @@ public sealed class CircleTests
     }
 
     [Fact]
-    public void A_team_knows_the_case_while_the_step_waits_for_which_it_was_named()
+    public void A_team_has_access_only_while_its_step_is_open()
     {
         var @case = Verifying();
-        Known(@case, after: TimeSpan.FromHours(1)).ShouldBe("140 141 142");
+        PeopleWithAccess(@case, after: TimeSpan.FromHours(1)).ShouldBe("140 141 142");
         @case.Completes("verify", by: Person(140));
-        Known(@case, after: TimeSpan.FromHours(1)).ShouldBe("130");
+        PeopleWithAccess(@case, after: TimeSpan.FromHours(1)).ShouldBe("130");
     }
 
     [Fact]
-    public void The_head_of_the_body_that_handles_it_is_let_in_for_ten_working_days_when_he_says_why()
+    public void The_head_of_the_responsible_body_gets_ten_working_days_of_access_with_a_reason()
     {
         var @case = Opened();
         @case.Completes("open");
@@ -163,25 +164,25 @@ public sealed class CircleTests
         @case.Does(new AskToKnow("Phân công lại cán bộ") { By = Head });
         var row = @case.State.Circle!.Values.Single(row => row.As == Knower.Asked);
         (row.Person, row.Why, row.Until).ShouldBe(
-            (Head.Person, "Phân công lại cán bộ", Instant.StartOf(Shelf.Day("17-03-2026")))
+            (Head.Person, "Phân công lại cán bộ", Instant.StartOf(ShippedRules.Day("17-03-2026")))
         );
         @case.Does(new AddComment("Đã xem") { By = Head });
         @case.Does(new TakeBack(@case.Events.OfType<WorkItemCompleted>().Single().WorkItem) { By = Secretary });
     }
 
     [Fact]
-    public void Nobody_else_can_ask_to_be_let_in()
+    public void Nobody_else_can_request_access()
     {
         var @case = Opened();
         @case.Completes("open");
         foreach (var outsider in new[] { CommitteeSecretary, HeadAbove, Administrator })
             @case.Refuses(new AskToKnow("Tôi cần biết") { By = outsider }, "not-found");
-        var open = Of(new Drawn().Task("a").Finish("done").Lines("a > done"));
+        var open = Of(new WorkflowBuilder().Task("a").Finish("done").Lines("a > done"));
         open.Refuses(new AskToKnow("Tôi cần biết") { By = Secretary }, "not-found");
     }
 
     [Fact]
-    public void With_his_post_somebody_is_out_and_who_follows_him_is_in()
+    public void Access_passes_to_the_successor_in_a_post()
     {
         var @case = Opened([
             .. Posts.Where(post => post.Id != 31),
@@ -190,14 +191,14 @@ public sealed class CircleTests
         ]);
         @case.Completes("open");
         @case.On("03-03-2026").Does(new RerouteWork("Thay người") { By = Actor.Clock });
-        Known(@case).ShouldBe("133");
+        PeopleWithAccess(@case).ShouldBe("133");
     }
 
     [Fact]
-    public void A_case_without_open_work_stays_with_those_who_had_it_last()
+    public void The_last_assignees_keep_access_while_no_task_is_open()
     {
         var @case = Of(
-            new Drawn()
+            new WorkflowBuilder()
                 .With("class", "\"C\"")
                 .With("circle", "{}")
                 .Task("open")
@@ -208,17 +209,17 @@ public sealed class CircleTests
             Posts
         );
         @case.Completes("open");
-        Known(@case, after: TimeSpan.FromDays(20)).ShouldBe("101");
-        @case.On("02-04-2026").TimePasses();
-        Known(@case).ShouldBe("131");
+        PeopleWithAccess(@case, after: TimeSpan.FromDays(20)).ShouldBe("101");
+        @case.On("02-04-2026").FireDueTimers();
+        PeopleWithAccess(@case).ShouldBe("131");
     }
 
     [Fact]
-    public void A_reminder_goes_to_who_handles_the_step_and_to_nobody_above_him()
+    public void Reminders_go_only_to_the_assignee()
     {
         var @case = Opened();
         @case.Completes("open");
-        @case.On("30-03-2026").TimePasses();
+        @case.On("30-03-2026").FireDueTimers();
         @case.Events.OfType<Reminded>().ShouldNotBeEmpty();
         @case
             .Events.OfType<Reminded>()
@@ -229,19 +230,19 @@ public sealed class CircleTests
     }
 
     [Fact]
-    public void After_its_end_those_who_knew_it_read_it_for_a_time_and_then_the_inspection_commission_alone()
+    public void After_closing_access_expires_for_all_but_the_inspection_commission()
     {
         var @case = Verifying();
         @case.Completes("verify", by: Person(140));
         @case.Completes("decide", by: Head);
         @case.Completes("register", by: Officer);
         @case.State.IsClosed.ShouldBeTrue();
-        Known(@case, after: TimeSpan.FromDays(29)).ShouldBe("106");
-        Known(@case, after: TimeSpan.FromDays(31)).ShouldBe("commission of 3");
+        PeopleWithAccess(@case, after: TimeSpan.FromDays(29)).ShouldBe("106");
+        PeopleWithAccess(@case, after: TimeSpan.FromDays(31)).ShouldBe("commission of 3");
     }
 
     [Fact]
-    public void What_was_secret_until_a_step_is_open_once_it_is_done()
+    public void A_case_restricted_until_a_step_is_unrestricted_after_it()
     {
         var @case = Opened(@class: """{"is":"C","until":"screen","then":"B"}""");
         @case.Completes("open");
@@ -251,7 +252,7 @@ public sealed class CircleTests
     }
 
     [Fact]
-    public void Who_keeps_the_register_reads_the_decision_alone()
+    public void The_officer_who_updates_the_register_sees_only_the_decision()
     {
         var drawn = Review().Read();
         drawn
@@ -261,7 +262,7 @@ public sealed class CircleTests
     }
 
     [Fact]
-    public void A_circle_emptied_by_absences_leaves_the_work_with_the_nearest_who_may_know_of_it()
+    public void If_everyone_is_absent_the_task_stays_with_the_nearest_eligible_person()
     {
         var away = Posts
             .Select(post => post.Person)
@@ -270,13 +271,13 @@ public sealed class CircleTests
             .Select(person => new Absence(person, new(2026, 3, 1), new(2026, 3, 31)));
         var @case = Opened(absences: away);
         @case.Completes("open");
-        Who(@case, "screen").ShouldBe("131");
+        AssigneesOf(@case, "screen").ShouldBe("131");
     }
 
-    private static string Who(ACase @case, string step) =>
-        string.Join(" ", @case.Item(step).Assignees.Select(one => one.Person));
+    private static string AssigneesOf(ACase @case, string step) =>
+        string.Join(" ", @case.Item(step).Assignees.Select(assignee => assignee.Person));
 
-    private static string Known(ACase @case, TimeSpan after = default) =>
+    private static string PeopleWithAccess(ACase @case, TimeSpan after = default) =>
         string.Join(
             " ",
             @case

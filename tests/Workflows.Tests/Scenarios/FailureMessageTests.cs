@@ -3,7 +3,7 @@ using Procedures.Simulation;
 namespace Procedures.Workflows.Tests.Scenarios;
 
 /// <summary>A failed scenario names what it expected as an administrator knows it.</summary>
-public sealed class FailureWordsTests
+public sealed class FailureMessageTests
 {
     [Theory]
     [InlineData("""{"register":{"state":"official"}}""", "kịch bản ghi Đảng viên chính thức.")]
@@ -16,7 +16,7 @@ public sealed class FailureWordsTests
         """{"moves":[{"of":"cell-vote","from":"2026-02-02","to":"2026-02-03"}]}""",
         "” từ 02/02/2026 sang 03/02/2026."
     )]
-    public void An_expected_value_is_named(string expectation, string words)
+    public void A_failure_shows_the_expected_value_by_its_label(string expectation, string words)
     {
         var scenario = Scenario.Read(
             $$"""

@@ -8,8 +8,8 @@ using static Procedures.Workflows.Tests.Scenarios.AProvince;
 
 namespace Procedures.Workflows.Tests.Scenarios;
 
-/// <summary>Cells that are founded, merged and dissolved, with all that hangs on them.</summary>
-public sealed class UnitsTests
+/// <summary>Merging and dissolving cells, and the effects on their members and cases.</summary>
+public sealed class CellMergerTests
 {
     private static readonly ScenarioScene Twelve = new() { Officials = 12, Probationers = 2 };
 
@@ -30,11 +30,11 @@ public sealed class UnitsTests
     private static SimulatedCase Merged(AProvince province, string on)
     {
         var merge = province.Of("cell-merge", SceneTree.Commune);
-        province.Does(merge, "plan", data: Merging(on)).Goes(merge, "change");
+        province.Does(merge, "plan", data: Merging(on)).RunsTo(merge, "change");
         return merge;
     }
 
-    /// <summary>Scenario 12: cells of 14 (12 and 2) and of 9 (8 and 1).</summary>
+    /// <summary>Two cells: 12 full and 2 probationary members, and 8 full and 1 probationary.</summary>
     private static AProvince FourteenAndNine(params string[] procedures)
     {
         var province = new AProvince("2027-03-01", Twelve, procedures);
@@ -65,8 +65,8 @@ public sealed class UnitsTests
         return province;
     }
 
-    private static Organisation Made(AProvince province) =>
-        province.Simulated.Organisations.All.Single(one => one.Name == "Chi bộ thôn 9");
+    private static Organisation MergedCell(AProvince province) =>
+        province.Simulated.Organisations.All.Single(unit => unit.Name == "Chi bộ thôn 9");
 
     [Fact]
     public void Two_grassroots_cells_merge_into_a_grassroots_cell()
@@ -77,7 +77,7 @@ public sealed class UnitsTests
         province.On("2026-04-01");
 
         var tree = province.Simulated.Organisations;
-        tree.TypeAt(Made(province).Id, Day("2026-04-01")).ShouldBe(OrganisationTypes.GrassrootsCell);
+        tree.TypeAt(MergedCell(province).Id, Day("2026-04-01")).ShouldBe(OrganisationTypes.GrassrootsCell);
     }
 
     [Fact]
@@ -86,7 +86,7 @@ public sealed class UnitsTests
         var province = FourteenAndNine("cell-merge");
         Merged(province, "2027-04-01");
         province.On("2027-04-01");
-        var made = Made(province);
+        var made = MergedCell(province);
         (
             province.MembersOf(SceneTree.Cell, "2027-03-31"),
             province.MembersOf(SceneTree.OtherCell, "2027-03-31"),
@@ -122,8 +122,9 @@ public sealed class UnitsTests
         var province = FourteenAndNine("cell-merge", "cell-meeting");
         SimulatedCase[] April(params OrganisationId[] cells) =>
             [
-                .. province.Simulated.Cases.Where(one =>
-                    one.State.Occasion?.Period?.Id == "2027-04" && cells.Contains(one.State.Subject.Organisation!.Value)
+                .. province.Simulated.Cases.Where(@case =>
+                    @case.State.Occasion?.Period?.Id == "2027-04"
+                    && cells.Contains(@case.State.Subject.Organisation!.Value)
                 ),
             ];
         Merged(province, "2027-04-01");
@@ -133,12 +134,12 @@ public sealed class UnitsTests
         var old = April(SceneTree.Cell, SceneTree.OtherCell);
         old.Length.ShouldBe(2);
         province.On("2027-04-02");
-        old.ShouldAllBe(one => one.State.Outcome == PeriodEnds.OutOfScope);
-        April(Made(province).Id).ShouldHaveSingleItem().State.IsClosed.ShouldBeFalse();
+        old.ShouldAllBe(@case => @case.State.Outcome == PeriodEnds.OutOfScope);
+        April(MergedCell(province).Id).ShouldHaveSingleItem().State.IsClosed.ShouldBeFalse();
     }
 
     [Fact]
-    public void An_open_recognition_goes_along_and_keeps_its_days()
+    public void An_open_recognition_moves_to_the_merged_cell_and_keeps_its_due_dates()
     {
         var province = FourteenAndNine("cell-merge", "recognition");
         var recognition = province.About("recognition", new PersonId(801));
@@ -147,7 +148,7 @@ public sealed class UnitsTests
         province.On("2027-03-31");
         var days = Days();
         province.On("2027-04-01");
-        recognition.State.Organisation.ShouldBe(Made(province).Id);
+        recognition.State.Organisation.ShouldBe(MergedCell(province).Id);
         Days().ShouldBe(days);
         string[] Days() =>
             [
@@ -158,7 +159,7 @@ public sealed class UnitsTests
     }
 
     [Fact]
-    public void A_cell_of_twenty_officials_has_a_committee_and_whoever_names_two_is_told()
+    public void A_committee_of_two_for_twenty_full_members_gives_a_warning()
     {
         var province = FourteenAndNine("cell-merge");
         var merge = province.Of("cell-merge", SceneTree.Commune);
@@ -169,7 +170,7 @@ public sealed class UnitsTests
                 Actor.Clock,
                 JsonSerializer.SerializeToElement(Merging("2027-04-01"))
             )
-            .Warnings.Select(one => one.Vi)
+            .Warnings.Select(warning => warning.Vi)
             .ShouldContain("Chi bộ có 20 đảng viên chính thức phải có chi ủy: chỉ định ít nhất 3 người.");
     }
 
@@ -192,7 +193,7 @@ public sealed class UnitsTests
                 new { organisation = SceneTree.Cell.Value, feesSettled = true },
             },
         };
-        Sentence(province.Tries(merge, "plan", data: withCommune)).ShouldContain("không thuộc danh sách được chọn");
+        RefusalText(province.Tries(merge, "plan", data: withCommune)).ShouldContain("không thuộc danh sách được chọn");
     }
 
     [Fact]
@@ -220,12 +221,12 @@ public sealed class UnitsTests
                     new { effectiveOn = "2027-04-01", successor = SceneTree.OtherCell.Value }
                 )
             )
-            .Warnings.Select(one => one.Vi)
+            .Warnings.Select(warning => warning.Vi)
             .ShouldContain("Thôn Kon Gang sẽ không còn chi bộ.");
     }
 
     [Fact]
-    public void While_something_is_under_way_that_only_its_circle_knows_the_cells_are_not_merged_and_nobody_says_why()
+    public void An_open_restricted_case_blocks_a_merger_with_a_neutral_message()
     {
         var restricted = new AProcedure()
             .Node("start", "Elsa.Start")
@@ -234,16 +235,16 @@ public sealed class UnitsTests
             .Lines("start -> review", "review.done -> over")
             .With("class", "\"C\"")
             .With("subject", "\"member\"")
-            .Drawn();
+            .Build();
         var province = new AProvince("2027-03-01", Twelve, [restricted, Shipped.Definition("cell-merge")]);
         province.About("test", SceneTree.Official(5));
         var merge = province.Of("cell-merge", SceneTree.Commune);
-        Sentence(province.Tries(merge, "plan", data: Merging("2027-04-01")))
+        RefusalText(province.Tries(merge, "plan", data: Merging("2027-04-01")))
             .ShouldBe("Cần trao đổi với Ủy ban Kiểm tra trước khi tiếp tục.");
     }
 
     [Fact]
-    public void An_open_case_goes_along_and_keeps_its_days()
+    public void An_open_case_moves_to_the_merged_cell()
     {
         var province = new AProvince("2027-03-01", Twelve, "cell-merge", "exemption");
         var exemption = province.About("exemption", SceneTree.Official(5));
@@ -251,7 +252,7 @@ public sealed class UnitsTests
         Merged(province, "2027-04-01");
         province.On("2027-04-01");
         exemption.State.Organisation.ShouldBe(
-            province.Simulated.Organisations.All.Single(one => one.Name == "Chi bộ thôn 9").Id
+            province.Simulated.Organisations.All.Single(unit => unit.Name == "Chi bộ thôn 9").Id
         );
     }
 
@@ -266,11 +267,11 @@ public sealed class UnitsTests
     }
 
     [Fact]
-    public void What_will_change_is_shown_before_anybody_decides_and_changes_nothing()
+    public void The_preview_of_a_merger_lists_its_effects_and_changes_nothing()
     {
         var province = new AProvince("2027-03-01", Twelve, "cell-merge");
         var merge = province.Of("cell-merge", SceneTree.Commune);
-        province.Does(merge, "plan", data: Merging("2027-04-01")).Goes(merge, "appraisal");
+        province.Does(merge, "plan", data: Merging("2027-04-01")).RunsTo(merge, "appraisal");
         var foreseen = province.Simulated.Look(merge, merge.WorkItemOf("appraisal")!.Id, Actor.Clock).Foreseen;
         (foreseen.OfType<MovedToCell>().Count(), foreseen.OfType<OrganisationDissolved>().Count()).ShouldBe((22, 2));
         province.MembersOf(SceneTree.Cell, "2027-03-01").ShouldBe(14);

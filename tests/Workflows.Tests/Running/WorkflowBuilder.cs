@@ -5,7 +5,7 @@ using Procedures.Steps;
 namespace Procedures.Workflows.Tests.Running;
 
 /// <summary>A small procedure in the product's own format. The first activity drawn is where it begins; every human step is the cell secretary's unless drawn otherwise.</summary>
-internal sealed class Drawn
+internal sealed class WorkflowBuilder
 {
     private const string CellSecretary = """[{"role":"cell-secretary","of":"cell"}]""";
     private readonly JsonObject procedure = new()
@@ -18,26 +18,27 @@ internal sealed class Drawn
     private readonly JsonArray lines = [];
     private string? last;
 
-    public Drawn Task(string id, string json = "{}") => Human(id, "Procedures.Task", json);
+    public WorkflowBuilder Task(string id, string json = "{}") => Human(id, "Procedures.Task", json);
 
-    public Drawn Approval(string id, string json = "{}") => Human(id, "Procedures.Approval", json);
+    public WorkflowBuilder Approval(string id, string json = "{}") => Human(id, "Procedures.Approval", json);
 
-    public Drawn Document(string id, string json) => Human(id, "Procedures.Document", json);
+    public WorkflowBuilder Document(string id, string json) => Human(id, "Procedures.Document", json);
 
-    public Drawn Vote(
+    public WorkflowBuilder Vote(
         string id,
         string json =
             """{"body":{"kind":"cell-meeting","of":"cell"},"threshold":"vote.cell.admit","quorum":"quorum.cell"}"""
     ) => Human(id, "Procedures.Vote", json);
 
-    public Drawn GradedVote(string id, string json) => Human(id, "Procedures.GradedVote", json);
+    public WorkflowBuilder GradedVote(string id, string json) => Human(id, "Procedures.GradedVote", json);
 
-    public Drawn Wait(string id, string until) => Activity(id, "Procedures.Wait", $$"""{"until":{{until}}}""");
+    public WorkflowBuilder Wait(string id, string until) =>
+        Activity(id, "Procedures.Wait", $$"""{"until":{{until}}}""");
 
-    public Drawn Register(string id, string effects) =>
+    public WorkflowBuilder Register(string id, string effects) =>
         Activity(id, "Procedures.RegisterChange", $$"""{"effects":{{effects}}}""");
 
-    public Drawn Fork(string id, params string[] branches) =>
+    public WorkflowBuilder Fork(string id, params string[] branches) =>
         Activity(
             id,
             "Elsa.FlowFork",
@@ -47,24 +48,24 @@ internal sealed class Drawn
             }.ToJsonString()
         );
 
-    public Drawn Join(string id, JoinMode mode = JoinMode.WaitAllActive) =>
+    public WorkflowBuilder Join(string id, JoinMode mode = JoinMode.WaitAllActive) =>
         Activity(id, "Elsa.FlowJoin", $$"""{"mode":"{{mode}}"}""");
 
-    public Drawn Decision(string id, string condition) =>
+    public WorkflowBuilder Decision(string id, string condition) =>
         Activity(id, "Elsa.FlowDecision", $$"""{"condition":{{condition}}}""");
 
-    public Drawn Switch(string id, string mode, params (string Port, string Condition)[] cases) =>
+    public WorkflowBuilder Switch(string id, string mode, params (string Port, string Condition)[] cases) =>
         Activity(
             id,
             "Elsa.FlowSwitch",
-            $$"""{"mode":"{{mode}}","cases":[{{string.Join(",", cases.Select(one => $$"""{"label":"{{one.Port}}","condition":{{one.Condition}}}"""))}}]}"""
+            $$"""{"mode":"{{mode}}","cases":[{{string.Join(",", cases.Select(branch => $$"""{"label":"{{branch.Port}}","condition":{{branch.Condition}}}"""))}}]}"""
         );
 
-    public Drawn End(string id) => Activity(id, "Elsa.End");
+    public WorkflowBuilder End(string id) => Activity(id, "Elsa.End");
 
-    public Drawn Finish(string id) => Activity(id, "Elsa.Finish");
+    public WorkflowBuilder Finish(string id) => Activity(id, "Elsa.Finish");
 
-    public Drawn Activity(string id, string type, string json = "{}")
+    public WorkflowBuilder Activity(string id, string type, string json = "{}")
     {
         var activity = new JsonObject
         {
@@ -81,20 +82,20 @@ internal sealed class Drawn
         return this;
     }
 
-    /// <summary>"a > b" from the straight port, "a.return > b" from another one; separated by commas.</summary>
-    public Drawn Lines(string text)
+    /// <summary>"a > b" from the main port, "a.return > b" from another one; separated by commas.</summary>
+    public WorkflowBuilder Lines(string text)
     {
         foreach (var line in text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
         {
             var from = line.Split('>')[0].Trim();
             var to = line.Split('>')[1].Trim();
             var dot = from.IndexOf('.', StringComparison.Ordinal);
-            Line(dot < 0 ? from : from[..dot], dot < 0 ? StraightPort(from) : from[(dot + 1)..], to);
+            Line(dot < 0 ? from : from[..dot], dot < 0 ? MainPort(from) : from[(dot + 1)..], to);
         }
         return this;
     }
 
-    public Drawn Line(string from, string port, string to)
+    public WorkflowBuilder Line(string from, string port, string to)
     {
         lines.Add(
             new JsonObject
@@ -106,8 +107,8 @@ internal sealed class Drawn
         return this;
     }
 
-    /// <summary>Something of the procedure itself: dossier, spans, interrupts.</summary>
-    public Drawn With(string name, string json)
+    /// <summary>Sets a property of the procedure itself: dossier, spans, interrupts.</summary>
+    public WorkflowBuilder With(string name, string json)
     {
         procedure[name] = JsonNode.Parse(json);
         return this;
@@ -141,7 +142,7 @@ internal sealed class Drawn
             },
         }.ToJsonString();
 
-    private Drawn Human(string id, string type, string json)
+    private WorkflowBuilder Human(string id, string type, string json)
     {
         Activity(id, type, json);
         var activity = activities[^1]!.AsObject();
@@ -150,9 +151,9 @@ internal sealed class Drawn
         return this;
     }
 
-    private string StraightPort(string id)
+    private string MainPort(string id)
     {
-        var activity = activities.First(one => one!["id"]!.GetValue<string>() == id)!;
+        var activity = activities.First(node => node!["id"]!.GetValue<string>() == id)!;
         if (activity["outcomes"] is JsonArray { Count: > 0 } outcomes)
             return outcomes[0] is JsonObject outcome
                 ? outcome["id"]!.GetValue<string>()

@@ -3,7 +3,7 @@ using static Procedures.Workflows.Tests.Running.ACase;
 
 namespace Procedures.Workflows.Tests.Running;
 
-public sealed class TalkTests
+public sealed class ColleagueQuestionTests
 {
     private static readonly AskColleague Asking = new("first", Officer.Person!.Value, Officer.Name, "Cần gì?", "check")
     {
@@ -13,8 +13,8 @@ public sealed class TalkTests
     private static readonly AnswerQuestion Answering = new("first", "Cần đơn.") { By = Officer };
     private static readonly WithdrawQuestion Withdrawing = new("first") { By = Secretary };
 
-    /// <summary>A finished case with every kind of talk in it.</summary>
-    internal static ACase Story()
+    /// <summary>A finished case with an answered and a withdrawn question.</summary>
+    internal static ACase FixtureCase()
     {
         var @case = Begun();
         @case.Does(Asking);
@@ -42,12 +42,12 @@ public sealed class TalkTests
     [Fact]
     public void A_closed_case_can_be_asked_about() =>
         Exchange
-            .In(Story().Entries)
+            .In(FixtureCase().Entries)
             .Select(exchange => (exchange.Asked.AfterClosing, exchange.IsWithdrawn))
             .ShouldBe([(false, false), (true, true)]);
 
     [Fact]
-    public void What_is_sent_again_is_not_done_again_but_the_same_words_on_a_later_day_are_a_new_question()
+    public void A_repeated_command_is_ignored_but_the_same_question_on_a_later_day_is_new()
     {
         var @case = Begun();
         var again = Asking with { Id = "second" };
@@ -75,7 +75,7 @@ public sealed class TalkTests
 
         @case.Refuses(Answering with { Text = "Không cần." }, "question-answered");
         @case.Refuses(Withdrawing, "question-answered");
-        Story().Refuses(Answering with { Question = "second" }, "question-withdrawn");
+        FixtureCase().Refuses(Answering with { Question = "second" }, "question-withdrawn");
     }
 
     [Fact]
@@ -88,7 +88,7 @@ public sealed class TalkTests
     }
 
     [Fact]
-    public void Questions_and_answers_need_words_and_are_no_longer_than_a_remark()
+    public void Questions_and_answers_need_text_and_are_no_longer_than_a_remark()
     {
         var @case = Begun();
         var tooLong = new string('a', Remarks.Longest + 1);
@@ -103,7 +103,9 @@ public sealed class TalkTests
 
     private static ACase Begun()
     {
-        var @case = Of(new Drawn().Task("note").Task("check").Finish("done").Lines("note > check, check > done"));
+        var @case = Of(
+            new WorkflowBuilder().Task("note").Task("check").Finish("done").Lines("note > check, check > done")
+        );
         @case.Completes("note");
         return @case;
     }

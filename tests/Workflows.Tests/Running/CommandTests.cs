@@ -7,13 +7,13 @@ using Delegate = Procedures.Running.Delegate;
 namespace Procedures.Workflows.Tests.Running;
 
 /// <summary>Claim, release, delegate, reassign, take back, withdraw, suspend, move: in a branch beside another one.</summary>
-public sealed class VerbTests
+public sealed class CommandTests
 {
     private const string EitherOfTwo =
         """{"who":[{"role":"cell-secretary","of":"cell"},{"role":"cell-deputy","of":"cell"}]}""";
 
-    private static Drawn Procedure =>
-        new Drawn()
+    private static WorkflowBuilder Procedure =>
+        new WorkflowBuilder()
             .With(
                 "interrupts",
                 """[{"id":"withdraw","command":"withdraw","vi":"Rút hồ sơ","who":[{"role":"cell-secretary","of":"cell"}]}]"""
@@ -27,21 +27,21 @@ public sealed class VerbTests
             .Lines("fork.x > a, fork.y > b, a > join, b > join, join > next, next > done");
 
     [Fact]
-    public void What_one_has_claimed_another_does_not_do()
+    public void Nobody_else_can_complete_a_claimed_task()
     {
         var @case = Of(Procedure);
-        var other = @case.Item("b");
+        var parallelTask = @case.Item("b");
         @case.Does(new Claim(@case.Item("a").Id) { By = Deputy });
         @case.Refuses(@case.Completing("a", by: Secretary), "claimed").Sentence.Vi.ShouldContain("Đảng viên 102");
         @case.Refuses(new Claim(@case.Item("a").Id) { By = Secretary }, "claimed");
         @case.Refuses(@case.Completing("a", by: Officer), "claimed");
-        @case.Item("b").Version.ShouldBe(other.Version);
+        @case.Item("b").Version.ShouldBe(parallelTask.Version);
         @case.Completes("a", by: Deputy);
-        @case.Waiting.ShouldBe("b");
+        @case.OpenSteps.ShouldBe("b");
     }
 
     [Fact]
-    public void What_is_released_anybody_of_the_post_may_do_again()
+    public void Any_assignee_can_complete_a_released_task()
     {
         var @case = Of(Procedure);
         var item = @case.Item("a").Id;
@@ -52,7 +52,7 @@ public sealed class VerbTests
     }
 
     [Fact]
-    public void Delegated_work_goes_back_to_who_lent_it()
+    public void A_delegated_task_returns_to_the_delegator_when_released()
     {
         var @case = Of(Procedure);
         var item = @case.Item("a").Id;
@@ -65,16 +65,16 @@ public sealed class VerbTests
     }
 
     [Fact]
-    public void Who_was_lent_the_work_may_do_it_and_stands_once_among_its_people()
+    public void A_delegate_can_complete_the_task_and_is_listed_once()
     {
         var @case = Of(Procedure);
         @case.Does(new Delegate(@case.Item("a").Id, Deputy.Person!.Value, "Nhờ làm thay") { By = Secretary });
-        @case.Item("a").Assignees.Count(one => one.Person == Deputy.Person).ShouldBe(1);
+        @case.Item("a").Assignees.Count(assignee => assignee.Person == Deputy.Person).ShouldBe(1);
         @case.Completes("a", by: Deputy);
     }
 
     [Fact]
-    public void Reassigned_work_is_the_other_persons_alone()
+    public void Only_the_new_assignee_can_complete_a_reassigned_task()
     {
         var @case = Of(Procedure);
         var item = @case.Item("a").Id;
@@ -87,16 +87,16 @@ public sealed class VerbTests
     }
 
     [Fact]
-    public void An_act_can_be_taken_back_until_somebody_else_acts()
+    public void A_step_can_be_undone_until_somebody_else_acts()
     {
         var @case = Of(Procedure);
         var item = @case.Item("a").Id;
         var before = @case.State;
         @case.Completes("a");
-        @case.Waiting.ShouldBe("b");
+        @case.OpenSteps.ShouldBe("b");
         @case.Refuses(new TakeBack(item) { By = Deputy }, "nothing-to-take-back");
         @case.Does(new TakeBack(item) { By = Secretary });
-        @case.Waiting.ShouldBe("a b");
+        @case.OpenSteps.ShouldBe("a b");
         @case.State.Visits.ShouldBeEmpty();
         @case.State.LastId.ShouldBeGreaterThanOrEqualTo(before.LastId);
         @case.Refuses(new TakeBack(item) { By = Secretary }, "nothing-to-take-back");
@@ -106,9 +106,9 @@ public sealed class VerbTests
     }
 
     [Fact]
-    public void What_was_opened_and_taken_back_never_lends_its_number_again()
+    public void Task_ids_are_not_reused_after_an_undo()
     {
-        var @case = Of(new Drawn().Task("a").Task("b").Finish("done").Lines("a > b, b > done"));
+        var @case = Of(new WorkflowBuilder().Task("a").Task("b").Finish("done").Lines("a > b, b > done"));
         var item = @case.Item("a").Id;
         @case.Completes("a");
         var undone = @case.Item("b").Id;
@@ -118,7 +118,7 @@ public sealed class VerbTests
     }
 
     [Fact]
-    public void A_comment_does_not_stand_in_the_way_of_taking_back_but_a_claim_does()
+    public void A_claim_prevents_an_undo_but_a_comment_does_not()
     {
         var @case = Of(Procedure);
         var item = @case.Item("a").Id;
@@ -138,12 +138,16 @@ public sealed class VerbTests
         """{"effects":[{"kind":"person-became-applicant","from":"today","cell":"case.organisation"}]}""",
         "Procedures.Task"
     )]
-    public void A_paper_that_was_issued_and_a_change_of_the_register_are_not_taken_back(string json, string type)
+    public void A_step_that_issued_a_paper_or_changed_the_register_cannot_be_undone(string json, string type)
     {
         var @case = Of(
             type == "Procedures.Task"
-                ? new Drawn().Task("act", json).Task("next").Finish("done").Lines("act > next, next > done")
-                : new Drawn().Document("act", json).Task("next").Finish("done").Lines("act > next, next > done")
+                ? new WorkflowBuilder().Task("act", json).Task("next").Finish("done").Lines("act > next, next > done")
+                : new WorkflowBuilder()
+                    .Document("act", json)
+                    .Task("next")
+                    .Finish("done")
+                    .Lines("act > next, next > done")
         );
         var item = @case.Item("act").Id;
         @case.Completes("act");
@@ -164,8 +168,8 @@ public sealed class VerbTests
     }
 
     [Fact]
-    public void A_withdrawal_that_is_not_drawn_is_refused() =>
-        Of(new Drawn().Task("a").Finish("done").Lines("a > done"))
+    public void A_withdrawal_that_the_workflow_does_not_define_is_refused() =>
+        Of(new WorkflowBuilder().Task("a").Finish("done").Lines("a > done"))
             .Refuses(new Withdraw("Thôi", new DateOnly(2026, 3, 2)) { By = Secretary }, "cannot-withdraw");
 
     [Fact]
@@ -176,26 +180,26 @@ public sealed class VerbTests
         @case.Refuses(@case.Completing("a"), "case-suspended");
         @case.Refuses(new Suspend("Lần nữa", @case.Today) { By = Secretary }, "case-suspended");
         @case.Does(new Resume("Đã rõ", @case.Today) { By = Secretary });
-        @case.Waiting.ShouldBe("a b");
+        @case.OpenSteps.ShouldBe("a b");
         @case.Refuses(new Resume("Lần nữa", @case.Today) { By = Secretary }, "not-suspended");
     }
 
     [Fact]
-    public void A_case_that_moves_finds_the_people_of_its_new_cell()
+    public void A_moved_case_is_assigned_to_the_people_of_its_new_cell()
     {
         var @case = Of(Procedure);
         @case.Does(new Claim(@case.Item("a").Id) { By = Deputy });
         @case.Refuses(new MoveCase(ATree.Id(3), "Chuyển", @case.Today) { By = Administrator }, "not-a-cell");
         @case.Does(new MoveCase(ATree.Id(10), "Chuyển nơi ở", @case.Today) { By = Administrator });
         @case.State.Organisation.ShouldBe(ATree.Id(10));
-        @case.Item("a").Assignees.Select(one => one.Person.Value).ShouldBe([103]);
+        @case.Item("a").Assignees.Select(assignee => assignee.Person.Value).ShouldBe([103]);
         @case.Item("a").ClaimedBy.ShouldBeNull();
         @case.Refuses(@case.Completing("a", by: Secretary), "not-yours");
         @case.Completes("a", by: Person(103));
     }
 
     [Fact]
-    public void The_person_concerned_never_handles_whatever_post_or_right_he_has()
+    public void The_subject_cannot_act_on_the_case_with_any_post_or_permission()
     {
         var @case = Unopened(Procedure.Read(), subject: 101);
         @case.Refuses(
@@ -203,7 +207,7 @@ public sealed class VerbTests
             "may-not-start"
         );
         @case.Open(by: Deputy);
-        @case.Item("a").Assignees.ShouldAllBe(one => one.Person == Deputy.Person);
+        @case.Item("a").Assignees.ShouldAllBe(assignee => assignee.Person == Deputy.Person);
         var item = @case.Item("a").Id;
         foreach (
             var command in new Command[]
@@ -232,7 +236,7 @@ public sealed class VerbTests
     public void The_deputy_steps_in_while_the_secretary_is_away()
     {
         var away = new Absence(new PersonId(101), new DateOnly(2026, 3, 1), new DateOnly(2026, 3, 31));
-        var @case = Unopened(new Drawn().Task("a").Finish("done").Lines("a > done").Read(), absences: [away]);
+        var @case = Unopened(new WorkflowBuilder().Task("a").Finish("done").Lines("a > done").Read(), absences: [away]);
         @case.Open(by: Deputy);
         @case
             .Item("a")

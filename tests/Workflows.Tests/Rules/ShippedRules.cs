@@ -5,7 +5,7 @@ using Procedures.Rules;
 namespace Procedures.Workflows.Tests.Rules;
 
 /// <summary>The rule values and calendars that the product ships, read once.</summary>
-internal static class Shelf
+internal static class ShippedRules
 {
     public static readonly RuleBook Book = RuleBook.Load(Texts("rules"));
     public static readonly WorkingCalendar Calendar = WorkingCalendar.Load(Texts("calendars"));
@@ -16,6 +16,6 @@ internal static class Shelf
             .Order(StringComparer.Ordinal)
             .Select(File.ReadAllText);
 
-    /// <summary>A day as the scenarios write it: 03-02-2026.</summary>
+    /// <summary>Parses a date such as 03-02-2026.</summary>
     public static DateOnly Day(string text) => DateOnly.ParseExact(text, "dd-MM-yyyy", CultureInfo.InvariantCulture);
 }

@@ -5,7 +5,7 @@ using Procedures.Simulation;
 namespace Procedures.Workflows.Tests.Simulation;
 
 /// <summary>What people and administrators may do to a case besides its steps, in a parallel branch too.</summary>
-public sealed class VerbTests
+public sealed class CommandTests
 {
     private static readonly DateOnly FifthOfJanuary = new(2026, 1, 5);
 
@@ -34,11 +34,11 @@ public sealed class VerbTests
             .Opened();
 
     [Fact]
-    public void The_last_act_can_be_taken_back_until_somebody_else_acts()
+    public void The_last_act_can_be_undone_until_somebody_else_acts()
     {
         var @case = Branched();
         var item = @case.Item("a");
-        @case.Does("a").Accepts(new TakeBack(item) { By = ASimulatedCase.Secretary }).Waits.ShouldBe(["a", "b"]);
+        @case.Does("a").Accepts(new TakeBack(item) { By = ASimulatedCase.Secretary }).OpenSteps.ShouldBe(["a", "b"]);
         @case.State.Visits.ShouldBeEmpty();
         item = @case.Item("a");
         @case.Does("a");
@@ -50,7 +50,7 @@ public sealed class VerbTests
     }
 
     [Fact]
-    public void Ids_used_before_a_taking_back_are_not_used_again()
+    public void Ids_are_not_reused_after_an_undo()
     {
         var @case = Branched();
         var item = @case.Item("a");
@@ -59,7 +59,7 @@ public sealed class VerbTests
     }
 
     [Fact]
-    public void Work_can_be_claimed_by_one_and_then_not_done_by_another()
+    public void Only_the_new_assignee_can_claim_a_reassigned_task()
     {
         var @case = Branched();
         @case.Accepts(
@@ -72,11 +72,11 @@ public sealed class VerbTests
         @case
             .Accepts(new Claim(@case.Item("b")) { By = ASimulatedCase.Deputy })
             .Does("b", by: ASimulatedCase.Deputy)
-            .Waits.ShouldBe(["a"]);
+            .OpenSteps.ShouldBe(["a"]);
     }
 
     [Fact]
-    public void Lent_work_goes_back_to_its_lender_when_released()
+    public void A_delegated_task_returns_to_the_delegator_when_released()
     {
         var @case = Branched();
         @case.Accepts(
@@ -90,7 +90,7 @@ public sealed class VerbTests
             .Accepts(new Release(@case.Item("b")) { By = ASimulatedCase.Deputy })
             .State.WorkItems[@case.Item("b")]
             .ClaimedBy.ShouldBe(ASimulatedCase.Secretary.Person);
-        @case.Does("b").Waits.ShouldBe(["a"]);
+        @case.Does("b").OpenSteps.ShouldBe(["a"]);
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public sealed class VerbTests
     }
 
     [Fact]
-    public void A_withdrawal_closes_every_branch_and_goes_where_it_is_drawn()
+    public void A_withdrawal_closes_every_branch_and_goes_to_its_target()
     {
         const string withdrawn =
             """[ { "id": "withdrawn", "command": "withdraw", "vi": "Rút", "at": ["a", "b"], "goTo": "stopped" } ]""";
@@ -120,7 +120,7 @@ public sealed class VerbTests
     }
 
     [Fact]
-    public void A_suspended_case_rests_with_its_deadlines_and_takes_them_up_where_they_stood()
+    public void Suspension_pauses_deadlines_and_resuming_restores_the_remaining_time()
     {
         var @case = Branched(
             """ "deadline": { "rule": "sla.admission.cell-comment", "from": null, "statutory": false, "ladder": "ladder.internal" } """
@@ -133,7 +133,7 @@ public sealed class VerbTests
             .Accepts(new Resume("Đã rõ", new(2026, 1, 20)) { By = ASimulatedCase.Secretary })
             .Case.DeadlineOf("a")!
             .Due.ShouldBe(new(2026, 1, 23)); // three were left
-        @case.Does("a").Waits.ShouldBe(["a2", "b"]);
+        @case.Does("a").OpenSteps.ShouldBe(["a2", "b"]);
     }
 
     [Fact]
@@ -142,7 +142,7 @@ public sealed class VerbTests
         var @case = Branched().Does("a", "lost");
         @case.State.Status.ShouldBe(CaseStatus.Running);
         @case.State.Faults.ShouldHaveSingleItem().Node.ShouldBe("a");
-        @case.Does("b").Waits.ShouldBeEmpty();
+        @case.Does("b").OpenSteps.ShouldBeEmpty();
     }
 
     [Fact]
@@ -153,12 +153,16 @@ public sealed class VerbTests
             new(@case.State.Faults.Single().Id, act, to, "Sửa lỗi vẽ") { By = by };
         var retried = Lost();
         retried.Refuses(Act(retried, RepairAct.Retry, null, ASimulatedCase.Secretary)).ShouldBe("not-allowed");
-        retried.Accepts(Act(retried, RepairAct.Retry, null, ASimulatedCase.Administrator)).Waits.ShouldBe(["a", "b"]);
+        retried
+            .Accepts(Act(retried, RepairAct.Retry, null, ASimulatedCase.Administrator))
+            .OpenSteps.ShouldBe(["a", "b"]);
         var skipped = Lost();
-        skipped.Accepts(Act(skipped, RepairAct.Skip, "done", ASimulatedCase.Administrator)).Waits.ShouldBe(["a2", "b"]);
+        skipped
+            .Accepts(Act(skipped, RepairAct.Skip, "done", ASimulatedCase.Administrator))
+            .OpenSteps.ShouldBe(["a2", "b"]);
         var moved = Lost();
-        moved.Accepts(Act(moved, RepairAct.Move, "a2", ASimulatedCase.Administrator)).Waits.ShouldBe(["a2", "b"]);
-        moved.Does("a2").Does("b").Waits.ShouldBe(["last"]);
+        moved.Accepts(Act(moved, RepairAct.Move, "a2", ASimulatedCase.Administrator)).OpenSteps.ShouldBe(["a2", "b"]);
+        moved.Does("a2").Does("b").OpenSteps.ShouldBe(["last"]);
     }
 
     [Fact]
