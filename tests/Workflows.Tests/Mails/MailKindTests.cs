@@ -29,8 +29,8 @@ public sealed class MailKindTests
     public void A_text_is_filled_with_its_values_and_has_an_English_singular()
     {
         Words().Say("tasks", ("count", 3)).ShouldBe("3 việc chờ đồng chí");
-        Words(language: Language.English).Say("tasks", ("count", 3)).ShouldBe("3 tasks wait for you");
-        Words(language: Language.English).Say("tasks", ("count", 1)).ShouldBe("1 task waits for you");
+        Words(language: Language.English).Say("tasks", ("count", 3)).ShouldBe("3 tasks are waiting for you");
+        Words(language: Language.English).Say("tasks", ("count", 1)).ShouldBe("1 task is waiting for you");
     }
 
     [Fact]
@@ -53,7 +53,7 @@ public sealed class MailKindTests
         Words(typed.Content).Say("notices", ("count", 3)).ShouldBe("3 thông báo");
         Words(typed.Content, Language.English)
             .Say("tasks", ("count", 1))
-            .ShouldBe("1 task waits for you", "nobody has said anything about the English");
+            .ShouldBe("1 task is waiting for you", "nobody has said anything about the English");
     }
 
     [Fact]
