@@ -93,7 +93,7 @@ export function SavedScenarios({
   );
   const failed = results?.items.filter((item) => !item.passed) ?? [];
   return (
-    <section className="sheet stories" aria-labelledby={`${field}-h`}>
+    <section className="sheet saved-scenarios" aria-labelledby={`${field}-h`}>
       <h2 id={`${field}-h`}>{t('Kịch bản', 'Scenarios')}</h2>
       {notice !== undefined && (
         <p className={notice.isError ? 'error' : 'said'} role="status">
