@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Procedures.Tests;
 
 [assembly: AssemblyFixture(typeof(CostReport))]
 

@@ -1,5 +1,4 @@
 using System.Reflection;
-using Procedures.Tests;
 using Xunit.Sdk;
 using Xunit.v3;
 

@@ -3,15 +3,12 @@ using System.Data.Common;
 using System.Text.Json;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Data.Sqlite;
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Npgsql;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Search;
 
 namespace Procedures.Tests;

@@ -1,27 +1,10 @@
-using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Campaigns;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Starting;
 using Procedures.Api.Application.Choosing;
-using Procedures.Api.Application.Closings;
 using Procedures.Api.Application.Demo;
-using Procedures.Api.Application.Designing;
-using Procedures.Api.Application.Exports;
-using Procedures.Api.Application.Figures;
-using Procedures.Api.Application.Health;
-using Procedures.Api.Application.Imports;
-using Procedures.Api.Application.Leading;
-using Procedures.Api.Application.Meetings;
-using Procedures.Api.Application.Papers;
-using Procedures.Api.Application.Ratings;
 using Procedures.Api.Application.Register;
-using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Registration;
 using Procedures.Api.Application.Search;
-using Procedures.Api.Application.Setup;
-using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Timers;
-using Procedures.Api.Application.TwoPeople;
-using Procedures.Api.Application.WorkItems;
 
 namespace Procedures.Api.Application;
 

@@ -1,5 +1,3 @@
-using Procedures.Running;
-
 namespace Procedures.Organisations;
 
 /// <summary>

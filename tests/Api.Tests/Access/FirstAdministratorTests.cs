@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Timers;
-using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Registration;
 using Procedures.Api.Host.Operation;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access;

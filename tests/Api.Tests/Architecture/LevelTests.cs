@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Text.RegularExpressions;
 using NetArchTest.Rules;
 using Procedures.Api.Application;
@@ -7,47 +6,35 @@ using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Architecture;
 
-/// <summary>The levels of folders are those in docs/developers/architecture.md.</summary>
+/// <summary>A folder may use only folders of a lower level in docs/developers/architecture.md, so no cycle can arise.</summary>
 public sealed partial class LevelTests
 {
-    [Fact]
-    public void No_folder_of_Storage_uses_a_higher_one() =>
-        // the store merges the rows of waiting steps, so it knows what a step writes
-        UsersOfHigherLevels(typeof(IDatabase).Assembly).ShouldBe(["PostgresStore"]);
-
-    [Fact]
-    public void No_folder_of_Application_uses_a_higher_one() =>
-        // a list names whom a campaign leaves out, and the step that launches one shows its scope first
-        UsersOfHigherLevels(typeof(ApplicationRegistration).Assembly).ShouldBe(["ListedCases", "WorkGuards"]);
-
-    private static IEnumerable<string> UsersOfHigherLevels(Assembly project)
+    [Theory]
+    [InlineData(typeof(IDatabase))]
+    [InlineData(typeof(ApplicationRegistration))]
+    public void Each_folder_uses_only_folders_of_a_lower_level(Type inProject)
     {
-        var name = project.GetName().Name!;
-        var levels = LevelsOf(name.Split('.')[^1]);
+        var project = inProject.Assembly;
+        var root = project.GetName().Name!;
+        var levels = LevelsOf(root.Split('.')[^1]);
         var folders = project.GetTypes().Select(type => FolderOf(type.Namespace)).OfType<string>().Distinct();
         levels.SelectMany(level => level).ShouldBe(folders, ignoreOrder: true, "Give each folder one level.");
 
-        var users = new SortedSet<string>(StringComparer.Ordinal);
-        foreach (var (index, level) in levels.SkipLast(1).Index())
+        var violations = new List<string>();
+        foreach (var (index, level) in levels.Index())
+        foreach (var folder in level)
         {
-            string[] higher =
-            [
-                .. levels.Skip(index + 1).SelectMany(above => above).Select(folder => $"{name}.{folder}"),
-            ];
-            var failing = Types.InAssembly(project).ShouldNot().HaveDependencyOnAny(higher).GetResult().FailingTypes;
-            users.UnionWith(
-                failing
-                    .Where(type => level.Contains(FolderOf(type.FullName)))
-                    .Select(type => OuterNameOf(type.FullName))
-            );
+            var notLower = levels.Skip(index).SelectMany(names => names).Except([folder]);
+            string[] forbidden = [.. notLower.Select(name => $"{root}.{name}")];
+            var types = Types.InAssembly(project).That().ResideInNamespaceMatching($@"^{root}\.{folder}\b");
+            var failing = types.ShouldNot().HaveDependencyOnAny(forbidden).GetResult().FailingTypes;
+            violations.AddRange(failing.Select(type => $"{type.FullName}: {type.Explanation}"));
         }
-        return users.Where(user => !user.EndsWith("Registration", StringComparison.Ordinal));
+        violations.ShouldBeEmpty();
 
-        string? FolderOf(string? fullName) =>
-            fullName?.StartsWith($"{name}.", StringComparison.Ordinal) == true ? fullName.Split('.')[3] : null;
+        string? FolderOf(string? space) =>
+            space?.StartsWith($"{root}.", StringComparison.Ordinal) == true ? space.Split('.')[3] : null;
     }
-
-    private static string OuterNameOf(string fullName) => fullName.Split('.')[^1].Split('/', '+')[0];
 
     private static string[][] LevelsOf(string project) =>
         [

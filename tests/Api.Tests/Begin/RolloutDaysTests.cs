@@ -8,7 +8,6 @@ using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
-using Procedures.Running;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Begin;

@@ -1,5 +1,4 @@
 using System.Net;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.WorkItems;

@@ -5,7 +5,6 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Designing;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json;
 using Procedures.Api.Tests.Endpoints;
 using static Procedures.Api.Tests.Closings.TheClosings;

@@ -1,5 +1,4 @@
 using Procedures.Api.Tests.Endpoints;
-using static Procedures.Api.Tests.Closings.TheClosings;
 using static Procedures.Api.Tests.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Closings;

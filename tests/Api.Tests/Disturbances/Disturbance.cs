@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Storms;
-using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 

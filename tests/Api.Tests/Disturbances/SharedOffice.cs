@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Storms;

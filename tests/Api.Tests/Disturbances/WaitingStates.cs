@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Storms;

@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Papers;
-using Procedures.Api.Application.Papers.Blanks;
+using Procedures.Api.Application.Printing;
+using Procedures.Api.Application.Printing.Blanks;
 using Procedures.Papers;
 
 namespace Procedures.Api.Tests.Documents;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 
 namespace Procedures.Api.Tests.Documents;
 

@@ -1,6 +1,5 @@
-using Procedures.Api.Application.Cases.Correcting;
+using Procedures.Api.Application.Corrections;
 using Procedures.Api.Application.Papers;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Ratings;

@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Designing;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Running;
 
 namespace Procedures.Api.Tests.Documents;

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using Procedures.Api.Application.Designing;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Organisations;
 using Procedures.Own;
 using Procedures.Papers;

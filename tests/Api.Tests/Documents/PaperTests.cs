@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Figures.Forms;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Tests.Documents;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Designing;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Documents;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Begin;
 using Procedures.Api.Tests.Designer;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Designing;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Ways;
 using Procedures.Definitions;

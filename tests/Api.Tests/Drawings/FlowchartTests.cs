@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Application.Flowcharts;
 using Procedures.Api.Application.Flowcharts.Diagrams;
 using Procedures.Api.Application.Viewing;

@@ -1,11 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
-using Procedures.Running;
 
 namespace Procedures.Api.Tests.Endpoints;
 

@@ -2,7 +2,6 @@ using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Timers;
 using Procedures.Tests;
 

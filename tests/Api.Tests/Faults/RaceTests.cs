@@ -1,7 +1,5 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Tests.Endpoints;

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Viewing;

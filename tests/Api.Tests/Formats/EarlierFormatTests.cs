@@ -1,5 +1,5 @@
 using System.Net;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;

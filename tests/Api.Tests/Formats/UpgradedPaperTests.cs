@@ -1,5 +1,6 @@
 using System.Net;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;

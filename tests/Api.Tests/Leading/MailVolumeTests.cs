@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Host.Demo;
-using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;
 using Procedures.Api.Tests.Seeds;
 

@@ -4,9 +4,7 @@ using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using Procedures.Api.Application.Mailing;
-using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Portal;
-using Procedures.Api.Tests.Records;
 
 namespace Procedures.Api.Tests.Leading;
 

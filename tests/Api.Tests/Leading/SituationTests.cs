@@ -4,7 +4,6 @@ using DocumentFormat.OpenXml.Validation;
 using DocumentFormat.OpenXml.Wordprocessing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designer;
-using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Portal;
 using Procedures.Api.Tests.Records;
 using Procedures.Api.Tests.Seeds;

@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Mailing;
+using Procedures.Api.Application.Registration;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Mail;

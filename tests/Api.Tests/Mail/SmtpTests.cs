@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Meetings;
+using Procedures.Api.Application.Registration;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Mail;

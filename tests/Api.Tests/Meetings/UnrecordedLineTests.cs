@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.Choosing;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration;
 using Procedures.Api.Host.Operation;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Infrastructure;

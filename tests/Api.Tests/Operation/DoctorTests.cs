@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Microsoft.Extensions.Configuration;
 using Procedures.Api.Application.Health;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Rules;
@@ -13,7 +12,6 @@ using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Access;
 using Procedures.Api.Tests.Endpoints;
-using Procedures.Api.Tests.Faults;
 using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Records;
 using Procedures.Api.Tests.Systems;

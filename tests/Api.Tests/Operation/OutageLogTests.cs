@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Npgsql;
 using Procedures.Api.Host.Operation;
 using Procedures.Api.Tests.Storms;

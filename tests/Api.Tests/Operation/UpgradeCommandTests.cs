@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;

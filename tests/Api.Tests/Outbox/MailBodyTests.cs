@@ -1,11 +1,9 @@
 using AngleSharp.Html.Parser;
-using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Timers;
-using Procedures.Running;
 
 namespace Procedures.Api.Tests.Mail;
 

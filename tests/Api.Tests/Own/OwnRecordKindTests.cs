@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Endpoints;

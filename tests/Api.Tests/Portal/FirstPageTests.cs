@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Microsoft.Extensions.Primitives;
-using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Steps;
 

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Occasions;
 using Procedures.Api.Application.Ratings;
 using Procedures.Api.Application.Viewing;

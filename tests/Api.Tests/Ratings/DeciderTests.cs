@@ -1,11 +1,10 @@
 using System.Text.Json;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;

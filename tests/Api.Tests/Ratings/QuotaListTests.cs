@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Demo;

@@ -1,7 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Procedures.Api.Application.Cases.Correcting;
+using Procedures.Api.Application.Corrections;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Secrecy;

@@ -1,6 +1,5 @@
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Own;
-using Procedures.Running;
 using static Procedures.Api.Tests.Records.TheRecords;
 
 namespace Procedures.Api.Tests.Records;

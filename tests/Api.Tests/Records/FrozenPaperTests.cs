@@ -1,5 +1,5 @@
-using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Books;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;

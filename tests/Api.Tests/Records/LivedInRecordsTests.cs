@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designer;

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Cases.Correcting;
+using Procedures.Api.Application.Corrections;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;

@@ -1,8 +1,6 @@
 using System.IO.Compression;
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Backup;

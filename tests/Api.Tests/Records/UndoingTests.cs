@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Timers;

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Lists;

@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Security;
 using System.Text;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.WorkItems.RowFiles;
 using Procedures.Steps;
 

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Timers;

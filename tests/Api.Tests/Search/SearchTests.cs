@@ -1,5 +1,4 @@
 using System.Net;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Search;

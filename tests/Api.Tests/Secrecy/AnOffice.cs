@@ -10,7 +10,6 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
-using Procedures.Api.Tests.Infrastructure;
 using Procedures.Organisations;
 using Procedures.Tests;
 

@@ -1,7 +1,5 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;

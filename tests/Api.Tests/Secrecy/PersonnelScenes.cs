@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Endpoints;

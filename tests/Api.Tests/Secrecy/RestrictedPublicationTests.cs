@@ -1,6 +1,4 @@
-using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Endpoints;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Secrecy;

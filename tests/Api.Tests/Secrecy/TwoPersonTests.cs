@@ -1,9 +1,7 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Approvals;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Rules;

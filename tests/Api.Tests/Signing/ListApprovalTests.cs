@@ -1,7 +1,4 @@
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Application.Papers.Issuing;
-using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Signing.National;
 using Procedures.Api.Host.Demo;

@@ -5,7 +5,6 @@ using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;
 using Procedures.Api.Tests.Ways;
-using Procedures.Tests;
 using static Procedures.Api.Tests.Signing.TheOffice;
 
 namespace Procedures.Api.Tests.Signing;

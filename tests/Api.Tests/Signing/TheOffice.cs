@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text.Json;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Endpoints;

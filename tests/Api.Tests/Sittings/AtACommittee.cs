@@ -4,8 +4,6 @@ using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Faults;
 using Procedures.Api.Tests.Records;
 using Procedures.Api.Tests.Ways;
-using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Simulation;
 using Procedures.Tests;

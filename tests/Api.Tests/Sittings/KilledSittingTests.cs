@@ -2,9 +2,7 @@ using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Faults;
-using Procedures.Api.Tests.Records;
 using Procedures.Organisations;
-using Procedures.Steps;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Sittings;

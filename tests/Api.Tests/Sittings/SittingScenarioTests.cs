@@ -1,10 +1,9 @@
 using System.Text.Json;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Records;
 using Procedures.Api.Tests.Ways;
-using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Simulation;

@@ -1,9 +1,8 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Microsoft.Extensions.DependencyInjection;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Guards;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
-using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Endpoints;
@@ -251,8 +250,8 @@ public sealed class SittingTests(WalkedOffice office, ITestOutputHelper output) 
         var context = services.GetRequiredService<Views>().Context(Prepare.Viewer(new(B)), Language.Vietnamese);
         var other = (await Office.ReadAsync(votes[1].Case)).State;
         var form = Preparation.Merged(Head, tellers, new { present = 9, votes = excellent });
-        var by = WorkItemCommands.Actor(context.Viewer, other, other.WorkItems[votes[1].Item], context);
-        var command = WorkItemCommands.Command(votes[1], new CompleteRequest(null, form, null, null, null, null), by);
+        var by = Actors.For(context.Viewer, other, other.WorkItems[votes[1].Item], context);
+        var command = CompleteRequests.ToCommand(votes[1], new CompleteRequest(null, form, null, null, null, null), by);
         var counted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var confirming = ConfirmWhenCountedAsync();
         var written = await services

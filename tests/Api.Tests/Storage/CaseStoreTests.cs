@@ -16,7 +16,6 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Api.Storage.Timers;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 using Procedures.Running;

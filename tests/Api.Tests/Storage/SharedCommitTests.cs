@@ -1,4 +1,4 @@
-using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
@@ -50,7 +50,7 @@ public sealed class SharedCommitTests(AHost host)
             ReturnTo: null,
             Version: null
         );
-        return (key.Case, WorkItemCommands.Command(key, request, by));
+        return (key.Case, CompleteRequests.ToCommand(key, request, by));
     }
 
     private static string OneStep(string id, string prefix, string opens) =>

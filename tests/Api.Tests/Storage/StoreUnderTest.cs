@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Registration;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Database;

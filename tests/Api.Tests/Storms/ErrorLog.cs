@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Procedures.Api.Host.Operation;
 using Procedures.Api.Storage.Database;
 

@@ -1,5 +1,3 @@
-using Procedures.Definitions;
-
 namespace Procedures.Api.Tests.Storms;
 
 /// <summary>The routes and pages that can write and are no act of the storm, each with its reason.</summary>

@@ -1,14 +1,10 @@
 using System.Net;
-using System.Net.Http.Json;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Data.Sqlite;
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 using Procedures.Api.Application.Campaigns;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Timers;
@@ -23,9 +19,7 @@ using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Portal;
 using Procedures.Api.Tests.RealOffices;
-using Procedures.Api.Tests.Timers;
 using Procedures.Api.Tests.Ways;
-using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Tests;
 

@@ -1,8 +1,5 @@
-using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Systems;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;

@@ -1,7 +1,5 @@
-using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text;
-using Microsoft.Extensions.Configuration;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using AngleSharp.Html.Parser;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Meetings;
 using Procedures.Api.Host.Demo;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Database;

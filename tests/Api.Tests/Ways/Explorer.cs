@@ -1,7 +1,5 @@
-using System.Text.RegularExpressions;
 using Procedures.Definitions;
 using Procedures.Running;
-using Procedures.Simulation;
 using Procedures.Steps;
 
 namespace Procedures.Api.Tests.Ways;

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Procedures.Api.Portal.Shared.Forms;
-using Procedures.Definitions;
 using Procedures.Steps;
 
 namespace Procedures.Api.Tests.Ways;

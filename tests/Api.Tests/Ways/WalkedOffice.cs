@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
 using Procedures.Api.Application.Campaigns;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;

@@ -1,4 +1,3 @@
-using Microsoft.Playwright;
 using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;

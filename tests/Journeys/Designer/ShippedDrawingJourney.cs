@@ -1,4 +1,3 @@
-using System.Text;
 using Microsoft.Playwright;
 using Procedures.Journeys.Portal;
 

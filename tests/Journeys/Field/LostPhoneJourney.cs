@@ -1,4 +1,3 @@
-using Microsoft.Playwright;
 using Procedures.Journeys.Portal;
 using static Microsoft.Playwright.Assertions;
 

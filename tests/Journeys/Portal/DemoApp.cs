@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage.Designing;
 
 namespace Procedures.Journeys.Portal;

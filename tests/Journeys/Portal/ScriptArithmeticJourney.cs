@@ -1,11 +1,10 @@
 using System.Collections.Immutable;
 using Microsoft.Playwright;
-using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.WorkItems.Inbox;
 using Procedures.Rules;
-using Procedures.Running;
 using Procedures.Steps;
 using Procedures.Votes;
 using Procedures.Votes.Grades;

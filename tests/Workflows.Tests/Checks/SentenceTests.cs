@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Workflows.Tests.Scenarios;
 

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Procedures.Checks;
 using Procedures.Definitions;
-using Procedures.Workflows.Tests.Rules;
 using Procedures.Workflows.Tests.Scenarios;
 
 namespace Procedures.Workflows.Tests.Checks;

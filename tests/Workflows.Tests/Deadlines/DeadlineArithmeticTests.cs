@@ -1,7 +1,6 @@
 using FsCheck;
 using FsCheck.Fluent;
 using Procedures.Deadlines;
-using Procedures.Workflows.Tests.Rules;
 using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Deadlines;

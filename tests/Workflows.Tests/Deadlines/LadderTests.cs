@@ -1,5 +1,4 @@
 using Procedures.Deadlines;
-using Procedures.Workflows.Tests.Rules;
 using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Deadlines;

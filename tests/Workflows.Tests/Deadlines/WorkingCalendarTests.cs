@@ -2,7 +2,6 @@ using FsCheck;
 using FsCheck.Fluent;
 using Procedures.Deadlines;
 using Procedures.Rules;
-using Procedures.Workflows.Tests.Rules;
 using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Deadlines;

@@ -1,4 +1,3 @@
-using Procedures.Checks;
 using Procedures.Definitions;
 using Procedures.Simulation;
 using Procedures.Workflows.Tests.Checks;

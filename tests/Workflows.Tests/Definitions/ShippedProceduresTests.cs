@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Procedures.Definitions;
-using Procedures.Rules;
 using Procedures.Steps;
 using Procedures.Workflows.Tests.Rules;
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Procedures.Deadlines;
 using Procedures.Digests;
 using Procedures.Organisations;
 using Procedures.Workflows.Tests.Organisations;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Organisations;
 
 namespace Procedures.Workflows.Tests.Organisations;

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using Procedures.Organisations;
-using Procedures.Running;
 
 namespace Procedures.Workflows.Tests.Organisations;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization.Metadata;
 using Procedures.Organisations;
 
 namespace Procedures.Workflows.Tests.Organisations;

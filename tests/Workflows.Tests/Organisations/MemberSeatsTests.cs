@@ -1,5 +1,4 @@
 using Procedures.Organisations;
-using Procedures.Steps;
 
 namespace Procedures.Workflows.Tests.Organisations;
 

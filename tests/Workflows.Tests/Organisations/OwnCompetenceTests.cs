@@ -1,8 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Organisations;
 using Procedures.Own;
-using Procedures.Workflows.Tests.Rules;
 using static Procedures.Workflows.Tests.Organisations.ATree;
 
 namespace Procedures.Workflows.Tests.Organisations;

@@ -1,8 +1,6 @@
 using System.Text.Json;
 using Procedures.Checks;
 using Procedures.Definitions;
-using Procedures.Own;
-using Procedures.Rules;
 using static Procedures.Workflows.Tests.Own.Office;
 using static Procedures.Workflows.Tests.Rules.ShippedRules;
 

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Rules;

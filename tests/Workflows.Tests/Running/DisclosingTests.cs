@@ -1,5 +1,4 @@
 using Procedures.Definitions;
-using Procedures.Running;
 
 namespace Procedures.Workflows.Tests.Running;
 

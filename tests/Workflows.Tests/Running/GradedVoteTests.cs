@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Definitions;
-using Procedures.Running;
 using Procedures.Workflows.Tests.Rules;
 using static Procedures.Workflows.Tests.Running.ACase;
 

@@ -1,4 +1,3 @@
-using Procedures.Organisations;
 using Procedures.Workflows.Tests.Organisations;
 using static Procedures.Workflows.Tests.Running.ACase;
 

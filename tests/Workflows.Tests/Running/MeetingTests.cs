@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
-using static Procedures.Workflows.Tests.Rules.ShippedRules;
 using static Procedures.Workflows.Tests.Running.ACase;
 
 namespace Procedures.Workflows.Tests.Running;

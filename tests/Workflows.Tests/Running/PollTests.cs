@@ -2,7 +2,6 @@ using System.Text.Json;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Simulation;
-using Procedures.Steps;
 using Procedures.Workflows.Tests.Scenarios;
 using Procedures.Workflows.Tests.Simulation;
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Procedures.Definitions;
 using Procedures.Running;
-using Procedures.Steps;
 using Procedures.Workflows.Tests.Simulation;
 
 namespace Procedures.Workflows.Tests.Running;

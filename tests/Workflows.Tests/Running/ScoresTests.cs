@@ -1,5 +1,4 @@
 using Procedures.Definitions;
-using Procedures.Running;
 using Procedures.Workflows.Tests.Rules;
 using static Procedures.Workflows.Tests.Running.ACase;
 

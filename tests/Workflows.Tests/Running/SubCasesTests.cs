@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Procedures.Campaigns;
-using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Workflows.Tests.Organisations;
 

@@ -1,7 +1,6 @@
 using FsCheck;
 using FsCheck.Fluent;
 using Procedures.Checks;
-using Procedures.Running;
 
 namespace Procedures.Workflows.Tests.Running;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;

@@ -3,7 +3,6 @@ using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Simulation;
-using Procedures.Votes;
 using Procedures.Workflows.Tests.Simulation;
 using static Procedures.Workflows.Tests.Scenarios.AProvince;
 

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Procedures.Organisations;
-using Procedures.Running;
 using Procedures.Simulation;
 
 namespace Procedures.Workflows.Tests.Scenarios;

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Simulation;
 

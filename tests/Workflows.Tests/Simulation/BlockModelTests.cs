@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using FsCheck;
 using FsCheck.Fluent;
-using Procedures.Running;
 
 namespace Procedures.Workflows.Tests.Simulation;
 

@@ -1,6 +1,4 @@
-using Procedures.Organisations;
 using Procedures.Running;
-using Procedures.Simulation;
 
 namespace Procedures.Workflows.Tests.Simulation;
 

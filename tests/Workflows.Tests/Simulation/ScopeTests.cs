@@ -1,5 +1,3 @@
-using Procedures.Running;
-
 namespace Procedures.Workflows.Tests.Simulation;
 
 /// <summary>Scopes inside loops and inside each other.</summary>

@@ -1,5 +1,4 @@
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Simulation;
 

@@ -1,6 +1,5 @@
 using Procedures.Rules;
 using Procedures.Votes;
-using Procedures.Workflows.Tests.Rules;
 using static Procedures.Workflows.Tests.Rules.ShippedRules;
 
 namespace Procedures.Workflows.Tests.Votes;

@@ -123,12 +123,12 @@ public sealed class AccountsInBulk(
         var approved = guard.By.Approval?.Change;
         if (await plan.MakeAsync(approved is null ? rows : Unchanged(rows, approved, plan)) is { } refusal)
             return HandingOutResult.No(refusal);
-        if (plan.Given.Any(given => guard.IsOwnGrant(given.Post)))
+        if (plan.Given.Any(given => guard.IsOwnGrant(given.Post.Person, given.Post.Role)))
             return HandingOutResult.No(Refusal.OwnGrant);
         var change = UserAccess.ChangeOf(way, new HandOuts(plan.Given, plan.Done, plan.Addressed), guard);
         if (keepsAnApprover && guard.CheckApproverIsLeft(change) is { } unanswerable)
             return HandingOutResult.No(unanswerable);
-        if (approved is null && guard.Check(new GuardedAct.HandOut(way, [.. rows]), change) is { } held)
+        if (approved is null && guard.Check(new GuardedHandOut(way, [.. rows]), change) is { } held)
             return HandingOutResult.No(held);
         foreach (var account in plan.ToMail)
             changes.Queue(PasswordMailFor(account, last));
@@ -172,3 +172,5 @@ public sealed class AccountsInBulk(
             clock.Now
         );
 }
+
+internal sealed record GuardedHandOut(string Way, ImmutableArray<PostHolder> Rows) : GuardedAct(GuardedKind.HandOut);

@@ -77,8 +77,7 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
         if (isGuarded && viewer.Approval is null)
         {
             var request = RequestFor(changed, stored, guard);
-            var held = guard.CheckApproverIsLeft(request)
-                ?? guard.Check(new GuardedAct.SetContacts([.. changed]), request);
+            var held = guard.CheckApproverIsLeft(request) ?? guard.Check(new GuardedContacts([.. changed]), request);
             if (held is not null)
                 return held;
         }
@@ -116,3 +115,5 @@ public sealed class ContactCommands(UserTransactions users, TwoPersonRule rule)
             guard.PlacesOf(contact.Person).DefaultIfEmpty(contact.Cell);
     }
 }
+
+internal sealed record GuardedContacts(ImmutableArray<ContactChange> Changes) : GuardedAct(GuardedKind.Contacts);

@@ -49,7 +49,7 @@ public abstract record UserAct(PersonId Person)
     private protected static Refusal NoReason =>
         Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
 
-    private protected static string Written(DateOnly day) => Procedures.Api.Application.Shared.Dates.Print(day);
+    private protected static string Written(DateOnly day) => Dates.Print(day);
 }
 
 /// <param name="Shown">the password, to be shown once; null if the user chose it</param>

@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Auditing;
 using Procedures.Api.Application.Register;
-using Procedures.Api.Application.Setup;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
@@ -87,7 +87,7 @@ public sealed class UserCommands(
                 OneTimePasswords.EndOf(referenceData, clock)
             );
             changes.Put(made);
-            changes.Set(SetupQueries.Setting, SetupQueries.Open);
+            changes.Set(SetupState.Setting, SetupState.Open);
             await changes.GiveAsync(person, name, Roles.Administrator, directory.Root, clock.Today);
             changes.Log(
                 UserAudit.AdministratorCreated,
@@ -181,7 +181,7 @@ public sealed class UserCommands(
                         [.. desk.Warnings, .. guard.Warnings(change)],
                         Account: desk.Account
                     );
-                if (guard.Check(new GuardedAct.OnUser(act), change) is { } held)
+                if (guard.Check(new GuardedUserAct(act), change) is { } held)
                     return UserActResult.No(held);
                 changes.Log(
                     AuditActs.Of(act.Name),
@@ -202,3 +202,5 @@ public sealed class UserCommands(
         return result;
     }
 }
+
+internal sealed record GuardedUserAct(UserAct Act) : GuardedAct(GuardedKind.User);

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
@@ -96,7 +95,7 @@ public sealed class CampaignPreview(
             null
         )
         {
-            By = CaseCommands.Actor(viewer, found.State.Organisation, context),
+            By = Actors.At(viewer, found.State.Organisation, context),
         };
         return await dryRuns.TryAsync(found.State, launch, cancel) switch
         {
@@ -162,7 +161,7 @@ public sealed class CampaignPreview(
                     .Excluded.Where(named => reasons.ContainsKey(named.Id))
                     .Select(named => new ReasonView(
                         named.Id,
-                        CampaignWords.ReasonOf(named, context),
+                        context.SayWithRuleValues(named.Label),
                         reasons[named.Id]
                     )),
             ],

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;

@@ -199,14 +199,6 @@ internal static class CampaignWords
             ];
     }
 
-    /// <summary>Returns why a subject has no case, with today's rule values filled in.</summary>
-    public static string ReasonOf(Named excluded, ViewContext context) =>
-        context.Say(
-            Merge.FillRules(excluded.Label, id =>
-                context.Rules.TryAt(id, context.Today, out var rule) ? rule.Short ?? new(rule.Vi, rule.En) : new("")
-            )
-        );
-
     /// <summary>
     /// Lists why rows have no case, the most frequent reason first. Reasons that differ from row to row are shown only in the list.
     /// </summary>
@@ -214,7 +206,7 @@ internal static class CampaignWords
     {
         var known = drawn
             .Excluded.Where(named => total.Reasons.GetValueOrDefault(named.Id) > 0)
-            .Select(named => new ReasonView(named.Id, ReasonOf(named, context), total.Reasons[named.Id]))
+            .Select(named => new ReasonView(named.Id, context.SayWithRuleValues(named.Label), total.Reasons[named.Id]))
             .ToList();
         var others = total.Excluded - known.Sum(reason => reason.Count);
         if (others > 0)
@@ -301,7 +293,7 @@ internal static class CampaignWords
             case SubCaseRow.Excluded:
                 return (
                     drawn.Excluded.FirstOrDefault(named => named.Id == row.Reason) is { } reason
-                        ? ReasonOf(reason, context)
+                        ? context.SayWithRuleValues(reason.Label)
                         : row.Reason ?? "",
                     "paused"
                 );

@@ -1,5 +1,5 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
 using Procedures.Running;

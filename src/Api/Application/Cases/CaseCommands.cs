@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
@@ -12,26 +12,6 @@ using Procedures.Running;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
-
-/// <summary>
-/// The result of an action: an answer or a refusal. <c>Other</c> is the existing case that prevents opening a new one. <c>Known</c> is a
-/// known person who may be the applicant.
-/// </summary>
-public sealed record ActResult(
-    Answer? Answer,
-    Refusal? Refusal,
-    CaseId? Case,
-    CaseId? Other = null,
-    PersonId? Known = null
-)
-{
-    public bool IsDone => Refusal is null;
-
-    /// <summary>For a sitting: the items whose vote counts were refused.</summary>
-    public IReadOnlyList<UnrecordedLine> Unrecorded { get; init; } = [];
-
-    public static ActResult No(Refusal refusal) => new(null, refusal, null);
-}
 
 /// <summary>A member is named by <c>id</c>, and an applicant by <c>name</c> and <c>birthDate</c>.</summary>
 /// <param name="Kind">the kind of subject; if it is given, it must be that of the procedure</param>
@@ -103,7 +83,7 @@ public sealed class CaseCommands(
         var data = request.Data is { ValueKind: JsonValueKind.Object } given ? given : CaseJson.Empty;
         var command = new OpenCase(CaseIds.New(), new OrganisationId(organisation), subject!, data)
         {
-            By = Actor(viewer, new OrganisationId(organisation), context),
+            By = Actors.At(viewer, new OrganisationId(organisation), context),
             Period = string.IsNullOrWhiteSpace(request.Period) ? null : request.Period.Trim(),
         };
         return Result(await runner.OpenAsync(definition.Id, command, idempotency, request.SamePerson));
@@ -192,7 +172,7 @@ public sealed class CaseCommands(
         var context = views.Context(viewer, language);
         var offered = await dryRuns.OfferInterruptAsync(
             found.State,
-            command(Actor(viewer, found.State.Organisation, context))
+            command(Actors.At(viewer, found.State.Organisation, context))
         );
         return offered.Interrupt is { } interrupt ? CaseActsViews.Interrupt(interrupt, offered.Options, context) : null;
     }
@@ -216,19 +196,7 @@ public sealed class CaseCommands(
             && !CaseActsViews.Steers(found.State, definition, context)
         )
             return (null, null, Refusal.NotAllowed);
-        return (found, Actor(viewer, found.State.Organisation, context), null);
-    }
-
-    /// <summary>Returns the viewer as an actor, with the post that is nearest to the case's organisation.</summary>
-    internal static Actor Actor(Viewer viewer, OrganisationId organisation, ViewContext context)
-    {
-        var path = context.Organisations.PathAt(organisation, viewer.Today);
-        var post = viewer
-            .Posts.Where(each => path.StartsWith(each.Path, StringComparison.Ordinal))
-            .OrderByDescending(each => each.Path.Length)
-            .FirstOrDefault()
-            ?? viewer.Posts.FirstOrDefault();
-        return new Actor(viewer.Person, viewer.Name, post?.Role, post?.Organisation, viewer.Administrator);
+        return (found, Actors.At(viewer, found.State.Organisation, context), null);
     }
 
     public static ActResult Result(RunResult result) =>

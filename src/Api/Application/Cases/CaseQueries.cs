@@ -1,5 +1,4 @@
-using Procedures.Api.Application.Cases.Correcting;
-using Procedures.Api.Application.Flowcharts;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
@@ -129,13 +128,6 @@ public sealed class CaseQueries(
             .SelectMany(correction => FormChanges.Strangers(correction, found.Drawing, context));
         var unnamed = changed.Where(person => context.Organisations.NameOf(person) is null).Union(corrected).ToArray();
         return unnamed.Length == 0 ? context : context with { Members = await members.NamesAsync(unnamed) };
-    }
-
-    public async Task<Flowchart?> FlowchartAsync(Viewer viewer, CaseId id, Language language)
-    {
-        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
-            return null;
-        return CaseFlowchart.Of(found.State, found.Entries, found.Drawing, views.Context(viewer, language));
     }
 
     public async Task<Page<CaseEntryView>?> EventsAsync(Viewer viewer, CaseId id, Language language)

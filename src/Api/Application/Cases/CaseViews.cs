@@ -1,7 +1,6 @@
-using Procedures.Api.Application.Cases.Correcting;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
@@ -23,7 +22,7 @@ internal static class CaseViews
         var dossier = DossierViews.Of(@case, definition, context);
         var scans = ScannedPapers.In(entries);
         var undoing = UndoCommands.RightsOf(found, context);
-        var correcting = CorrectionQueries.RightsOf(found, context);
+        var correcting = CorrectionAccess.RightsOf(found, context);
         var deadlines = @case
             .Deadlines.Values.Where(deadline => deadline.Reminder is null)
             .Select(deadline => DeadlineViews.Of(deadline, @case, definition, context))

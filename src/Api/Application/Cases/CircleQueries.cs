@@ -124,7 +124,7 @@ public sealed class CircleQueries(
         );
 
     private static AskToKnow Asking(Viewer viewer, CaseState @case, string? reason, ViewContext context) =>
-        new(reason) { By = CaseCommands.Actor(viewer, @case.Organisation, context) };
+        new(reason) { By = Actors.At(viewer, @case.Organisation, context) };
 
     private Roles RolesOf(Viewer viewer) => views.Context(viewer, Language.Vietnamese).Organisations.Roles;
 

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Cases.Correcting;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Mail;
 using Procedures.Campaigns;

@@ -59,7 +59,7 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
                 act,
                 to,
                 reason.Trim(),
-                CaseCommands.Actor(viewer, state.Organisation, views.Context(viewer, Language.Vietnamese)) with
+                Actors.At(viewer, state.Organisation, views.Context(viewer, Language.Vietnamese)) with
                 {
                     Administrator = false,
                 }

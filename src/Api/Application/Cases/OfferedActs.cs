@@ -15,7 +15,7 @@ public sealed class OfferedActs(CaseDryRun dryRuns)
 
     internal async Task<CaseActsView> NarrowAsync(CaseActsView offered, FoundCase found, ViewContext context)
     {
-        var by = CaseCommands.Actor(context.Viewer, found.State.Organisation, context);
+        var by = Actors.At(context.Viewer, found.State.Organisation, context);
         var today = context.Today;
         Command steering = offered.Resume
             ? new Resume(TrialReason, today) { By = by }

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;
@@ -117,7 +117,7 @@ public sealed class UndoCommands(
 
     private static Command CommandOf(FoundCase found, string? step, string? reason, ViewContext context)
     {
-        var by = CaseCommands.Actor(context.Viewer, found.State.Organisation, context);
+        var by = Actors.At(context.Viewer, found.State.Organisation, context);
         return step is null ? new Discard(reason) { By = by } : new ReopenFrom(step, reason) { By = by };
     }
 

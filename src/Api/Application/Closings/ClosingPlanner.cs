@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Rules;
@@ -46,7 +45,7 @@ public sealed class ClosingPlanner(
     internal CloseInBulk CommandFor(CaseState state, ClosingPlan plan, CloseInBulk close, ViewContext context) =>
         close with
         {
-            By = CaseCommands.Actor(context.Viewer, state.Organisation, context),
+            By = Actors.At(context.Viewer, state.Organisation, context),
             IsRetired = plan.LineOf(state).Any(@case => IsRetired(@case.Procedure)),
         };
 

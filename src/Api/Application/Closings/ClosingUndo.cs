@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Campaigns;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Cases;
@@ -98,7 +97,7 @@ public sealed class ClosingUndo(
         {
             var undo = new UndoClosing(found.Closing.Id)
             {
-                By = CaseCommands.Actor(context.Viewer, state.Organisation, context),
+                By = Actors.At(context.Viewer, state.Organisation, context),
             };
             if ((RefusalByParent(state, found, plan) ?? await tryAsync(state, undo)) is { } refusal)
                 plan.LeaveOut(state.Id, refusal);

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Designing.Rehearsing;
-using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
@@ -139,7 +138,7 @@ public sealed class DefinitionWork(
             return DefinitionRefusals.Of(errors);
         if (await rehearsals.RefusalAsync(WorkflowDocument.Parse(latest.Json).ToDefinition(), []) is { } stuck)
             return stuck;
-        var act = new GuardedAct.Publish(
+        var act = new GuardedPublication(
             procedure,
             latest.Version.Revision,
             reason,

@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Designing.Simulator;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Storage.History;
 using Procedures.Definitions;
 using Procedures.Papers;

@@ -1,8 +1,8 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Flowcharts;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
@@ -109,7 +109,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseDryRun dry
         if (definition.SubjectKind == Subject.Member)
             return FieldViews.Of(intake.Fields, FormSources.None, context);
         if (
-            await dryRuns.OfferAtStartAsync(definition.Id, place, subject, CaseCommands.Actor(viewer, place, context))
+            await dryRuns.OfferAtStartAsync(definition.Id, place, subject, Actors.At(viewer, place, context))
             is not { } offer
         )
             return [];

@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Designing.Rehearsing;
 using Procedures.Api.Application.Designing.Simulator;
-using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.History;
@@ -247,7 +246,7 @@ public sealed class PublishingWork(
                 [],
                 null
             );
-            var act = new GuardedAct.Publish(procedure, latest.Version.Revision, reason.Trim(), move, mapping);
+            var act = new GuardedPublication(procedure, latest.Version.Revision, reason.Trim(), move, mapping);
             if (await inForce.PublishAsync(latest, act, viewer, PublicationStore.Insert(publication)) is { } refusal)
                 return (null, refusal);
         }

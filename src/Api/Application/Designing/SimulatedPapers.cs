@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using Procedures.Api.Application.Designing.Simulator;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Deadlines;

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.History;

@@ -65,7 +65,7 @@ public sealed class VersionInForce(
 
     internal Task<Refusal?> PublishAsync(
         StoredDefinition draft,
-        GuardedAct.Publish act,
+        GuardedPublication act,
         Viewer by,
         params Call[] also
     ) => rule.GuardAsync(ActingUser.Of(by), async guard =>
@@ -110,11 +110,7 @@ public sealed class VersionInForce(
                 return unprintable;
             var change = await ChangeAsync(title, undone.Id, json, entries, []);
             if (
-                (
-                    by.Administrator
-                        ? guard.Check(new GuardedAct.UndoPublication(undone.Id), change)
-                        : Refusal.NotAllowed
-                ) is
+                (by.Administrator ? guard.Check(new GuardedPublicationUndo(undone.Id), change) : Refusal.NotAllowed) is
                 { } refusal
             )
                 return refusal;
@@ -142,7 +138,7 @@ public sealed class VersionInForce(
         );
     }
 
-    private static IEnumerable<Text> Details(GuardedAct.Publish act)
+    private static IEnumerable<Text> Details(GuardedPublication act)
     {
         if (!act.Move.IsEmpty)
             yield return new(
@@ -154,7 +150,7 @@ public sealed class VersionInForce(
                 $"Hồ sơ ở bước “{from}” chuyển sang bước “{to}”.",
                 $"Cases at the step “{from}” move to “{to}”."
             );
-        yield return UserAccess.Because(act.Reason);
+        yield return RequestLines.Because(act.Reason);
     }
 
     /// <summary>Returns null if the new drawing widens nobody's access.</summary>
@@ -219,3 +215,13 @@ public sealed class VersionInForce(
                 await session.WriteAsync((await overrides.AddingAsync(session, by, entries))!);
         };
 }
+
+internal sealed record GuardedPublication(
+    string Procedure,
+    int Revision,
+    string Reason,
+    ImmutableArray<CaseGroup> Move,
+    ImmutableSortedDictionary<string, string> Mapping
+) : GuardedAct(GuardedKind.Publish);
+
+internal sealed record GuardedPublicationUndo(string Procedure) : GuardedAct(GuardedKind.UndoPublication);

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Figures.Forms;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;

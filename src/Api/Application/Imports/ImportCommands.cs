@@ -177,7 +177,7 @@ public sealed class ImportCommands(
                 await CheckAsync(
                     session,
                     guard,
-                    new GuardedAct.ConfirmImport(number, now.Version),
+                    new GuardedImport(number, now.Version),
                     new($"Nhập tệp {now.FileName}", $"Import {now.FileName}"),
                     addresses,
                     written
@@ -231,7 +231,7 @@ public sealed class ImportCommands(
                 await CheckAsync(
                     session,
                     guard,
-                    new GuardedAct.UndoImport(number),
+                    new GuardedImportUndo(number),
                     new($"Hoàn tác việc nhập tệp {now.FileName}", $"Undo the import of {now.FileName}"),
                     addresses,
                     written
@@ -418,3 +418,7 @@ public sealed class ImportCommands(
         await imports.CountAsync(import.Number);
     }
 }
+
+internal sealed record GuardedImport(int Number, int Version) : GuardedAct(GuardedKind.ConfirmImport);
+
+internal sealed record GuardedImportUndo(int Number) : GuardedAct(GuardedKind.UndoImport);

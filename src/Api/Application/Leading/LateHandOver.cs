@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Running;
@@ -52,7 +51,7 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
             .SelectMany(item => item.Holders, (item, holder) => (item.Case, holder.WorkItem));
         var commands =
             from work in workItems.Distinct()
-            let leader = CaseCommands.Actor(viewer, work.Case.Organisation, context)
+            let leader = Actors.At(viewer, work.Case.Organisation, context)
             select (
                 work.Case.Id,
                 (Command)new Reassign(work.WorkItem, to, reason ?? "") { By = leader, AsLeader = true }

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Options;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Mail.Gateway;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Database;
@@ -129,7 +128,7 @@ public sealed class UrgingCommands(
         select Remark(names.Key, UrgingWords.Remark(names.Distinct(), request.Asks!, request.Message!), context);
 
     private static (CaseId, Command) Remark(CaseSummary @case, string text, ViewContext context) =>
-        (@case.Id, new AddComment(text) { By = CaseCommands.Actor(context.Viewer, @case.Organisation, context) });
+        (@case.Id, new AddComment(text) { By = Actors.At(context.Viewer, @case.Organisation, context) });
 
     private IEnumerable<Call> RowsOf(HeldWork held, UrgingRequest request, ViewContext context)
     {

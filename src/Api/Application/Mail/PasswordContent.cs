@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Application.Mail;

@@ -5,7 +5,6 @@ using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Timers;
 using Procedures.Digests;
-using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Mailing;
 

@@ -101,7 +101,7 @@ public sealed class SuggestedWork(
             : new Subject(Subject.OrganisationKind, null, found.Place, "");
         var command = new OpenCase(CaseIds.New(), found.Place, subject, found.Data)
         {
-            By = CaseCommands.Actor(viewer, found.Place, context),
+            By = Actors.At(viewer, found.Place, context),
             Occasion = found.Occasion,
         };
         return CaseCommands.Result(await runner.OpenAsync(found.Procedure, command, idempotency, cancel: cancel));

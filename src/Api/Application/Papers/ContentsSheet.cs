@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Shared;
 using static System.Net.WebUtility;
 
 namespace Procedures.Api.Application.Papers;

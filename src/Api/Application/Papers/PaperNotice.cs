@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using static System.Net.WebUtility;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Cases.Correcting;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Pdf;
 using Procedures.Api.OfficeFiles.Word;
@@ -116,7 +116,7 @@ public sealed class PaperQueries(
         var papers = CasePapers.Of(found.Entries, definition, context);
         if (papers.FirstOrDefault(other => other.Id == paper || other.Earlier == paper) is not { } otherPaper)
             return null;
-        var rights = CorrectionQueries.RightsOf(found, context);
+        var rights = CorrectionAccess.RightsOf(found, context);
         return await ReadAsync(new(otherPaper, found, papers), viewer, context) with
         {
             MayCorrect = found.State.Papers.Any(issued => otherPaper.Is(issued) && rights.MayCorrect(issued)),

@@ -8,18 +8,6 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Ratings;
 
-/// <summary>A person's rating in one year: the current result and its history.</summary>
-/// <param name="ByPost">the rating as the holder of a post, which is separate from the rating as a member</param>
-/// <param name="Result">the grade, or why there is none</param>
-/// <param name="Story">plain sentences, the earliest first</param>
-public sealed record RatedYearView(
-    int Year,
-    bool ByPost,
-    string Result,
-    bool IsUnderReview,
-    IReadOnlyList<string> Story
-);
-
 /// <summary>Describes a person's ratings year by year from the register's records. The latest year also shows the votes.</summary>
 public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views views)
 {

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Ratings;
 using Procedures.Api.Application.Viewing;
 using Procedures.Organisations;
 

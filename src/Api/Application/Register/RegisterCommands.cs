@@ -469,7 +469,7 @@ public sealed class RegisterCommands(
         OrganisationDirectory? after
     ) =>
         guard.Check(
-            new GuardedAct.OnRegister(act),
+            new GuardedRegisterAct(act),
             RegisterAccess.ChangeOf(new("Sửa sổ tổ chức, đảng viên", "Change the register"), before, after, guard)
         );
 
@@ -551,3 +551,5 @@ public sealed class RegisterCommands(
             $"{cell.NameEn} is out of your reach; the officer above notes this."
         );
 }
+
+internal sealed record GuardedRegisterAct(RegisterAct Act) : GuardedAct(GuardedKind.Register);

@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Auditing;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
@@ -254,7 +254,7 @@ public sealed class OverrideCommands(
         if (!viewer.KeepsRules())
             return Refusal.NotAllowed;
         // Leave out the time, so that a repeated request is recognised and stored once.
-        var act = new GuardedAct.Override([.. entries.Select(entry => entry with { At = default })], seen);
+        var act = new GuardedOverride([.. entries.Select(entry => entry with { At = default })], seen);
         var change = OverrideAccess.ChangeOf(entries, referenceData.Current, clock.Today);
         return await rule.GuardAsync(ActingUser.Of(viewer), async guard =>
             guard.Check(act, change) ?? await CommitAsync(viewer, guard, entries, seen, cancel)
@@ -417,3 +417,5 @@ public sealed class OverrideCommands(
             ? day
             : null;
 }
+
+internal sealed record GuardedOverride(ImmutableArray<OwnEntry> Entries, int? Seen) : GuardedAct(GuardedKind.Override);

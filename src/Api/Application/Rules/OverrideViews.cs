@@ -1,4 +1,4 @@
-using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.Forms;
 
 namespace Procedures.Api.Application.Rules;
 

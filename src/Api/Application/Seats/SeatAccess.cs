@@ -26,7 +26,7 @@ internal static class SeatAccess
                 $"Ghi {people} đồng chí vào danh sách ủy viên",
                 people == 1 ? "Give a seat to one person" : $"Give seats to {people} people"
             ),
-            [.. reason is null ? lines : lines.Append(UserAccess.Because(reason))],
+            [.. reason is null ? lines : lines.Append(RequestLines.Because(reason))],
             guard.Above(gained.Select(seat => seat.Organisation)),
             [.. concerned.Select(seat => seat.Person)]
         )

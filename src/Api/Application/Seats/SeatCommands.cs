@@ -85,7 +85,7 @@ public sealed class SeatCommands(
         if (plan.Apply(change) is { } refusal)
             return refusal;
         if (
-            guard.Check(new GuardedAct.OnSeats(change), SeatAccess.ChangeOf([.. plan.Gained], change.Reason, guard)) is
+            guard.Check(new GuardedSeats(change), SeatAccess.ChangeOf([.. plan.Gained], change.Reason, guard)) is
             { } held
         )
             return held;
@@ -100,3 +100,5 @@ public sealed class SeatCommands(
         return null;
     }
 }
+
+internal sealed record GuardedSeats(SeatChange Change) : GuardedAct(GuardedKind.Seats);

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Register;
 using Procedures.Organisations;
 using Procedures.Running;

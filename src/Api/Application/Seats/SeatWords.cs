@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Auditing;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Users;
 using Procedures.Organisations;

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Rules;
 using Procedures.Checks;
 using Procedures.Organisations;

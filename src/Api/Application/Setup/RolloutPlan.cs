@@ -1,6 +1,5 @@
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
-using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Setup;
 

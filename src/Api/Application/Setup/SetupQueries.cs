@@ -37,18 +37,13 @@ public sealed class SetupQueries(
     Views views
 )
 {
-    internal const string Setting = "begin",
-        Open = "open",
-        Later = "later",
-        Finished = "done";
-
     /// <summary>
     /// Whether the administrator's inbox leads to the setup page. It does after <c>create-administrator</c>, until the setup is finished or
     /// postponed.
     /// </summary>
-    public async Task<bool> LeadsAsync() => await settings.GetAsync(Setting) == Open;
+    public async Task<bool> LeadsAsync() => await settings.GetAsync(SetupState.Setting) == SetupState.Open;
 
-    public Task GoOnLaterAsync() => settings.SetAsync(Setting, Later);
+    public Task GoOnLaterAsync() => settings.SetAsync(SetupState.Setting, SetupState.Later);
 
     public async Task<IReadOnlyList<SetupStepView>> LinesAsync(Viewer viewer, Language language)
     {
@@ -140,7 +135,7 @@ public sealed class SetupQueries(
             .. await accountSteps.FollowUpsAsync(context),
         ];
         if (lines.All(line => line.Done) && await LeadsAsync())
-            await settings.SetAsync(Setting, Finished);
+            await settings.SetAsync(SetupState.Setting, SetupState.Finished);
         return lines;
     }
 

@@ -1,5 +1,5 @@
+using Procedures.Api.Application.Choosing;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Signing;
@@ -63,7 +63,7 @@ public sealed class ApprovalCommands(
     private async Task<Refusal?> AnswerAsync(Viewer viewer, IReadOnlyList<string?> ids, string state, string? reason)
     {
         if (ids.Count is 0 or > PickedItems.Most)
-            return BulkCommands.TooMany;
+            return PickedItems.TooMany;
         var requests = (await queries.RequestsAsync(viewer)).FindAll(request => ids.Contains(request.Id));
         if (requests.Count < ids.Distinct().Count())
             return NotWaiting;

@@ -1,8 +1,6 @@
 using Procedures.Api.Application.Papers;
-using Procedures.Api.Application.Papers.Issuing;
 using Procedures.Api.Application.Signing.National;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Signing;
 using Procedures.Api.Storage.WorkItems;
@@ -42,11 +40,10 @@ public sealed class ApprovalQueries(
     }
 
     /// <summary>Returns the approval state of the viewer's saved form. Null if it needs no approval or issues nothing yet.</summary>
-    public async Task<PaperApprovalView?> OfAsync(Viewer viewer, WorkItemView item, Language language)
+    public async Task<PaperApprovalView?> OfAsync(Viewer viewer, WorkItemKey key, Language language)
     {
-        if (item is not { Mine: true, Prints: true } || (await signing.IssuersAsync()).Count == 0)
+        if ((await signing.IssuersAsync()).Count == 0)
             return null;
-        var key = WorkItemKey.Parse(item.Id, null);
         var (ready, _) = await waiting.TryAsync(viewer, key);
         return ready is null
             ? await national.NoteAsync(viewer, key, ready: null, language)

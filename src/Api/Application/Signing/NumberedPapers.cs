@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Papers.Books;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Signing.National;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;

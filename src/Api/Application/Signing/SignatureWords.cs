@@ -1,5 +1,4 @@
 using System.Text;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;

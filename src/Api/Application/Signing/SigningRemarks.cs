@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Projecting;
 using Procedures.Definitions;
@@ -15,7 +14,7 @@ public sealed class SigningRemarks(Views views)
         var isSecretStep = Projection.ClassOf(step, @case.Class, views.Definition(@case)).IsNeedToKnow();
         if (isSecretStep && !@case.Class.IsNeedToKnow())
             return [];
-        var actor = CaseCommands.Actor(by, @case.Organisation, views.Context(by, Language.Vietnamese));
+        var actor = Actors.At(by, @case.Organisation, views.Context(by, Language.Vietnamese));
         return [(@case.Id, new AddComment(text) { By = actor })];
     }
 }

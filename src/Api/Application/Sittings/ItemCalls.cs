@@ -1,7 +1,8 @@
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Papers.Blanks;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Guards;
+using Procedures.Api.Application.Printing.Blanks;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -53,7 +54,7 @@ public sealed class ItemCalls(OpenVotes votes, WorkGuards guards, CaseDryRun dry
             return new(
                 item,
                 vote.Case,
-                WorkItemCommands.Command(vote.Key, request, typist) with
+                CompleteRequests.ToCommand(vote.Key, request, typist) with
                 {
                     Sitting = new(link, seat, form),
                 }

@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
@@ -98,8 +98,8 @@ public sealed class SittingCommands(
         )
             return ([], Refusal.AlreadyDone);
         var context = views.Context(viewer, language);
-        var by = WorkItemCommands.Actor(viewer, sitting.Case, work, context);
-        var plan = await PlanAsync(sitting, work, WorkItemCommands.Command(key, request, by), context);
+        var by = Actors.For(viewer, sitting.Case, work, context);
+        var plan = await PlanAsync(sitting, work, CompleteRequests.ToCommand(key, request, by), context);
         var items = await calls.TryAsync(plan.Calls ?? [], context);
         return (
             [
@@ -148,7 +148,7 @@ public sealed class SittingCommands(
                     id,
                     new ChangeAgenda(sitting.Case.Version, [.. sitting.Items, .. added], request.Reason)
                     {
-                        By = CaseCommands.Actor(viewer, seat.Organisation, context),
+                        By = Actors.At(viewer, seat.Organisation, context),
                     }
                 )
             );
@@ -158,7 +158,7 @@ public sealed class SittingCommands(
                     state.Id,
                     new PlaceAtSitting(item.Id, id, request.Before ?? int.MaxValue, request.Reason)
                     {
-                        By = WorkItemCommands.Actor(viewer, state, item, context),
+                        By = Actors.For(viewer, state, item, context),
                     }
                 )
             );

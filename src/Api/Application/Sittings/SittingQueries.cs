@@ -1,7 +1,6 @@
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
@@ -131,7 +130,7 @@ public sealed class SittingQueries(
             var fields = vote.Step.Fields.RemoveAll(field =>
                 field.Private || SittingFields.OfAllItems.Contains(field.Id)
             );
-            var strangers = FieldWords.Strangers([(fields, entry)], context).ToArray();
+            var strangers = FormMembers.WithoutKnownName([(fields, entry)], context).ToArray();
             var naming =
                 strangers.Length == 0
                     ? context
@@ -149,7 +148,7 @@ public sealed class SittingQueries(
 
     private async Task<bool> KeepsAgendaAsync(Sitting sitting, ViewContext context)
     {
-        var by = CaseCommands.Actor(context.Viewer, sitting.Case.Organisation, context);
+        var by = Actors.At(context.Viewer, sitting.Case.Organisation, context);
         return await dryRun.RefusalOfAsync(
             sitting.Case,
             new ChangeAgenda(sitting.Case.Version, sitting.Items) { By = by }

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
 

@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Cases.Starting;
-using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Home;
 using Procedures.Api.Application.Leading.Situations;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
@@ -95,7 +94,7 @@ internal sealed class AccessGuard(
             : [];
 
     /// <summary>Nobody may appoint himself to a post that oversees restricted cases, even with a second person's approval.</summary>
-    public bool IsOwnGrant(PostHolder post) => post.Person == by.Person && Posts.Oversees(post.Role);
+    public bool IsOwnGrant(PersonId person, string role) => person == by.Person && Posts.Oversees(role);
 
     /// <summary>The lowest organisation that has all these places at or below it.</summary>
     public OrganisationId Above(IEnumerable<OrganisationId> places)

@@ -42,6 +42,14 @@ public sealed record ViewContext(
 
     public string OrganisationName(OrganisationId id) => Say(Organisations.LabelOf(id));
 
+    /// <summary>Says a text with today's rule values filled in.</summary>
+    public string SayWithRuleValues(Text text) =>
+        Say(
+            Merge.FillRules(text, id =>
+                Rules.TryAt(id, Today, out var rule) ? rule.Short ?? new(rule.Vi, rule.En) : new("")
+            )
+        );
+
     /// <summary>Whether one of the chosen procedures is in use where the viewer holds a post, or below.</summary>
     public bool Uses(Func<Definition, bool> isChosen) =>
         InUse.Board.IsUntouched || Viewer.Posts.Any(post => InUse.AnyWithin(isChosen, post.Organisation, Today));

@@ -1,7 +1,8 @@
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Papers;
-using Procedures.Api.Application.Papers.Blanks;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Printing.Blanks;
 using Procedures.Api.Application.Viewing;
+using Procedures.Api.Application.WorkItems.Previews;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
@@ -9,10 +10,6 @@ using Procedures.Running;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
-
-/// <summary>A ticked line of an agenda whose work stays open, and why.</summary>
-/// <param name="Item">what the line is called</param>
-public sealed record UnrecordedLine(WorkItemKey Work, string Item, Refusal Refusal);
 
 /// <summary>The result of completing a work item, with the lines of its agenda that could not be recorded.</summary>
 public sealed record Completion(ActResult Result, IReadOnlyList<UnrecordedLine> Unrecorded);

@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
 using Procedures.Running;
 using Procedures.Steps;

@@ -1,10 +1,10 @@
 using System.ComponentModel.DataAnnotations;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
-using Procedures.Running;
 
 namespace Procedures.Api.Application.WorkItems;
 
@@ -47,15 +47,6 @@ public sealed record BulkView(IReadOnlyList<BulkRowView> Items);
 /// </summary>
 public sealed class BulkCommands(WorkItemCommands acts)
 {
-    public static readonly Refusal TooMany = Refusal.At(
-        "items",
-        "too-many",
-        new(
-            $"Mỗi lần làm được từ 1 đến {PickedItems.Most} việc. Đồng chí chọn lại.",
-            $"From 1 to {PickedItems.Most} items can be done at once."
-        )
-    );
-
     /// <summary>Delegates the items to a colleague.</summary>
     public Task<BulkView> HandOverAsync(
         Viewer viewer,

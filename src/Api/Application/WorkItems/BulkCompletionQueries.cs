@@ -1,4 +1,5 @@
-using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Guards;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.WorkItems;
@@ -296,12 +297,7 @@ public sealed class BulkCompletionQueries(
                 :
                 [
                     .. (
-                        await lists.BesideAsync(
-                            key,
-                            voted,
-                            CaseCommands.Actor(viewer, key.Organisation, context),
-                            context
-                        )
+                        await lists.BesideAsync(key, voted, Actors.At(viewer, key.Organisation, context), context)
                     ).Values,
                 ];
         return SheetQuota.Of(sheet, isDecided, others, language);

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Procedures.Api.Application.Forms;
 using Procedures.Running;
 using Procedures.Steps;
 

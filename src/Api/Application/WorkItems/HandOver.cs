@@ -98,10 +98,7 @@ public sealed class HandOver(
             // a dummy reason; the real one is asked for at the handover itself
             : await dryRuns.RefusalOfAsync(
                 @case,
-                new Procedures.Running.Delegate(item.Id, to, "–")
-                {
-                    By = WorkItemCommands.Actor(viewer, @case, item, context),
-                }
+                new Procedures.Running.Delegate(item.Id, to, "–") { By = Actors.For(viewer, @case, item, context) }
             )
                 is { } refusal
                 ? (Fate.Cannot, SentenceOf(refusal).In(language))

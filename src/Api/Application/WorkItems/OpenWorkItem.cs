@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Application.Sittings;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.WorkItems;

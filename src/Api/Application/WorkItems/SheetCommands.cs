@@ -1,4 +1,6 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Guards;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
@@ -95,18 +97,18 @@ public sealed class SheetCommands(
         foreach (var (at, row) in rows.Index())
         {
             if (
-                row.Completion is { } completion && (refusals[at] = WorkItemCommands.Wrong(completion)) is not null
+                row.Completion is { } completion && (refusals[at] = CompleteRequests.Validate(completion)) is not null
                 || !open.TryGetValue(row.Key, out var found)
             )
                 continue;
-            var by = WorkItemCommands.Actor(viewer, found.State, found.Item, context);
+            var by = Actors.For(viewer, found.State, found.Item, context);
             commands.Add(
                 (
                     at,
                     found.State,
                     row.PutOff is { } off
-                        ? WorkItemCommands.Command(row.Key, off, by)
-                        : StandingPassages.AddTo(WorkItemCommands.Command(row.Key, row.Completion!, by), found)
+                        ? WorkItemCommands.PutOffCommand(row.Key, off, by)
+                        : StandingPassages.AddTo(CompleteRequests.ToCommand(row.Key, row.Completion!, by), found)
                 )
             );
         }

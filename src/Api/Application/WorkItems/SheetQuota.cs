@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Steps;
 using Procedures.Votes.Grades;
 

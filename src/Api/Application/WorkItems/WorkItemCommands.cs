@@ -1,5 +1,6 @@
-using System.Text.Json.Serialization;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Guards;
 using Procedures.Api.Application.Sittings;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
@@ -7,73 +8,13 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
-using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <param name="Outcome">
-/// the id of one of the work item's <c>outcomes</c>; a step that computes its outcome needs none
-/// </param>
-/// <param name="Data">the values of the form, by field id</param>
-/// <param name="Dossier">the lines of the dossier to tick, by code</param>
-/// <param name="Comment">a remark for the history</param>
-/// <param name="ReturnTo">for an outcome that returns the case: the step to go back to</param>
-/// <param name="Version">
-/// the <c>version</c> of the work item as it was read. If the form has changed since, the answer is 409
-/// <c>stale-version</c>. A claim or a hand-over does not change it
-/// </param>
-public sealed record CompleteRequest(
-    string? Outcome,
-    JsonElement? Data,
-    IReadOnlyDictionary<string, DossierTickRequest>? Dossier,
-    string? Comment,
-    string? ReturnTo,
-    int? Version
-)
-{
-    /// <summary>The request comes from a row of a sheet.</summary>
-    [JsonIgnore]
-    public bool OnSheet { get; init; }
-
-    /// <summary>The office's own words for free passages of the papers, by id. Null: those that the work item shows.</summary>
-    public IReadOnlyDictionary<string, string>? Passages { get; init; }
-
-    /// <summary>Properties that the request does not have. Released clients may send such, so they are not refused.</summary>
-    [JsonExtensionData]
-    public Dictionary<string, object>? Unknown { get; set; }
-
-    /// <summary>The request of somebody who sends a form as it opens.</summary>
-    public static CompleteRequest Untouched(FormView form)
-    {
-        var values = form
-            .Fields.Where(field => field.Value is not null)
-            .ToDictionary(field => field.Id, field => field.Value);
-        var data = JsonSerializer.SerializeToElement(values);
-        return new(Outcome: null, data, Dossier: null, Comment: null, ReturnTo: null, Version: null);
-    }
-}
-
 /// <param name="Version">the version of the work item that the user saw; null: the current one</param>
 public sealed record PutOffRequest(string? Reason, DateOnly? NewDate, int? Version = null);
-
-/// <param name="Version">the draft version that the form was shown with, 0 if there was no draft; null: any version</param>
-/// <param name="Dossier">lines typed and not yet ticked</param>
-/// <param name="ItemVersion">the version of the work item that the form was shown with; null: the current one</param>
-public sealed record DraftRequest(
-    JsonElement? Data,
-    int? Version = null,
-    string? Outcome = null,
-    string? ReturnTo = null,
-    string? Comment = null,
-    IReadOnlyDictionary<string, TypedLine>? Dossier = null,
-    int? ItemVersion = null
-)
-{
-    /// <summary>The office's own words for free passages of the papers, by id. Null: the draft keeps those that it has.</summary>
-    public IReadOnlyDictionary<string, string>? Passages { get; init; }
-}
 
 /// <summary>The saved draft, or else the refusal and the draft that another page has saved.</summary>
 public sealed record DraftSaving(Draft? Saved, Refusal? Refusal = null, Draft? Other = null);
@@ -98,9 +39,9 @@ public sealed class WorkItemCommands(
         CompleteRequest request,
         Idempotency? idempotency = null
     ) =>
-        Wrong(request) is { } wrong
+        CompleteRequests.Validate(request) is { } wrong
             ? Task.FromResult(ActResult.No(wrong))
-            : DoAsync(viewer, key, by => Command(key, request, by), idempotency);
+            : DoAsync(viewer, key, by => CompleteRequests.ToCommand(key, request, by), idempotency);
 
     /// <summary>Completes a work item and others with it, in one commit. When the first is refused, nothing is done.</summary>
     /// <returns>the result of the first item, and the refusal of each other item (null if it was completed)</returns>
@@ -114,7 +55,7 @@ public sealed class WorkItemCommands(
     {
         if (
             others.Count == 0
-            || Wrong(request) is not null
+            || CompleteRequests.Validate(request) is not null
             || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } first
         )
             return (await CompleteAsync(viewer, key, request, idempotency), []);
@@ -136,7 +77,7 @@ public sealed class WorkItemCommands(
         return (result, refusals);
 
         CompleteWorkItem CompletionOf(FoundWorkItem open, CompleteRequest typed) =>
-            Completing(open, typed, Actor(viewer, open.State, open.Item, context));
+            CompleteRequests.ToCommandWithPassages(open, typed, Actors.For(viewer, open.State, open.Item, context));
 
         async Task<ActResult> WriteAsync(IReadOnlyList<Refusal?> ofGuards)
         {
@@ -171,12 +112,16 @@ public sealed class WorkItemCommands(
         CompleteRequest request
     )
     {
-        if (Wrong(request) is { } wrong)
+        if (CompleteRequests.Validate(request) is { } wrong)
             return (null, wrong);
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open)
             return (null, Refusal.AlreadyDone);
         var context = views.Context(viewer, Language.Vietnamese);
-        var command = Completing(open, request, Actor(viewer, open.State, open.Item, context));
+        var command = CompleteRequests.ToCommandWithPassages(
+            open,
+            request,
+            Actors.For(viewer, open.State, open.Item, context)
+        );
         var decision = await Tried.GetAsync((key, viewer.Person, request, open.Draft), async () =>
             await guards.CheckBeforeApprovalAsync(open.State, command, context) is { } refusal
                 ? Decision.Refuse(refusal)
@@ -208,65 +153,13 @@ public sealed class WorkItemCommands(
         );
     }
 
-    internal static CompleteWorkItem Completing(FoundWorkItem open, CompleteRequest request, Actor by) =>
-        StandingPassages.AddTo(Command(new WorkItemKey(open.State.Id, open.Item.Id), request, by), open);
-
-    internal static CompleteWorkItem Command(WorkItemKey key, CompleteRequest request, Actor by)
-    {
-        var data = request.Data is { ValueKind: JsonValueKind.Object } given ? given : CaseJson.Empty;
-        var dossier = (
-            request.Dossier ?? ImmutableDictionary<string, DossierTickRequest>.Empty
-        ).ToImmutableSortedDictionary(pair => pair.Key, pair => pair.Value.ToTick());
-        return new CompleteWorkItem(
-            key.Item,
-            request.Version,
-            Blank(request.Outcome),
-            data,
-            dossier,
-            Blank(request.Comment),
-            Blank(request.ReturnTo)
-        )
-        {
-            By = by,
-            OnSheet = request.OnSheet,
-            Passages = StandingPassages.Sorted(request.Passages),
-        };
-    }
-
-    internal static Refusal? Wrong(CompleteRequest request)
-    {
-        foreach (var (code, tick) in request.Dossier ?? ImmutableDictionary<string, DossierTickRequest>.Empty)
-            if (tick.Wrong() is { } wrong)
-                return Refusal.At($"dossier.{code}", wrong.Code, wrong.Sentence);
-        return
-            request.Data is { ValueKind: not (JsonValueKind.Object or JsonValueKind.Null or JsonValueKind.Undefined) }
-            ? Refusals.BadRequest
-            : null;
-    }
-
     /// <summary>Builds the completion request from the saved draft; null if there is no draft.</summary>
     /// <param name="version">if given and the saved draft has another version, the result is null</param>
     public async Task<CompleteRequest?> DraftedAsync(Viewer viewer, WorkItemKey key, int? version = null) =>
         await drafts.FindAsync(key.Case, key.Item, viewer.Person) is { } stored
         && (version is null || stored.Version == version)
-            ? Request(stored)
+            ? CompleteRequests.FromDraft(stored)
             : null;
-
-    internal static CompleteRequest Request(Draft stored)
-    {
-        var draft = FormDraft.Read(stored);
-        return new CompleteRequest(
-            draft.Outcome,
-            draft.Data,
-            draft.Dossier.ToDictionary(line => line.Key, line => line.Value.Request()),
-            draft.Comment,
-            draft.ReturnTo,
-            draft.ItemVersion
-        )
-        {
-            Passages = FormDraft.PassagesIn(stored),
-        };
-    }
 
     public Task<ActResult> ClaimAsync(Viewer viewer, WorkItemKey key, Idempotency? idempotency = null) =>
         DoAsync(viewer, key, by => new Claim(key.Item) { By = by }, idempotency);
@@ -280,9 +173,9 @@ public sealed class WorkItemCommands(
         WorkItemKey key,
         PutOffRequest request,
         Idempotency? idempotency = null
-    ) => DoAsync(viewer, key, by => Command(key, request, by), idempotency);
+    ) => DoAsync(viewer, key, by => PutOffCommand(key, request, by), idempotency);
 
-    internal static PutOff Command(WorkItemKey key, PutOffRequest request, Actor by) =>
+    internal static PutOff PutOffCommand(WorkItemKey key, PutOffRequest request, Actor by) =>
         new(key.Item, request.Version, request.Reason ?? "", request.NewDate ?? default) { By = by };
 
     /// <summary>Why putting it off would be refused now; null when it would be accepted.</summary>
@@ -291,7 +184,11 @@ public sealed class WorkItemCommands(
             ? Refusal.AlreadyDone
             : await dryRuns.RefusalOfAsync(
                 open.State,
-                Command(key, request, Actor(viewer, open.State, open.Item, views.Context(viewer, Language.Vietnamese)))
+                PutOffCommand(
+                    key,
+                    request,
+                    Actors.For(viewer, open.State, open.Item, views.Context(viewer, Language.Vietnamese))
+                )
             );
 
     /// <summary>Takes back the viewer's last completion. What was sent is restored to the form as a draft.</summary>
@@ -394,7 +291,7 @@ public sealed class WorkItemCommands(
         var refusal = FormLimits.Check(step, request.Data, request.Comment, request.Passages);
         if (refusal is null || found.Draft is null)
             return refusal;
-        var stored = Request(found.Draft);
+        var stored = CompleteRequests.FromDraft(found.Draft);
         var ofStored = FormLimits.Check(step, stored.Data, stored.Comment, stored.Passages);
         return ofStored is not null && refusal.Errors.Keys.All(ofStored.Errors.ContainsKey) ? null : refusal;
     }
@@ -416,7 +313,7 @@ public sealed class WorkItemCommands(
         var context = views.Context(viewer, Language.Vietnamese);
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is { } open)
         {
-            var asked = command(Actor(viewer, open.State, open.Item, context));
+            var asked = command(Actors.For(viewer, open.State, open.Item, context));
             if (asked is CompleteWorkItem sent)
                 asked = StandingPassages.AddTo(sent, open);
             if (
@@ -443,25 +340,9 @@ public sealed class WorkItemCommands(
         return CaseCommands.Result(
             await runner.HandleAsync(
                 key.Case,
-                command(CaseCommands.Actor(viewer, found.State.Organisation, context)),
+                command(Actors.At(viewer, found.State.Organisation, context)),
                 idempotency
             )
         );
     }
-
-    /// <summary>
-    /// Returns the viewer as the actor of a work item. The post is the one through which the work was assigned, or else (on behalf) the
-    /// viewer's own nearest post.
-    /// </summary>
-    public static Actor Actor(Viewer viewer, CaseState @case, WorkItem item, ViewContext context)
-    {
-        if (item.Assignees.FirstOrDefault(assignee => assignee.Person == viewer.Person) is { } mine)
-            return new Actor(viewer.Person, viewer.Name, mine.Role, mine.Organisation, viewer.Administrator);
-        var officer = viewer.Posts.FirstOrDefault(post => post.Role == Roles.OrganisationOfficer);
-        return officer is null
-            ? CaseCommands.Actor(viewer, @case.Organisation, context)
-            : new Actor(viewer.Person, viewer.Name, officer.Role, officer.Organisation, viewer.Administrator);
-    }
-
-    private static string? Blank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text;
 }

@@ -1,9 +1,7 @@
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Cases.Content;
-using Procedures.Api.Application.Cases.Correcting;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Guards;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Application.Sittings;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Register;
@@ -56,7 +54,7 @@ public sealed class WorkItemQueries(
         var draft = found.Draft is { } stored ? FormDraft.Read(stored) : null;
         if (typed is { } shown)
             draft = (draft ?? new FormDraft(shown, null, null, null, 0, found.Item.Version)) with { Data = shown };
-        var by = WorkItemCommands.Actor(viewer, found.State, found.Item, context);
+        var by = Actors.For(viewer, found.State, found.Item, context);
         var offer = await dryRuns.OfferAsync(found.State, key.Item, by, draft?.Data);
         if (draft is null && VoidedForms.Of(found, viewer) is { } voided)
         {
@@ -141,7 +139,7 @@ public sealed class WorkItemQueries(
     {
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found)
             return false;
-        var by = WorkItemCommands.Actor(viewer, found.State, found.Item, views.Context(viewer, Language.Vietnamese));
+        var by = Actors.For(viewer, found.State, found.Item, views.Context(viewer, Language.Vietnamese));
         var offer = await dryRuns.OfferAsync(found.State, key.Item, by, null);
         return offer.RefusesOwnOrganisation.Contains(field);
     }
@@ -183,8 +181,8 @@ public sealed class WorkItemQueries(
         if (!demo.On || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found)
             return null;
         var context = views.Context(viewer, Language.Vietnamese);
-        var by = WorkItemCommands.Actor(viewer, found.State, found.Item, context);
-        var form = await dryRuns.FillByExampleAsync(found.State, WorkItemCommands.Command(key, begun, by));
+        var by = Actors.For(viewer, found.State, found.Item, context);
+        var form = await dryRuns.FillByExampleAsync(found.State, CompleteRequests.ToCommand(key, begun, by));
         return await quota.WithinAsync(form, found.State, found.Item, by, context);
     }
 
@@ -226,8 +224,10 @@ public sealed class WorkItemQueries(
         ViewContext context
     )
     {
-        var inGiven = given is { } shown ? FieldWords.Strangers([(fields, shown)], context) : [];
-        var chosen = typed is { } data ? FieldWords.Strangers([(fields, data)], context).Except(inGiven).ToArray() : [];
+        var inGiven = given is { } shown ? FormMembers.WithoutKnownName([(fields, shown)], context) : [];
+        var chosen = typed is { } data
+            ? FormMembers.WithoutKnownName([(fields, data)], context).Except(inGiven).ToArray()
+            : [];
         if (inGiven.Count == 0 && chosen.Length == 0)
             return context;
         return context with
@@ -256,7 +256,7 @@ public sealed class WorkItemQueries(
         var found = rows.Select(row => new SheetRowFound(
                 row,
                 views.Definition(row.State),
-                WorkItemCommands.Actor(viewer, row.State, row.Item, context)
+                Actors.For(viewer, row.State, row.Item, context)
             ))
             .ToArray();
         // among rows with the same questions, only the first one gets a full form
@@ -402,7 +402,7 @@ public sealed class WorkItemQueries(
                         new SheetDryRun(
                             row.Work.State,
                             row.Work.Item,
-                            WorkItemCommands.Actor(viewer, row.Work.State, row.Work.Item, context),
+                            Actors.For(viewer, row.Work.State, row.Work.Item, context),
                             typed[row.Key],
                             IsLike: true
                         )

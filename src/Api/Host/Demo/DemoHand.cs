@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.History;
@@ -90,7 +91,7 @@ internal sealed class DemoHand(
         var offer = await dryRuns.OfferAsync(
             @case,
             item.Id,
-            WorkItemCommands.Actor(viewer, @case, item, views.Context(viewer, Language.Vietnamese))
+            Actors.For(viewer, @case, item, views.Context(viewer, Language.Vietnamese))
         );
         var outcome = turn is null
             ? offer.FindsOutcome

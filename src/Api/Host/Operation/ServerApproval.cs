@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Application.Approvals;
 using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Host.Operation;

@@ -1,7 +1,7 @@
 using Procedures.Api.Application.Health;
 using Procedures.Api.Application.Mailing;
 using Procedures.Api.Application.Occasions;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Systems;

@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Auditing;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;

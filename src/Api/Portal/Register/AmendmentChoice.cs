@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Register;
-using Procedures.Api.Application.Shared;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Portal.Register;

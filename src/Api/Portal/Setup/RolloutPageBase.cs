@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
 using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Setup;
 using Procedures.Api.Application.Viewing;

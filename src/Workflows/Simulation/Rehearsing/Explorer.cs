@@ -1,7 +1,6 @@
 using Procedures.Definitions;
 using Procedures.Rules;
 using Procedures.Running;
-using Procedures.Steps;
 
 namespace Procedures.Simulation;
 

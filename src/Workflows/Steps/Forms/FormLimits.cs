@@ -1,4 +1,3 @@
-using Procedures.Definitions;
 using Procedures.Running;
 
 namespace Procedures.Steps;

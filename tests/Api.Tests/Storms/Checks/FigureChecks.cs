@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Procedures.Api.Storage.Timers;
 using Procedures.Api.Tests.Endpoints;
-using Procedures.Definitions;
 using Procedures.Figures;
 using Procedures.Organisations;
 using Procedures.Running;

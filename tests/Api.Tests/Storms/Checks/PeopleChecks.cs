@@ -2,7 +2,6 @@ using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Endpoints;
-using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 

@@ -1,6 +1,5 @@
 using Procedures.Deadlines;
 using Procedures.Running;
-using Procedures.Steps;
 
 namespace Procedures.Api.Tests.Storms;
 

@@ -1,5 +1,5 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
@@ -47,37 +47,10 @@ internal sealed class FieldWords(
 
     /// <summary>Returns the members who appear in the recorded forms and are not in the directory.</summary>
     public static IReadOnlyCollection<PersonId> Strangers(Recorded recorded, ViewContext context) =>
-        Strangers(recorded.Steps.SelectMany(step => step.Rounds).Select(round => (round.Fields, round.Data)), context);
-
-    public static IReadOnlyCollection<PersonId> Strangers(
-        IEnumerable<(ImmutableArray<Field> Fields, JsonElement Data)> forms,
-        ViewContext context
-    )
-    {
-        var found = new HashSet<PersonId>();
-        foreach (var (fields, data) in forms)
-            Gather(fields, data);
-        return found;
-
-        void Gather(ImmutableArray<Field> fields, JsonElement data)
-        {
-            if (data.ValueKind != JsonValueKind.Object)
-                return;
-            foreach (var field in fields)
-                if (field.Type is FieldType.Member or FieldType.Repeat && data.TryGetProperty(field.Id, out var value))
-                {
-                    if (
-                        field.Type == FieldType.Member
-                        && Value.From(value).Number is { } id
-                        && context.Organisations.NameOf(new PersonId((int)id)) is null
-                    )
-                        found.Add(new PersonId((int)id));
-                    if (field.Type == FieldType.Repeat && value.ValueKind == JsonValueKind.Array)
-                        foreach (var row in value.EnumerateArray())
-                            Gather(field.Fields, row);
-                }
-        }
-    }
+        FormMembers.WithoutKnownName(
+            recorded.Steps.SelectMany(step => step.Rounds).Select(round => (round.Fields, round.Data)),
+            context
+        );
 
     /// <summary>A choice from the lines of the dossier, or from the rows of an earlier step: "Lê Văn Tâm – Thôn 3".</summary>
     private string? Chosen(string from, JsonElement value, Round round)

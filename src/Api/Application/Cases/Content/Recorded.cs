@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;

@@ -241,7 +241,7 @@ public sealed class StartQueries(
             );
         var command = new OpenCase(CaseIds.New(), place, subject, CaseJson.Empty)
         {
-            By = CaseCommands.Actor(viewer, place, context),
+            By = Actors.At(viewer, place, context),
             Period = period?.Id,
         };
         if (await runner.PreviewOpeningAsync(definition.Id, command) is not { } refused)

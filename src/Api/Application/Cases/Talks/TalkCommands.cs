@@ -80,7 +80,7 @@ public sealed class TalkCommands(TalkQueries talks, WaitingQuestionStore waiting
     }
 
     private Actor ActorIn(TalkView talk, Viewer viewer) =>
-        CaseCommands.Actor(viewer, new(talk.Case.Organisation.Id), views.Context(viewer, Language.Vietnamese));
+        Actors.At(viewer, new(talk.Case.Organisation.Id), views.Context(viewer, Language.Vietnamese));
 
     private async Task<Refusal?> RunAsync(CaseId id, Command command, Idempotency? idempotency) =>
         CaseCommands.Result(await runner.HandleAsync(id, command, idempotency)).Refusal;

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Rules;
-using Procedures.Api.Application.Shared;
 using Procedures.Own;
 
 namespace Procedures.Api.Application.Designing.Bundles;

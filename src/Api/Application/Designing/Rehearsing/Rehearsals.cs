@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using Procedures.Api.Application.Designing.Simulator;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 

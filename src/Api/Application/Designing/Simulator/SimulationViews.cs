@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Rules;

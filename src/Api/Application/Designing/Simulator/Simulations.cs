@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Designing.Bundles;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;

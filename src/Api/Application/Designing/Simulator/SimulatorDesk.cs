@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Mail;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;

@@ -1,4 +1,3 @@
-using Procedures.Definitions;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Flowcharts.Diagrams;

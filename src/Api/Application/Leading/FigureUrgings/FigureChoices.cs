@@ -6,7 +6,6 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Figures;
 using Procedures.Records;
-using Procedures.Rules;
 
 namespace Procedures.Api.Application.Leading.FigureUrgings;
 

@@ -1,6 +1,5 @@
 using Procedures.Api.Storage.Leading;
 using Procedures.Api.Storage.Rules;
-using Procedures.Figures;
 
 namespace Procedures.Api.Application.Leading.Situations;
 

@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Definitions;
 using Procedures.Organisations;

@@ -4,7 +4,6 @@ using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Signing;
 using Procedures.Running;
 

@@ -1,6 +1,5 @@
-using Procedures.Api.Application.Papers.Issuing;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Signing;
 using Procedures.Api.Storage.WorkItems;
@@ -103,7 +102,7 @@ public sealed class NationalQueries(
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open)
             return null;
         var step = open.Case.Drawing.Step(open.Item.Step);
-        var by = WorkItemCommands.Actor(viewer, open.State, open.Item, views.Context(viewer, Language.Vietnamese));
+        var by = Actors.For(viewer, open.State, open.Item, views.Context(viewer, Language.Vietnamese));
         var goesOut =
             PaperDrafts.MayGoOut(open.Case, step)
             && by.Organisation is { } office

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Papers.Issuing;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Api.Storage.Database;

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Signatures;
 using Procedures.Papers;
 using Procedures.Running;

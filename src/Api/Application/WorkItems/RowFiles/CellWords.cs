@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Application.WorkItems.RowFiles;

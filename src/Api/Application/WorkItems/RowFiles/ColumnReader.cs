@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Definitions;

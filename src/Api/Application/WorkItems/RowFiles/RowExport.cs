@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.Storage.Cases;

@@ -1,6 +1,6 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.WorkItems;
-using Procedures.Running;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems.RowFiles;

@@ -8,8 +8,6 @@ using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.History;
-using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Cases;
@@ -177,9 +175,9 @@ internal static class CaseEndpoints
     private static async Task<Results<Ok<FlowchartView>, ProblemHttpResult>> FlowchartOf(
         string id,
         Asking asking,
-        CaseQueries reads
+        FlowchartQueries flowcharts
     ) =>
-        Id(id) is { } @case && await reads.FlowchartAsync(asking.Viewer, @case, asking.Language) is { } found
+        Id(id) is { } @case && await flowcharts.OfCaseAsync(asking.Viewer, @case, asking.Language) is { } found
             ? TypedResults.Ok(found.ToView())
             : asking.Refuse(Refusal.NoSuchCase);
 

@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Cases.Correcting;
+using Procedures.Api.Application.Corrections;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;

@@ -5,7 +5,6 @@ using Procedures.Api.Application.Designing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 

@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;

@@ -1,14 +1,9 @@
 using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing.Simulator;
-using Procedures.Api.Application.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
-using Procedures.Definitions;
-using Procedures.Running;
 using Procedures.Simulation;
 
 namespace Procedures.Api.Host.Endpoints.Designing;

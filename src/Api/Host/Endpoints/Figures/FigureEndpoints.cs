@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Figures.Forms;
+using Procedures.Api.Application.Home;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Running;

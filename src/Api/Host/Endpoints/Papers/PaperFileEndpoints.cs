@@ -3,6 +3,7 @@ using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.WorkItems.Previews;
 using Procedures.Api.Host.Endpoints.Cases;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;

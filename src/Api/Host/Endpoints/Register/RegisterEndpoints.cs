@@ -2,7 +2,6 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
-using Procedures.Api.Application.Papers.Issuing;
+using Procedures.Api.Application.Issuing;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Signing.National;
 using Procedures.Api.Host.Endpoints.Papers;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Sittings;
+using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Endpoints.WorkItems;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;

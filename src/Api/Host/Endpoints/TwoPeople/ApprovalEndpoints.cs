@@ -1,8 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Approvals;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Application.TwoPeople;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;

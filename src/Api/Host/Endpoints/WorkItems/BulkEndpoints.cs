@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Choosing;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
@@ -35,26 +36,26 @@ internal static class BulkEndpoints
     private static async Task<Answer> Complete(CompleteManyRequest request, Asking asking, BulkCommands acts) =>
         Fits(request.Items?.Count)
             ? TypedResults.Ok(await acts.CompleteAsync(asking.Viewer, request, asking.Idempotency(), asking.Language))
-            : asking.Refuse(BulkCommands.TooMany);
+            : asking.Refuse(PickedItems.TooMany);
 
     private static async Task<Answer> Claim(ReleaseRequest request, Asking asking, BulkCommands acts) =>
         Fits(request.Items?.Count)
             ? TypedResults.Ok(
                 await acts.ClaimAsync(asking.Viewer, request.Items!, asking.Idempotency(), asking.Language)
             )
-            : asking.Refuse(BulkCommands.TooMany);
+            : asking.Refuse(PickedItems.TooMany);
 
     private static async Task<Answer> Release(ReleaseRequest request, Asking asking, BulkCommands acts) =>
         Fits(request.Items?.Count)
             ? TypedResults.Ok(
                 await acts.ReleaseAsync(asking.Viewer, request.Items!, asking.Idempotency(), asking.Language)
             )
-            : asking.Refuse(BulkCommands.TooMany);
+            : asking.Refuse(PickedItems.TooMany);
 
     private static async Task<Answer> HandOver(HandOverRequest request, Asking asking, BulkCommands acts, People people)
     {
         if (!Fits(request.Items?.Count))
-            return asking.Refuse(BulkCommands.TooMany);
+            return asking.Refuse(PickedItems.TooMany);
         if (await people.FindAsync(request.To) is not { } to)
             return asking.Refuse(People.Unknown);
         var key = asking.Idempotency();

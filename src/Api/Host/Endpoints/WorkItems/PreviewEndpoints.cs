@@ -1,7 +1,9 @@
 using Microsoft.AspNetCore.Http.HttpResults;
-using Procedures.Api.Application.Papers;
-using Procedures.Api.Application.Papers.Blanks;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Printing;
+using Procedures.Api.Application.Printing.Blanks;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.WorkItems.Previews;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Running;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Cases.Correcting;
+using Procedures.Api.Application.Corrections;
 
 namespace Procedures.Api.Portal.Cases.Correcting;
 

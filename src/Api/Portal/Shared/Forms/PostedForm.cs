@@ -1,5 +1,5 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Steps;
 
 namespace Procedures.Api.Portal.Shared.Forms;

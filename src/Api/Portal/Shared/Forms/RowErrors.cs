@@ -1,4 +1,4 @@
-using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.WorkItems.RowFiles;
 
 namespace Procedures.Api.Portal.Shared.Forms;

@@ -1,4 +1,4 @@
-using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.WorkItems.RowFiles;
 using Procedures.Steps;
 using QueryHelpers = Microsoft.AspNetCore.WebUtilities.QueryHelpers;

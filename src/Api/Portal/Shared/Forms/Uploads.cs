@@ -1,6 +1,6 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
-using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Storage.Cases;
 using Procedures.Running;
 

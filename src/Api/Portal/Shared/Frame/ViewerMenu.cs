@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Home;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;

@@ -1,15 +1,17 @@
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.WebUtilities;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Choosing;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Guards;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.WorkItems.Previews;
 using Procedures.Api.Portal.Papers;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
-using Procedures.Steps;
 
 namespace Procedures.Api.Portal.WorkItems.Inbox;
 

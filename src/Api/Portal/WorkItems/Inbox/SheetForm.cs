@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Primitives;
-using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Papers.Blanks;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Printing.Blanks;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Papers;
 using Procedures.Api.Portal.Shared.Forms;

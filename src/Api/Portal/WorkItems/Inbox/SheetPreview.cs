@@ -1,6 +1,7 @@
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.WorkItems.Previews;
 
 namespace Procedures.Api.Portal.WorkItems.Inbox;
 

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using Microsoft.AspNetCore.Components;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Shared.Forms;
 

@@ -1,5 +1,4 @@
-using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Papers;
 using Procedures.Api.Portal.Shared.Forms;

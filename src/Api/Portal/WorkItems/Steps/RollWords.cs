@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Steps;

@@ -1,10 +1,12 @@
 using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Choosing;
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Signing;
 using Procedures.Api.Application.Sittings;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.WorkItems.Previews;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Portal.Sittings;
@@ -100,7 +102,9 @@ public abstract class StepPageBase : PortalPage
             NotThere();
             return;
         }
-        Approval = await Approvals.OfAsync(Viewer, View, Language);
+        Approval = View is { Mine: true, Prints: true }
+            ? await Approvals.OfAsync(Viewer, WorkItemKey.Parse(View.Id, null), Language)
+            : null;
         View = WithoutNationalNumber(View);
         if (PostErrors.Any && Posted.Count > 0)
         {

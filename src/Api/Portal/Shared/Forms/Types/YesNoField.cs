@@ -1,5 +1,5 @@
 using Microsoft.AspNetCore.Components;
-using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Application.Forms;
 
 namespace Procedures.Api.Portal.Shared.Forms.Types;
 

@@ -1,0 +1,178 @@
+using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Storage.Access;
+
+namespace Procedures.Api.Application.Access;
+
+/// <summary>
+/// Decides which acts on accounts and posts need a second person. A restricted case may name anybody, so every act that gives access to an
+/// account needs one. An exception for some people would reveal who is in no circle.
+/// </summary>
+internal static class UserAccess
+{
+    private static readonly Text PasswordToApprover = new(
+        "Mật khẩu dùng một lần chỉ hiện cho người duyệt; người duyệt chuyển tận tay cho chủ tài khoản.",
+        "Only the approver sees the one-time password, and hands it to the owner of the account."
+    );
+
+    private static readonly Text MayPassToAsker = new(
+        "Người đề nghị giữ chức danh có thể nhận thay việc của đồng chí này.",
+        "The person who asks holds a post to which this person's work may pass."
+    );
+
+    public static bool IsOwnGrant(UserAct act, AccessGuard guard) =>
+        act switch
+        {
+            GivePost post => guard.IsOwnGrant(post.Person, post.Role),
+            NoteAbsence { Substitute: { } substitute } => substitute == guard.By.Person,
+            _ => false,
+        };
+
+    /// <summary>Returns null if the act widens nobody's access.</summary>
+    /// <param name="cell">used as the place of a person who holds no post</param>
+    public static AccessChange? ChangeOf(UserAct act, string name, OrganisationId cell, AccessGuard guard)
+    {
+        var isOwn = act.Person == guard.By.Person;
+        var place = guard.Above(guard.PlacesOf(act.Person).DefaultIfEmpty(cell));
+        return act switch
+        {
+            GivePost given when isOwn || guard.Posts.Contains(given.Role) => Change(
+                $"Giao chức danh cho đồng chí {name}",
+                $"Give a post to {name}",
+                guard.NameOfPost(given.Role, given.Organisation),
+                RequestLines.From(given.From)
+            ) with
+            {
+                Place = given.Organisation,
+            },
+            EndPost ended => OfEnd(ended),
+            _ when isOwn => null,
+            CreateAccount => Change(
+                $"Tạo tài khoản cho đồng chí {name}",
+                $"Create an account for {name}",
+                Who(),
+                PasswordToApprover
+            ),
+            GiveOneTimePassword => Change(
+                $"Cấp lại mật khẩu cho đồng chí {name}",
+                $"Give a new password to {name}",
+                Who(),
+                PasswordToApprover
+            ),
+            EnableAccount enabled => Change(
+                $"Mở lại tài khoản của đồng chí {name}",
+                $"Enable the account of {name}",
+                Who(),
+                RequestLines.Because(enabled.Reason)
+            ),
+            LinkSubject { Sub: not null } link => Change(
+                $"Gắn tài khoản của đồng chí {name} với tài khoản cơ quan",
+                $"Link the account of {name} to an office account",
+                Who(),
+                new($"{link.Sub} ({link.Issuer})")
+            ),
+            DisableAccount disabled when MayInherit(guard, place) => Change(
+                $"Khóa tài khoản của đồng chí {name}",
+                $"Disable the account of {name}",
+                Who(),
+                RequestLines.Because(disabled.Reason),
+                MayPassToAsker
+            ),
+            NoteAbsence absence when MayInherit(guard, place) => Change(
+                $"Ghi đồng chí {name} vắng mặt",
+                $"Note that {name} is away",
+                Who(),
+                RequestLines.From(absence.From),
+                RequestLines.Until(absence.To),
+                MayPassToAsker
+            ),
+            _ => null,
+        };
+
+        AccessChange Change(string vi, string en, params Text[] lines) =>
+            new(new(vi, en), [.. lines], place, [act.Person]);
+
+        Text Who() =>
+            guard.Directory.PostsOf(act.Person, guard.Today).FirstOrDefault() is { } post
+                ? guard.NameOfPost(post.Role, post.Organisation)
+                : guard.Directory.LabelOf(cell);
+
+        AccessChange? OfEnd(EndPost ended)
+        {
+            var post = guard.Directory.AllPostsOf(act.Person).FirstOrDefault(held => held.Id == ended.Position);
+            if (post is null || !guard.Posts.Contains(post.Role))
+                return null;
+            Text[] lines = [guard.NameOfPost(post.Role, post.Organisation), RequestLines.Until(ended.To)];
+            if (ended.To > post.To)
+                return Change($"Kéo dài chức danh của đồng chí {name}", $"Extend a post of {name}", lines);
+            return !isOwn && MayInherit(guard, post.Organisation)
+                ? Change($"Kết thúc chức danh của đồng chí {name}", $"End a post of {name}", [.. lines, MayPassToAsker])
+                : null;
+        }
+    }
+
+    /// <summary>The same for many people at once.</summary>
+    public static AccessChange? ChangeOf(string way, HandOuts plan, AccessGuard guard)
+    {
+        var posts = plan
+            .Given.Where(given => given.Post.Person == guard.By.Person || guard.Posts.Contains(given.Post.Role))
+            .ToArray();
+        var accounts = plan
+            .Done.Where(account => way != Ways.Paper || MayInherit(guard, account.Organisation))
+            .ToArray();
+        var workplaces = posts
+            .Concat(plan.Addressed)
+            .Select(row => (row.Post.Person, row.Post.Organisation))
+            .Concat(accounts.Select(account => (account.Person, account.Organisation)))
+            .DistinctBy(row => row.Person)
+            .ToArray();
+        var people = Array.ConvertAll(workplaces, row => row.Person);
+        if (people.Length == 0)
+            return null;
+
+        var places = people.SelectMany(guard.PlacesOf).Concat(plan.Given.Select(given => given.Post.Organisation));
+        return new(
+            new(
+                $"Giao chức danh, tài khoản cho {people.Length} đồng chí",
+                $"Give posts and accounts to {people.Length} people"
+            ),
+            [
+                .. posts.Select(given => OfPost(given.Post, given.Name)),
+                .. accounts.Select(OfAccount),
+                .. plan.Addressed.SelectMany(row => ContactWords.Lines(new(row.Post.Person, row.Post.Email), row.Name)),
+            ],
+            guard.Above(places),
+            [.. people]
+        )
+        {
+            Workplaces = [.. workplaces.Select(row => row.Organisation)],
+        };
+
+        Text OfPost(PostHolder post, string name)
+        {
+            var line = RequestLines.NewPost(name, post.Role, post.Organisation, guard);
+            var from = RequestLines.From(post.FirstDay(guard.Directory, guard.Today));
+            return post.From is null ? line : new($"{line.Vi}. {from.Vi}", $"{line.En}. {from.En}");
+        }
+
+        Text OfAccount(HandedOut account)
+        {
+            var post = guard.NameOfPost(account.Role, account.Organisation);
+            Text how = way switch
+            {
+                Ways.Mail => new($"gửi mật khẩu đến {account.Email}", $"the password goes to {account.Email}"),
+                Ways.Slip => new("người duyệt in phiếu mật khẩu", "the approver prints the password"),
+                Ways.Paper => new("không dùng máy", "works on paper"),
+                _ => new("đăng nhập của cơ quan", "office sign-in"),
+            };
+            return new($"{account.Name} ({post.Vi}): {how.Vi}", $"{account.Name} ({post.En}): {how.En}");
+        }
+    }
+
+    /// <summary>
+    /// When somebody is removed or absent, his restricted work passes to other posts. The actor must not steer it to himself this way.
+    /// </summary>
+    private static bool MayInherit(AccessGuard guard, OrganisationId place) =>
+        guard.OwnPosts.Any(post =>
+            guard.Posts.Contains(post.Role) && guard.Directory.IsWithin(place, post.Organisation, guard.Today)
+        );
+}

@@ -1,0 +1,58 @@
+using System.Buffers.Binary;
+using System.Buffers.Text;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Choosing;
+
+/// <summary>Encodes ticked work items for a URL, 24 characters each. The selection then survives a reload, Back and a second tab.</summary>
+public static class PickedItems
+{
+    /// <summary>The most items that fit into a URL and into one sitting.</summary>
+    public const int Most = 200;
+
+    private const int Size = 18;
+
+    public static readonly Refusal TooMany = Refusal.At(
+        "items",
+        "too-many",
+        new(
+            $"Mỗi lần làm được từ 1 đến {Most} việc. Đồng chí chọn lại.",
+            $"From 1 to {Most} items can be done at once."
+        )
+    );
+
+    public static string Write(IEnumerable<WorkItemKey> items)
+    {
+        var bytes = new List<byte>();
+        Span<byte> buffer = stackalloc byte[Size];
+        foreach (var item in items.Distinct().Take(Most))
+        {
+            item.Case.Value.TryWriteBytes(buffer, bigEndian: true, out _);
+            BinaryPrimitives.WriteUInt16BigEndian(buffer[16..], (ushort)item.Item);
+            bytes.AddRange(buffer);
+        }
+        return Base64Url.EncodeToString(bytes.ToArray());
+    }
+
+    /// <summary>Decodes the items. Returns an empty list for invalid text.</summary>
+    public static IReadOnlyList<WorkItemKey> Read(string? text)
+    {
+        if (string.IsNullOrEmpty(text) || !Base64Url.IsValid(text))
+            return [];
+        var bytes = Base64Url.DecodeFromChars(text);
+        return bytes.Length % Size != 0
+            ? []
+            :
+            [
+                .. bytes
+                    .Chunk(Size)
+                    .Take(Most)
+                    .Select(chunk => new WorkItemKey(
+                        new CaseId(new Guid(chunk.AsSpan(0, 16), bigEndian: true)),
+                        BinaryPrimitives.ReadUInt16BigEndian(chunk.AsSpan(16))
+                    ))
+                    .Distinct(),
+            ];
+    }
+}

@@ -1,0 +1,53 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Corrections;
+
+/// <summary>Puts a step right by the mechanism that <see cref="FixPlanner"/> chooses.</summary>
+public sealed class FixCommands(
+    CaseStore cases,
+    FixPlanner planner,
+    CorrectionCommands corrections,
+    WorkItemCommands workItems,
+    Views views
+)
+{
+    private static readonly Refusal PlanChanged = new(
+        Refusal.StaleVersion.Code,
+        "Hồ sơ vừa thay đổi nên cách sửa cũng khác. Nội dung đã nhập vẫn còn; đề nghị xem lại.",
+        "The case has just changed, and so has the way to correct it. What you typed is kept; look at it again."
+    );
+
+    /// <summary>Returns the refusal, or null when it is done.</summary>
+    /// <param name="shown">the way that the viewer has confirmed; no other is taken</param>
+    public async Task<Refusal?> FixAsync(Viewer viewer, CaseId id, StepCorrection correction, FixWay shown)
+    {
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return Refusal.NoSuchCase;
+        var (plan, refusal) = await planner.PlanAsync(correction, found, views.Context(viewer, Language.Vietnamese));
+        if (plan is null)
+            return refusal;
+        if (plan.Way != shown || plan.Way == FixWay.Ask)
+            return PlanChanged;
+        if (plan.Item is { } item)
+            return (
+                await workItems.TakeBackWithAsync(viewer, item, await FormOfAsync(correction, found, viewer))
+            ).Refusal;
+
+        var planned = correction with
+        {
+            Reopens = plan.Way is FixWay.Reopen or FixWay.ProposeReopening,
+            NeedsConsent = plan.NeedsConsent,
+        };
+        return CaseCommands.Result(await corrections.CorrectWithPapersAsync(viewer, found, planned)).Refusal;
+    }
+
+    private async Task<JsonElement?> FormOfAsync(StepCorrection correction, FoundCase found, Viewer viewer) =>
+        correction.Data.ValueKind == JsonValueKind.Object
+            ? (await corrections.WantedAsync(viewer, found, correction)).Data
+            : null;
+}

@@ -1,0 +1,58 @@
+using Procedures.Api.Application.Cases.Talks;
+using Procedures.Api.Storage.WorkItems;
+
+namespace Procedures.Api.Application.Corrections;
+
+/// <summary>The mechanism by which a mistake is put right.</summary>
+public enum FixWay
+{
+    /// <summary>The value is corrected at once.</summary>
+    Correct,
+
+    /// <summary>An officer above is asked to agree to the correction.</summary>
+    Propose,
+
+    /// <summary>The step that was just sent is open again, with the right values.</summary>
+    TakeBack,
+
+    /// <summary>The step and all later ones become void.</summary>
+    Reopen,
+
+    /// <summary>An officer above is asked to agree to the reopening.</summary>
+    ProposeReopening,
+
+    /// <summary>Somebody else has to do it.</summary>
+    Ask,
+}
+
+/// <summary>How a mistake will be put right, and what follows from that.</summary>
+public sealed record FixPlan(FixWay Way, CorrectionPreview Preview)
+{
+    /// <summary>For <see cref="FixWay.Ask"/>: who can do it.</summary>
+    public FixHelp? Help { get; init; }
+
+    /// <summary>The work item that is taken back.</summary>
+    internal WorkItemKey? Item { get; init; }
+
+    /// <summary>As <see cref="StepCorrection.NeedsConsent"/>.</summary>
+    internal bool NeedsConsent { get; init; }
+}
+
+/// <summary>Who can put a mistake right that the viewer cannot.</summary>
+/// <param name="Why">why the viewer cannot</param>
+/// <param name="Colleagues">those who can, and who can be asked in the case</param>
+/// <param name="Others">names and posts of those who can, but must be asked in person</param>
+/// <param name="Request">the words with which a question to them starts</param>
+public sealed record FixHelp(
+    string Why,
+    IReadOnlyList<ColleagueView> Colleagues,
+    IReadOnlyList<string> Others,
+    string Request
+)
+{
+    /// <summary>The case is need-to-know, so the others must first ask for access.</summary>
+    public bool IsRestricted { get; init; }
+
+    /// <summary>The viewer needs no help after all.</summary>
+    public bool IsOwn { get; init; }
+}

@@ -1,0 +1,242 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Printing;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Corrections;
+
+/// <summary>
+/// Chooses the cheapest mechanism by which the viewer can put a step right. It refuses only what the viewer can change
+/// in the form. If the viewer can do nothing, the plan names who can.
+/// </summary>
+public sealed class FixPlanner(
+    CaseStore cases,
+    CaseDryRun dryRuns,
+    CorrectionCommands corrections,
+    CorrectionQueries queries,
+    PaperFollowUps followUps,
+    FixHelpers helpers,
+    Views views
+)
+{
+    /// <param name="correction">with <c>Reopens</c>, the step is done again even if a correction would do</param>
+    public async Task<(FixPlan? Plan, Refusal? Refusal)> PlanAsync(
+        Viewer viewer,
+        CaseId id,
+        StepCorrection correction,
+        Language language
+    ) =>
+        await cases.FindAsync(viewer.ForReads(), id) is { } found
+            ? await PlanAsync(correction, found, views.Context(viewer, language))
+            : (null, Refusal.NoSuchCase);
+
+    /// <summary>Says what happens to minutes and numbered papers if the viewer agrees to the proposal that waits at a step.</summary>
+    public async Task<IReadOnlyList<string>> PapersOnAgreeingAsync(
+        Viewer viewer,
+        CaseId id,
+        string step,
+        Language language
+    )
+    {
+        if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
+            return [];
+        var context = views.Context(viewer, language);
+        if (await corrections.TryAgreeingAsync(viewer, found, step) is not { } agreed)
+            return [];
+        var papers = await followUps.StatingAsync(agreed, found, viewer);
+        var ofPapers = await followUps.OfAsync(papers, agreed.Correction, found, context);
+        var ofMeeting = await followUps.OfMeetingAsync(agreed, found, context);
+        return [.. ofMeeting.Words, .. ofPapers.Select(followUp => followUp.Words)];
+    }
+
+    internal async Task<(FixPlan? Plan, Refusal? Refusal)> PlanAsync(
+        StepCorrection correction,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        if (correction.Reopens)
+            return await RedoAsync(correction, found, context);
+        var (proposal, refusal) = await corrections.TryAsync(context.Viewer, found, correction);
+        if (refusal?.Code == CorrectStep.Decides)
+            return await RedoAsync(correction with { Reopens = true }, found, context);
+        if (refusal is not null && refusal.Code != Refusal.NotAllowed.Code)
+            return (null, refusal);
+
+        // taking back spares the author a wait for consent, and minutes with a correction sheet
+        var isPlain = proposal is { To.IsEmpty: true } && !HasPapers(proposal.Correction, found, context);
+        if (!isPlain && await TakeBackAsync(correction, found, context) is { } takeBack)
+            return (takeBack, null);
+        if (proposal is not null)
+            return await CorrectAsync(correction, proposal, found, context);
+
+        var why = context.Say("Chỗ này do cán bộ cấp trên sửa.", "An officer above has to correct this.");
+        return (await AskAsync(correction, why, IsOfficerAbove, found, context), null);
+
+        bool IsOfficerAbove(PersonId person) =>
+            FixHelpers.CorrectionRightsOf(person, found, context).IsOfficerAbove(correction.Step);
+    }
+
+    private static bool HasPapers(StepCorrected correction, FoundCase found, ViewContext context) =>
+        CasePapers.Of(found.Entries, found.Drawing, context).Exists(paper => paper.Entry == correction.Entry);
+
+    private static bool HasValues(StepCorrection correction) => correction.Data.ValueKind == JsonValueKind.Object;
+
+    /// <summary>Plans a correction, and what it does to the numbered papers that state the wrong value.</summary>
+    private async Task<(FixPlan? Plan, Refusal? Refusal)> CorrectAsync(
+        StepCorrection correction,
+        CorrectionProposed proposal,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        var preview = await corrections.PreviewAsync(proposal, found, context);
+        var papers = await followUps.StatingAsync(proposal, found, context.Viewer);
+        if (!proposal.To.IsEmpty)
+        {
+            var later = papers
+                .Select(stating => FixHelpers.NameOf(stating.Paper, context))
+                .Select(name =>
+                    context.Say(
+                        $"{name} đã ghi nội dung này. Sau khi được đồng ý, nơi ban hành sẽ được đề nghị đính chính.",
+                        $"{name} states this. Once it is agreed, its issuer is asked to correct that paper."
+                    )
+                );
+            var proposed = new FixPlan(FixWay.Propose, preview with { Follows = [.. preview.Follows, .. later] });
+            return (proposed with { NeedsConsent = correction.NeedsConsent }, null);
+        }
+
+        var ofPapers = await followUps.OfAsync(papers, proposal.Correction, found, context);
+        if (!correction.NeedsConsent && ofPapers.Exists(followUp => followUp.IsOfOthers))
+            return await PlanAsync(correction with { NeedsConsent = true }, found, context);
+        string[] follows = [.. preview.Follows, .. ofPapers.Select(followUp => followUp.Words)];
+        return (new(FixWay.Correct, preview with { Follows = follows }), null);
+    }
+
+    /// <summary>Plans to have the step done again.</summary>
+    private async Task<(FixPlan? Plan, Refusal? Refusal)> RedoAsync(
+        StepCorrection correction,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        if (await TakeBackAsync(correction, found, context) is { } takeBack)
+            return (takeBack, null);
+        var (proposal, refusal) = await corrections.TryAsync(context.Viewer, found, correction);
+        if (proposal is not null)
+        {
+            var way = proposal.To.IsEmpty ? FixWay.Reopen : FixWay.ProposeReopening;
+            return (new(way, await corrections.PreviewAsync(proposal, found, context)), null);
+        }
+        if (refusal!.Errors.ContainsKey("reason"))
+            return (null, refusal);
+
+        var step = correction.Step;
+        if (found.State.WorkItems.Values.FirstOrDefault(item => item.Step == step) is { } open)
+        {
+            var inHand = context.Say(
+                "Bước này chưa xong. Người đang xử lý hoặc người đã nhập sửa được.",
+                "This step is not done yet. Its assignee, or whoever entered it, can correct it."
+            );
+            return (await AskAsync(correction, inHand, person => HasInHand(person, open), found, context), null);
+        }
+
+        var isAuthor = AnswersFor(context.Viewer.Person);
+        var why = (refusal.Code == Refusal.NotAllowed.Code, isAuthor) switch
+        {
+            (false, _) => context.Say(refusal.Sentence),
+            (true, true) => context.Say(
+                "Phải làm lại bước này. Chỉ cán bộ cấp trên mới mở lại được.",
+                "This step has to be done again. Only an officer above can reopen it."
+            ),
+            (true, false) => context.Say(
+                "Bước này do người khác gửi. Người đã gửi hoặc cán bộ cấp trên sửa được.",
+                "Somebody else sent this step. Its author or an officer above can correct it."
+            ),
+        };
+        return (await AskAsync(correction, why, May, found, context), null);
+
+        bool May(PersonId person) =>
+            FixHelpers.UndoRightsOf(person, found, context).RefusalToReopen(step) is null
+            || (!isAuthor && AnswersFor(person));
+
+        bool AnswersFor(PersonId person)
+        {
+            var rights = FixHelpers.CorrectionRightsOf(person, found, context);
+            return rights.SentAt(step) is { } sent && rights.AnswersFor(sent);
+        }
+    }
+
+    private static bool HasInHand(PersonId person, WorkItem item) =>
+        item.Pending?.EnteredBy == person || item.Assignees.Any(assignee => assignee.Person == person);
+
+    /// <summary>Returns null unless the viewer has just sent the step and can take it back.</summary>
+    private async Task<FixPlan?> TakeBackAsync(StepCorrection correction, FoundCase found, ViewContext context)
+    {
+        var @case = found.State;
+        var unconfirmed = @case.WorkItems.Values.FirstOrDefault(item =>
+            item.Step == correction.Step && item.Pending is not null
+        );
+        var last = @case.Last?.Step == correction.Step ? @case.Last : null;
+        if ((unconfirmed?.Id ?? last?.WorkItem) is not { } workItem)
+            return null;
+        // a second person would get back only the confirmation, which has no fields
+        var isConfirmed = CorrectionAccess.RightsOf(found, context).SentAt(correction.Step)?.Entered is not null;
+        if (isConfirmed && HasValues(correction))
+            return null;
+        var takeBack = new TakeBack(workItem) { By = Actors.At(context.Viewer, @case.Organisation, context) };
+        var decision = await dryRuns.TryAsync(@case, takeBack);
+        if (decision is not Accepted)
+            return null;
+
+        var stopped = @case
+            .WorkItems.Values.Where(item => !((Accepted)decision).State.Waits(item.Id) && item.Step != correction.Step)
+            .Select(item => Words.Step(item.Step, found.Drawing, context).Name)
+            .Select(name =>
+                context.Say($"Bước “{name}” chờ đến khi đồng chí gửi lại.", $"“{name}” waits until you send it again.")
+            );
+        var preview = new CorrectionPreview(await ChangesAsync(correction, found, context), [.. stopped], []);
+        return new(FixWay.TakeBack, preview) { Item = new WorkItemKey(@case.Id, workItem) };
+    }
+
+    private async Task<FixPlan> AskAsync(
+        StepCorrection correction,
+        string why,
+        Func<PersonId, bool> may,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        var changes = await ChangesAsync(correction, found, context);
+        var quoted =
+            changes.Count == 0
+                ? []
+                : await queries.OpenChangesAsync(
+                    await corrections.WantedAsync(context.Viewer, found, correction),
+                    found,
+                    context
+                );
+        return new(FixWay.Ask, new(changes, [], []))
+        {
+            Help = await helpers.ForStepAsync(correction, quoted, why, may, found, context),
+        };
+    }
+
+    private async Task<IReadOnlyList<FormChange>> ChangesAsync(
+        StepCorrection correction,
+        FoundCase found,
+        ViewContext context
+    ) =>
+        HasValues(correction) && found.State.Visits.ContainsKey(correction.Step)
+            ? await queries.ChangesAsync(
+                await corrections.WantedAsync(context.Viewer, found, correction),
+                found,
+                context
+            )
+            : [];
+}

@@ -1,0 +1,126 @@
+using Procedures.Api.Application.Printing;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Corrections;
+
+/// <summary>What a correction does to the other cases of its meeting.</summary>
+/// <param name="Words">say so to the viewer</param>
+internal sealed record MeetingFollowUp(
+    IReadOnlyList<(CaseId Case, Command Command)> Commands,
+    IReadOnlyList<string> Words
+);
+
+/// <summary>A field at the head of a vote's sheet is one fact. Its correction also goes to the other cases on the same minutes.</summary>
+public sealed class MeetingCorrections(
+    ListedCases listed,
+    CaseStore cases,
+    CaseDryRun dryRuns,
+    StatingPapers statingPapers
+)
+{
+    private const int MostNamed = 10;
+
+    internal async Task<MeetingFollowUp> OfAsync(CorrectionProposed proposal, FoundCase found, ViewContext context)
+    {
+        var correction = proposal.Correction;
+        var minutes = CasePapers
+            .Of(found.Entries, found.Drawing, context)
+            .Find(paper => paper.Entry == correction.Entry && ListMinutes.Are(paper, found.Drawing));
+        if (minutes is null)
+            return new([], []);
+
+        var header = found.Drawing.Step(correction.Step).Together?.Header ?? [];
+        var changed = FormFields.Differing(correction.Before, correction.Data).Intersect(header).ToArray();
+        if (proposal.Reopens)
+            return new([], changed.Length == 0 ? [] : [OnlyInOwnCase(context)]);
+
+        var rows = await listed.OnAsync(minutes, found.State, found.Drawings, context.Viewer, context);
+        var commands = new List<(CaseId Case, Command Command)>();
+        var left = new List<string>();
+        foreach (var row in rows.Where(row => row.State.Id != found.State.Id || row.Step != correction.Step))
+        {
+            var recorded = row.State.Written[row.Step].Data;
+            var wrong = changed.Intersect(FormFields.Differing(recorded, correction.Data)).ToArray();
+            if (wrong.Length == 0)
+                continue;
+            // a row with a value of its own, such as a stand-in, keeps it
+            var shared = wrong.Except(FormFields.Differing(recorded, correction.Before)).ToArray();
+            var command = new CorrectStep(row.Step, ValuesOf(shared, correction.Data), correction.Reason)
+            {
+                By = Actors.At(context.Viewer, row.State.Organisation, context),
+            };
+            var follows = shared.Length > 0 && await FollowsAsync(row.State, command, proposal, found, context.Viewer);
+            if (follows)
+                commands.Add((row.State.Id, command));
+            if (!follows || shared.Length < wrong.Length)
+                left.Add(PersonNames.Written(row.State.Subject.Name));
+        }
+        return new(commands, [.. Describe(commands.DistinctBy(next => next.Case).Count(), left, context)]);
+    }
+
+    /// <summary>Whether the engine accepts the correction, and no numbered paper of that case alone would be left to disagree.</summary>
+    private async Task<bool> FollowsAsync(
+        CaseState other,
+        CorrectStep command,
+        CorrectionProposed own,
+        FoundCase found,
+        Viewer viewer
+    )
+    {
+        var decision = await dryRuns.TryAsync(other, command);
+        // a proposal is carried out by the officer who agrees, with that officer's rights
+        if (decision is Refused { Refusal: var refusal })
+            return !own.To.IsEmpty && refusal.Code == Refusal.NotAllowed.Code;
+        var events = ((Accepted)decision).Events;
+        if (events.OfType<StepCorrected>().FirstOrDefault() is not { } corrected)
+            return !own.To.IsEmpty;
+
+        var ownPapers = other.Papers.Where(paper => !paper.Lapsed).Except(found.State.Papers).ToArray();
+        if (ownPapers.Length == 0)
+            return true;
+        if (await cases.FindAsync(viewer.ForReads(), other.Id) is not { } history)
+            return false;
+        var stating = await statingPapers.OfAsync(new(corrected, [], []), history, viewer);
+        return !stating.Exists(wrong => ownPapers.Any(paper => paper.Number == wrong.Paper.Number));
+    }
+
+    private static JsonElement ValuesOf(string[] fields, JsonElement form) =>
+        JsonSerializer.SerializeToElement(
+            fields.ToDictionary(
+                field => field,
+                field => form.TryGetProperty(field, out var value) ? value : (JsonElement?)null
+            )
+        );
+
+    private static string OnlyInOwnCase(ViewContext context) =>
+        context.Say(
+            "Khi làm lại bước, thông tin chung của cuộc họp chỉ đổi trong hồ sơ này. Muốn sửa cho cả cuộc họp, đồng chí quay lại và sửa riêng mục đó trước.",
+            "Doing the step again changes the meeting's details in this case only. To correct them for the whole meeting, go back and correct them alone first."
+        );
+
+    private static IEnumerable<string> Describe(int following, List<string> left, ViewContext context)
+    {
+        if (following > 0)
+            yield return context.Say(
+                $"Sửa luôn cho {following} hồ sơ khác của cùng cuộc họp.",
+                $"Other cases of the same meeting that are corrected too: {following}."
+            );
+        if (left.Count > 0)
+        {
+            var names = string.Join(", ", left.Take(MostNamed)) + (left.Count > MostNamed ? ", …" : "");
+            yield return context.Say(
+                $"Không sửa cùng lúc được cho: {names}. Nếu cần, đồng chí sửa trong từng hồ sơ đó.",
+                $"These cannot be corrected with it: {names}. If necessary, correct each in its own case."
+            );
+        }
+        yield return context.Say(
+            "Biên bản của cuộc họp sẽ ghi rõ chỗ đã sửa. Đề nghị in lại.",
+            "The minutes of the meeting will say what was corrected. Print them again."
+        );
+    }
+}

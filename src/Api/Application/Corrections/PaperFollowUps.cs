@@ -1,0 +1,133 @@
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Signing;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Corrections;
+
+/// <summary>What happens to a numbered paper when a value that it states is corrected.</summary>
+/// <param name="Commands">issue the correcting paper, or ask its issuer to; none if that must be done in person</param>
+/// <param name="Words">says so to the viewer</param>
+internal sealed record PaperFollowUp(IReadOnlyList<Command> Commands, string Words)
+{
+    /// <summary>Somebody else has to correct the paper.</summary>
+    public bool IsOfOthers { get; init; }
+}
+
+/// <summary>Sees to it that no numbered paper, and no minutes of many cases, are left to disagree with a case unnoticed.</summary>
+public sealed class PaperFollowUps(
+    StatingPapers statingPapers,
+    MeetingCorrections meetings,
+    FixHelpers helpers,
+    PaperRequests requests,
+    SigningStore signing
+)
+{
+    internal Task<List<StatingPaper>> StatingAsync(CorrectionProposed proposal, FoundCase found, Viewer viewer) =>
+        statingPapers.OfAsync(proposal, found, viewer);
+
+    internal Task<MeetingFollowUp> OfMeetingAsync(CorrectionProposed proposal, FoundCase found, ViewContext context) =>
+        meetings.OfAsync(proposal, found, context);
+
+    /// <summary>Returns the commands that close the requests which a correcting paper answers.</summary>
+    internal async Task<List<Command>> ClosingRequestsAsync(
+        Viewer viewer,
+        CaseId id,
+        string paper,
+        CorrectPaper correct,
+        string? question
+    )
+    {
+        var shown = await requests.ToViewerAsync(viewer, id, paper, question);
+        return await requests.ClosingAsync(id, paper, correct, shown);
+    }
+
+    /// <summary>The viewer's own papers get their correcting papers. For each other paper its issuer gets a request.</summary>
+    internal async Task<List<PaperFollowUp>> OfAsync(
+        IReadOnlyList<StatingPaper> papers,
+        StepCorrected correction,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        var by = Actors.At(context.Viewer, found.State.Organisation, context);
+        var byOwner = papers.ToLookup(stating =>
+            FixHelpers.MayCorrect(context.Viewer.Person, stating.Paper, found, context)
+        );
+        var followUps = new List<PaperFollowUp>();
+        foreach (var stating in byOwner[true])
+            followUps.Add(await IssueAsync(stating, correction.Reason, by, found, context));
+        foreach (var stating in byOwner[false])
+            followUps.Add(await RequestAsync(stating, correction, by, found, context));
+        return followUps;
+    }
+
+    private async Task<PaperFollowUp> IssueAsync(
+        StatingPaper stating,
+        string reason,
+        Actor by,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        var paper = stating.Paper;
+        var name = FixHelpers.NameOf(paper, context);
+        // the national system gives the number, and a private value is worded by hand
+        if (stating.Changes.Count == 0 || await signing.IssuesNationallyAsync(paper.Issuer))
+            return new(
+                [],
+                context.Say(
+                    $"{name} đã ghi nội dung này. Sau khi sửa, đồng chí mở văn bản đó và bấm “Sửa” để đính chính.",
+                    $"{name} states this. Afterwards, open that paper and click “Correct” to issue its correction."
+                )
+            );
+        var correct = new CorrectPaper(paper.Drawn.Code, paper.Number!, stating.Wrong, stating.Right, reason)
+        {
+            By = by,
+            Date = paper.Date,
+        };
+        return new(
+            [correct, .. await requests.ClosingAsync(found.State.Id, paper.Id, correct, shown: null)],
+            context.Say(
+                $"Ban hành ngay văn bản đính chính cho {name}, lấy số tiếp theo trong sổ. Đề nghị in và ký.",
+                $"A correction of {name} is issued now, with the next number of the book. Print and sign it."
+            )
+        );
+    }
+
+    private async Task<PaperFollowUp> RequestAsync(
+        StatingPaper stating,
+        StepCorrected correction,
+        Actor by,
+        FoundCase found,
+        ViewContext context
+    )
+    {
+        var name = FixHelpers.NameOf(stating.Paper, context);
+        var help = await helpers.ForPaperAsync(stating, correction.Step, found, context);
+        if (help.Colleagues is not [var issuer, ..])
+        {
+            var people = string.Join(
+                ", ",
+                help.Others.DefaultIfEmpty(context.Organisations.NameOf(stating.Paper.Issuer))
+            );
+            var inPerson = context.Say(
+                $"{name} đã ghi nội dung này. Đề nghị báo trực tiếp để đính chính: {people}.",
+                $"{name} states this. Ask for its correction in person: {people}."
+            );
+            return new([], inPerson) { IsOfOthers = true };
+        }
+
+        var question = Guid.CreateVersion7().ToString("N");
+        var ask = new AskColleague(question, new(issuer.Person), issuer.Name, help.Request, Step: null)
+        {
+            By = by,
+            Request = new(stating.Paper.Id, stating.Wrong, stating.Right, correction.Reason),
+        };
+        var words = context.Say(
+            $"{name} đã ghi nội dung này. Đồng chí {issuer.Name} sẽ nhận được đề nghị ban hành đính chính.",
+            $"{name} states this. {issuer.Name} will be asked to issue its correction."
+        );
+        return new([ask], words) { IsOfOthers = true };
+    }
+}

@@ -1,0 +1,87 @@
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Leading;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Figures;
+
+namespace Procedures.Api.Application.Home;
+
+/// <summary>The first page's figures in one line each, as the API gives them. Each is null where there is nothing to say.</summary>
+internal static class HomeFigures
+{
+    public static HomeFigure? Work(InboxView work, ViewContext context)
+    {
+        if (work.Total == 0)
+            return null;
+        var due = work.Items.Count(item => item.BindingDeadline is { State: not DeadlineViews.Paused, DaysLeft: <= 0 });
+        var beside =
+            due == 0 ? null : context.Say($"{due} việc đến hạn hôm nay hoặc đã quá hạn", $"{due} due today or late");
+        var words = context.Say("việc chờ đồng chí", work.Total == 1 ? "item waits for you" : "items wait for you");
+        return new("work", Written.Number(work.Total), words, beside, "/work");
+    }
+
+    public static HomeFigure? Late(LateGroup[] groups, OrganisationId unit, ViewContext context)
+    {
+        if (groups is not [var most, ..])
+            return null;
+        var all = groups.Sum(group => group.Items.Count);
+        var beside =
+            $"{Written.Number(most.Items.Count)} {context.Say("việc ở", "at")} {context.Organisation(most.Filter.Unit).Name}";
+        var words = context.Say("việc quá hạn", all == 1 ? "item is late" : "items are late");
+        return new(
+            "late",
+            Written.Number(all),
+            words,
+            groups is [{ Filter.Itself: true }] ? null : beside,
+            new LateFilter(unit).Address
+        );
+    }
+
+    public static HomeFigure? Admitted(TargetView target, ViewContext context)
+    {
+        if (target.Now.N is not { } admitted)
+            return null;
+        var words = context.Say("kết nạp năm nay", "admitted this year");
+        if (target.Now.Of is { } whole)
+            words += $", {target.Now.Percent} {context.Say("của", "of")} {FigureNumber.Written(whole)}";
+        var before = target.Before.Number;
+        var beside = target.Before.N is null
+            ? null
+            : context.Say($"cùng ngày năm trước {before}", $"{before} by this day last year");
+        return new("admitted", FigureNumber.Written(admitted), words, beside, target.Now.Address ?? "/figures");
+    }
+
+    /// <summary>The campaign that needs attention most.</summary>
+    public static HomeFigure? Campaign(OverviewView overview) =>
+        overview.Campaigns is [var first, ..]
+            ? new(
+                "campaign",
+                first.Done.Number,
+                $"{first.Name}, {first.Done.Percent}",
+                first.Delays is [var delay, ..] ? delay.Words : null,
+                first.Address
+            )
+            : null;
+
+    /// <summary>The meetings of the latest month that has cases.</summary>
+    public static HomeFigure? Meetings(Overview overview)
+    {
+        var (unit, book, _, context) = overview;
+        if (book.Meetings.Months.LastOrDefault(known => book.Meetings.Owed(unit, known).Any()) is not { } month)
+            return null;
+        var met = overview.View(book.Meetings.Met(unit, month));
+        var paused = overview.View(book.Find(unit, UnitFigure.Paused));
+        var words = context.Say(
+            $"chi bộ đã họp {month.Name.Vi}, {met.Percent}",
+            $"cells met in {month.Name.En}, {met.Percent}"
+        );
+        return new(
+            "meetings",
+            met.Number,
+            words,
+            paused.N > 0 ? $"{paused.Number} {paused.Name.ToLowerInvariant()}" : null,
+            met.Address!
+        );
+    }
+}

@@ -1,0 +1,129 @@
+using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Leading;
+using Procedures.Api.Application.Leading.Situations;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Home;
+
+/// <summary>One of the few figures of the first page.</summary>
+/// <param name="Number">"787", "20/3.494"</param>
+/// <param name="Words">what it is, after the number: "kết nạp năm nay, 43,72 % của 1.800"</param>
+/// <param name="Beside">the line below it; null if there is none</param>
+/// <param name="Address">the list behind it</param>
+public sealed record HomeFigure(string Id, string Number, string Words, string? Beside, string Address);
+
+/// <summary>A unit with late work below it.</summary>
+/// <param name="Holder">who holds most of it, with their post and their part of it</param>
+/// <param name="Days">by how many working days the oldest item is late</param>
+public sealed record LateUnitView(OrganisationReference Unit, string Holder, int Days, int Late, string Address);
+
+/// <summary>A leader's first page: his own work, a few figures that are counted automatically, and who holds late work.</summary>
+/// <param name="Work">the leader's most urgent work items</param>
+/// <param name="MoreWork">how many more work items the leader has</param>
+public sealed record HomeView(
+    OrganisationReference Unit,
+    DateTimeOffset At,
+    IReadOnlyList<HomeFigure> Figures,
+    IReadOnlyList<InboxRowView> Work,
+    int MoreWork,
+    IReadOnlyList<LateUnitView> Late,
+    int MoreLate
+)
+{
+    /// <summary>The host has just started and is still reading the register. The figures about people follow in a moment.</summary>
+    public bool IsReading { get; init; }
+
+    /// <summary>Targets, campaigns, units and holders; null while the register is being read.</summary>
+    public OverviewView? Overview { get; init; }
+
+    /// <summary>What is wrong, and the pictures of the units; null while the register is being read.</summary>
+    public SituationView? Situation { get; init; }
+}
+
+/// <summary>Builds a leader's first page. From need-to-know cases it shows only the leader's own work.</summary>
+public sealed class HomeQueries(
+    InboxQueries inbox,
+    UnitQueries units,
+    SituationQueries situations,
+    LateQueries lateWork,
+    FigureQueries figures,
+    Views views
+)
+{
+    /// <summary>The longest time that a request waits for the register to be read.</summary>
+    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(1);
+
+    private const int MostWork = 5,
+        MostUnits = 10,
+        MostScanned = 100;
+
+    /// <summary>When a leader last opened this page on this host.</summary>
+    internal Instant LastOpened { get; private set; }
+
+    /// <summary>Whether the viewer gets this first page, as the leader of an organisation that has others below it.</summary>
+    public static bool IsFor(Viewer viewer, OrganisationDirectory tree) =>
+        Leadership.CommitteeOf(viewer, tree) is not null;
+
+    /// <returns>null if the viewer leads no organisation that has others below it</returns>
+    public async Task<HomeView?> OfAsync(Viewer viewer, Language language, CancellationToken cancel = default)
+    {
+        var context = views.Context(viewer, language);
+        if (Leadership.CommitteeOf(viewer, context.Organisations) is not { } unit)
+            return null;
+        LastOpened = context.Now;
+        var readingWork = inbox.InboxAsync(
+            viewer,
+            new InboxQuery(InboxQueries.Mine, Size: MostScanned) { WithQueue = true },
+            language,
+            people: false
+        );
+        var situation = await figures.IsReadyWithinAsync(Soon, cancel)
+            ? await situations.ShownAsync(unit, context)
+            : null;
+        var work = await readingWork;
+        var overview = situation?.Top;
+        var shown = situation is null ? null : await units.ViewAsync(situation.Top, situation.Campaigns);
+        var late = (overview?.Late ?? await lateWork.ShownAsync(unit)).Below(unit);
+
+        List<HomeFigure?> headlines = [HomeFigures.Work(work, context), HomeFigures.Late(late, unit, context)];
+        if (overview is not null && shown is not null)
+            headlines.AddRange(
+                HomeFigures.Admitted(shown.Targets[0], context),
+                HomeFigures.Campaign(shown),
+                HomeFigures.Meetings(overview)
+            );
+        return new(
+            Unit: context.Organisation(unit),
+            At: shown?.At ?? context.Now.InVietnam,
+            Figures: [.. headlines.OfType<HomeFigure>()],
+            Work: [.. work.Items.Take(MostWork)],
+            MoreWork: Math.Max(0, work.Total - MostWork),
+            Late:
+            [
+                .. late.OrderByDescending(group => group.Days).Take(MostUnits).Select(group => LineOf(group, context)),
+            ],
+            MoreLate: Math.Max(0, late.Length - MostUnits)
+        )
+        {
+            IsReading = overview is null,
+            Overview = shown,
+            Situation = situation?.View(viewer.Person),
+        };
+    }
+
+    private static LateUnitView LineOf(LateGroup group, ViewContext context)
+    {
+        var holder = group.MostHeld is { } most
+            ? $"{most.Holder.Name}, {context.RoleWithin(most.Holder.Role)} ({most.Items.Count}/{group.Items.Count})"
+            : "";
+        return new(
+            context.Organisation(group.Filter.Unit),
+            holder,
+            group.Days,
+            group.Items.Count,
+            group.Filter.Address
+        );
+    }
+}

@@ -1,0 +1,71 @@
+using Procedures.Api.Application.Guards;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Signing;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Signing;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Issuing;
+
+/// <summary>Issues many papers in one transaction, so that the numbers of each book follow each other.</summary>
+public sealed class IssueCommands(
+    WaitingDocuments waiting,
+    WorkGuards guards,
+    SigningStore signing,
+    CaseRunner runner,
+    Views views
+)
+{
+    private static readonly Refusal IsList = new(
+        "paper-is-list",
+        "Văn bản kèm danh sách được ban hành trên phiếu chung.",
+        "A paper with a list is issued on its shared sheet."
+    );
+
+    private static readonly Refusal NumberByHand = new(
+        ApprovalStates.NumberByHand,
+        ApprovalStates.TypeTheNumber.Vi,
+        ApprovalStates.TypeTheNumber.En
+    );
+
+    private static readonly Refusal OnlyToday = new(
+        "only-today",
+        "Văn bản này chỉ ghi được ngày hôm nay.",
+        "This paper can only bear today's date."
+    );
+
+    /// <param name="items">ids of work items, in the order in which they are numbered</param>
+    /// <returns>null if all papers were issued; otherwise the refusal, and none was issued</returns>
+    public async Task<Refusal?> IssueAsync(Viewer viewer, IReadOnlyList<string?> items, DateOnly date)
+    {
+        var (documents, wrongPick) = await waiting.PickAsync(viewer, items);
+        if (wrongPick is not null)
+            return wrongPick;
+
+        var obstacles = new PaperObstacles();
+        var commands = new List<(CaseId, Command)>();
+        foreach (var document in documents)
+        {
+            var (ready, refusal) = document.Sheet is null
+                ? await waiting.TryAsync(viewer, document.Keys[0], date)
+                : (null, IsList);
+            refusal ??= await CheckAsync(viewer, ready!, date);
+            if (refusal is null)
+                commands.Add((ready!.Work.Case, ready.Command));
+            else
+                obstacles.Add(document, refusal);
+        }
+        return obstacles.Refusal ?? await runner.HandleAllAsync(_ => Task.FromResult(new ManyCommands(commands, [])));
+    }
+
+    private async Task<Refusal?> CheckAsync(Viewer viewer, ReadyDocument ready, DateOnly date)
+    {
+        if (ready.Accepted.Events.OfType<PaperIssued>().Any(issued => issued.Paper.Date != date))
+            return OnlyToday;
+        var context = views.Context(viewer, Language.Vietnamese);
+        if (await guards.CheckAsync([(ready.Case.State, ready.Command)], context) is [{ } refusal])
+            return refusal;
+        return await signing.IssuesNationallyAsync(ready.Paper.Issuer) ? NumberByHand : null;
+    }
+}

@@ -1,0 +1,164 @@
+using Procedures.Api.Application.Choosing;
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Printing;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Signing;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
+using Procedures.Papers;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Papers;
+
+/// <summary>A Document step that the engine would accept now.</summary>
+public sealed record ReadyDocument(FoundCase Case, CompleteWorkItem Command, Accepted Accepted)
+{
+    /// <summary>The saved form from which the command was made. Null: nobody has typed anything.</summary>
+    public Draft? Form { get; init; }
+
+    public WorkItemKey Work => new(Case.State.Id, Command.WorkItem);
+
+    /// <summary>The first paper that the step would issue.</summary>
+    public IssuedPaper Paper => Accepted.Events.OfType<PaperIssued>().First().Paper;
+
+    public HumanStep Step => Case.Drawing.Step(Case.State.WorkItems[Command.WorkItem].Step);
+}
+
+/// <summary>A paper that waits to be issued.</summary>
+/// <param name="Work">one work item, or those of all cases on a list</param>
+/// <param name="Sheet">the shared sheet on which such a list is issued</param>
+public sealed record WaitingDocument(IssuedDocument Paper, IReadOnlyList<InboxEntry> Work, SheetKey? Sheet)
+{
+    public Text Name => Paper.Name;
+
+    public IReadOnlyList<WorkItemKey> Keys { get; } =
+    [.. Work.Select(entry => new WorkItemKey(entry.Case, entry.WorkItem))];
+
+    public string Subject => Work.Count == 1 ? Work[0].SubjectName : $"{Work[0].SubjectName} (+{Work.Count - 1})";
+}
+
+/// <summary>Finds the Document steps that a person holds, and dry-runs them with the next number of the register.</summary>
+public sealed class WaitingDocuments(
+    InboxStore inbox,
+    DefinitionStore definitions,
+    CaseStore cases,
+    SigningStore signing,
+    CaseDryRun dryRuns,
+    Views views
+)
+{
+    private static readonly Refusal IssuesNothing = new(
+        "issues-nothing",
+        "Với nội dung và ngày này, bước chưa ra văn bản. Đề nghị mở việc để xem.",
+        "With this form and date the step issues no paper. Open the work to see why."
+    );
+
+    private static readonly Refusal NotHeld = new(
+        Refusal.AlreadyDone.Code,
+        "Có văn bản đã ban hành hoặc không còn do đồng chí giữ. Đề nghị chọn lại.",
+        "A paper is issued already, or you no longer hold it. Choose again."
+    );
+
+    /// <summary>Oldest first.</summary>
+    public async Task<List<WaitingDocument>> HeldByAsync(Viewer viewer)
+    {
+        var held = (await inbox.MineAndQueueAsync(viewer.ForReads())).Items;
+        return
+        [
+            .. from entry in held
+            let document = DocumentOf(entry)
+            where document is not null
+            orderby entry.OpenedAt.Milliseconds, entry.Number
+            let sheet = document.List && !entry.Class.IsNeedToKnow() ? entry.Sheet : null
+            let single = sheet is null ? entry : null
+            group entry by (document.Name, document.Template, Sheet: sheet, single) into paper
+            select new WaitingDocument(DocumentOf(paper.First())!, [.. paper], paper.Key.Sheet),
+        ];
+    }
+
+    /// <summary>The papers of the ticked work items, in that order.</summary>
+    public async Task<(List<WaitingDocument> Documents, Refusal? Refusal)> PickAsync(
+        Viewer viewer,
+        IReadOnlyList<string?> items
+    )
+    {
+        if (items.Count is 0 or > PickedItems.Most)
+            return ([], PickedItems.TooMany);
+        var held = await HeldByAsync(viewer);
+        var picked = new List<WaitingDocument>();
+        foreach (var item in items)
+        {
+            if (
+                !WorkItemKey.TryParse(item, out var key)
+                || held.Find(paper => paper.Keys.Contains(key)) is not { } document
+            )
+                return ([], NotHeld);
+            picked.Add(document);
+        }
+        return ([.. picked.Distinct()], null);
+    }
+
+    /// <summary>
+    /// Dry-runs the step with the viewer's draft, or else the form that was submitted to the signer, or else the prefilled form.
+    /// </summary>
+    /// <param name="date">null: the date in the form, else today</param>
+    /// <param name="given">null: the next number of the register</param>
+    public async Task<(ReadyDocument? Ready, Refusal? Refusal)> TryAsync(
+        Viewer viewer,
+        WorkItemKey key,
+        DateOnly? date = null,
+        GivenNumber? given = null
+    )
+    {
+        if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open)
+            return (null, Refusal.AlreadyDone);
+        if (open.Case.Drawing.Step(open.Item.Step) is not { Issues: not null } step)
+            return (null, IssuesNothing);
+
+        var context = views.Context(viewer, Language.Vietnamese);
+        var by = Actors.For(viewer, open.State, open.Item, context);
+        var form = open.Draft ?? await SubmittedFormAsync(key);
+        var typed = form is null ? await UntouchedAsync(open, by) : CompleteRequests.FromDraft(form);
+        if (CompleteRequests.Validate(typed) is { } wrong)
+            return (null, wrong);
+
+        var request = typed with
+        {
+            Outcome = typed.Outcome ?? DocumentStep.Issued,
+            Data = NumberAndDate.ForNextNumber(step, typed.Data ?? CaseJson.Empty, date, context.Today),
+            Version = open.Item.Version,
+        };
+        var command = CompleteRequests.ToCommandWithPassages(open, request, by) with { Given = given };
+        return await dryRuns.TryAsync(open.State, command) switch
+        {
+            Refused refused => (null, refused.Refusal),
+            Accepted accepted when accepted.Events.OfType<PaperIssued>().Any() => (
+                new ReadyDocument(open.Case, command, accepted) { Form = form },
+                null
+            ),
+            _ => (null, IssuesNothing),
+        };
+    }
+
+    private IssuedDocument? DocumentOf(InboxEntry entry) =>
+        definitions.Get(entry.Procedure, entry.DefinitionVersion).Step(entry.Step).Issues;
+
+    private async Task<CompleteRequest> UntouchedAsync(FoundWorkItem open, Actor by)
+    {
+        var offer = await dryRuns.OfferAsync(open.State, open.Item.Id, by);
+        return new(Outcome: null, offer.Prefill, Dossier: null, Comment: null, ReturnTo: null, Version: null);
+    }
+
+    private async Task<Draft?> SubmittedFormAsync(WorkItemKey key)
+    {
+        if (!(await signing.ItemsAsync([key.Case])).TryGetValue(key, out var submitted))
+            return null;
+        var request = await signing.FindAsync(submitted.Request);
+        return request?.Work == key ? request.Draft.Form : null;
+    }
+}

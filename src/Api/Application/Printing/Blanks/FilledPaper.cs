@@ -1,0 +1,166 @@
+using System.Net;
+using System.Text;
+using Procedures.Papers;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Printing.Blanks;
+
+/// <summary>A printed paper with the office's own words in its blanks and its free passages.</summary>
+internal sealed class FilledPaper
+{
+    /// <summary>A dotted line of this length fills a line of the page.</summary>
+    private const int LongLine = 25;
+
+    private readonly string printed;
+    private readonly CasePaper paper;
+    private readonly IReadOnlyDictionary<string, string> written;
+    private readonly MarkedPlace[] places;
+    private readonly List<PaperStretch> stretches = [];
+    private readonly OrderedDictionary<string, PaperBlank> blanks = [];
+    private readonly Dictionary<string, int> timesPrinted = [];
+
+    /// <param name="printed">with its <see cref="BlankMarks"/></param>
+    /// <param name="written">the office's words, by the id of their passage or blank. Those of a draft may be too long to print whole</param>
+    public FilledPaper(string printed, CasePaper paper, IReadOnlyDictionary<string, string> written)
+    {
+        this.printed = printed;
+        this.paper = paper;
+        this.written = written;
+        places = BlankMarks.In(printed);
+
+        var end = 0;
+        foreach (var paragraph in FreePassages.In(printed, paper))
+        {
+            stretches.Add(new(Fill(end, paragraph.Start), null));
+            stretches.Add(FillPassage(paragraph));
+            end = paragraph.End;
+        }
+        stretches.Add(new(Fill(end, printed.Length), null));
+    }
+
+    public string Html => string.Concat(stretches.Select(stretch => stretch.Html));
+
+    public ImmutableArray<PaperStretch> Stretches => [.. stretches];
+
+    /// <summary>In the order of the paper. Those that were filled or left blank are among them.</summary>
+    public ImmutableArray<PaperBlank> Blanks => [.. blanks.Values];
+
+    private IEnumerable<MarkedPlace> PlacesBetween(int start, int end) =>
+        places.Where(place => start <= place.Start && place.End <= end);
+
+    /// <param name="asks">false: its blanks are not reported</param>
+    private string Fill(int start, int end, bool asks = true)
+    {
+        var html = new StringBuilder();
+        var copied = start;
+        foreach (var place in PlacesBetween(start, end))
+        {
+            html.Append(printed, copied, place.Start - copied);
+            copied = place.End;
+            var blank = place.IsBlank ? BlankAt(place) : null;
+            if (blank is not null && asks)
+                blanks.TryAdd(blank.Id, blank);
+            html.Append(blank?.Words is { } words ? Encoded(FormLimits.Shorten(words)) : place.Html);
+        }
+        return html.Append(printed, copied, end - copied).ToString();
+    }
+
+    private PaperStretch FillPassage(FreeParagraph paragraph)
+    {
+        var words = written.GetValueOrDefault(paragraph.Id);
+        var isOneBlank = IsOneBlank(paragraph);
+        var standard = Fill(paragraph.Start, paragraph.End, asks: words is null && !isOneBlank);
+        var passage = new FreePassage(paragraph.Id, FreePassages.PlainText(standard), words);
+        if (words is not null)
+            return new(
+                paragraph.With(FormLimits.Shorten(words)),
+                passage with
+                {
+                    Omitted = [.. ValuesMissingIn(words, paragraph)],
+                }
+            );
+        if (isOneBlank)
+            blanks.Add(paragraph.Id, BlankFor(paragraph));
+        return new(standard, passage);
+    }
+
+    /// <summary>A passage that only makes room, as for the speakers of a meeting, is asked for as a whole.</summary>
+    private bool IsOneBlank(FreeParagraph paragraph)
+    {
+        var dottedLines = PlacesBetween(paragraph.Start, paragraph.End)
+            .Count(place => place.IsBlank && place.IsLiteral);
+        var text = FreePassages.PlainText(printed[paragraph.Start..paragraph.End]);
+        return dottedLines > 1 || dottedLines == 1 && !BlankLabels.HasLetters(text);
+    }
+
+    /// <summary>The office's words do not follow the form, so they may still have a name or a day that was changed since.</summary>
+    private IEnumerable<string> ValuesMissingIn(string words, FreeParagraph paragraph) =>
+        PlacesBetween(paragraph.Start, paragraph.End)
+            .Select(place => FreePassages.PlainText(place.Html))
+            .Where(value =>
+                value.Any(char.IsLetterOrDigit) && !value.Contains(PaperPress.Blank, StringComparison.Ordinal)
+            )
+            .Where(value => !words.Contains(value, StringComparison.OrdinalIgnoreCase))
+            .Distinct();
+
+    private PaperBlank BlankFor(FreeParagraph paragraph)
+    {
+        var choice = BlankIds.Prefix + paragraph.Id;
+        return new(paragraph.Id, BlankLabels.Of(printed, paragraph.Start, paragraph.End))
+        {
+            ChoiceId = choice,
+            IsLeftBlank = written.GetValueOrDefault(choice) == BlankIds.LeftBlank,
+            IsLong = true,
+            IsPassage = true,
+        };
+    }
+
+    private PaperBlank BlankAt(MarkedPlace place)
+    {
+        var choice = BlankIds.Prefix + NameOf(place);
+        var id = choice + SuffixOf(place, choice);
+        if (blanks.TryGetValue(id, out var known))
+            return known;
+
+        var typed = written.GetValueOrDefault(id);
+        var words = typed == BlankIds.LeftBlank ? null : typed;
+        return new(id, BlankLabels.Of(printed, place.Start, place.End))
+        {
+            Words = words,
+            IsLeftBlank = words is null && (typed ?? written.GetValueOrDefault(choice)) == BlankIds.LeftBlank,
+            ChoiceId = choice,
+            IsLong = place.Html.Length >= LongLine,
+            Field = FieldOf(id),
+        };
+    }
+
+    private string NameOf(MarkedPlace place)
+    {
+        if (place.IsLiteral || place.IsInRepeat)
+            return $"{paper.Drawn.Template ?? TemplateTexts.Plain}:{place.Name}";
+        var isOfOwnStep = place.Name.StartsWith($"{paper.Step}.", StringComparison.Ordinal);
+        return isOfOwnStep ? $"step{place.Name[paper.Step.Length..]}" : place.Name;
+    }
+
+    /// <summary>Tells rows apart. A list still grows and changes its order, so one text goes into all of its rows.</summary>
+    private string SuffixOf(MarkedPlace place, string name)
+    {
+        if (place.Name.StartsWith("row.", StringComparison.Ordinal))
+            return $"#{paper.Id}";
+        if (paper.Drawn.List || !(place.IsLiteral || place.IsInRepeat))
+            return "";
+        timesPrinted[name] = timesPrinted.GetValueOrDefault(name) + 1;
+        return $"#{timesPrinted[name]}";
+    }
+
+    private static string? FieldOf(string id)
+    {
+        // the register has no native place, so a step may have a field for it
+        if (id == $"{BlankIds.Prefix}subject.{PaperField.NativePlace}")
+            return PaperField.NativePlace;
+        return id.StartsWith(OwnWords.OfStep, StringComparison.Ordinal) ? id[OwnWords.OfStep.Length..] : null;
+    }
+
+    private static string Encoded(string words) =>
+        string.Join(LineKeepingEncoder.Break, words.Split('\n').Select(WebUtility.HtmlEncode));
+}

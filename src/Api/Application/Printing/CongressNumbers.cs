@@ -1,0 +1,49 @@
+using Procedures.Definitions;
+using Procedures.Papers;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Printing;
+
+/// <summary>
+/// The papers of a congress share one run of numbers: 01-NQ/ĐH, 02-BB/ĐH and so on. The resolution takes its number from the register. The
+/// minutes follow it in the order in which they were made.
+/// </summary>
+internal static class CongressNumbers
+{
+    private const int OfResolution = 1;
+
+    /// <summary>Sets <see cref="CasePaper.InCongress"/>. A procedure without the resolution does not know the run, and gets no numbers.</summary>
+    public static ImmutableList<CasePaper> GiveTo(ImmutableList<CasePaper> papers, Definition definition)
+    {
+        var issuesResolution = definition
+            .Nodes.Values.OfType<HumanStep>()
+            .Any(step => step.Issues is { } issued && IsOfCongress(issued.Series));
+        if (!issuesResolution)
+            return papers;
+
+        var last = OfResolution;
+        var numbered = papers.ToBuilder();
+        foreach (var (index, paper) in papers.Index().Where(pair => IsOfCongress(pair.Item.Drawn.Series)))
+        {
+            if (paper.Number is { } number)
+                last = Math.Max(last, PaperNumbers.SerialOf(number));
+            else if (TakesNumber(paper))
+                numbered[index] = paper with { InCongress = ++last };
+            else if (paper.Correction is { } correction)
+                numbered[index] = paper with
+                {
+                    Correction = correction with
+                    {
+                        Original = numbered.First(made => made.Id == correction.Original.Id),
+                    },
+                };
+        }
+        return numbered.ToImmutable();
+    }
+
+    /// <summary>A form that is printed with the summons is filled in by hand, and may not be used at all.</summary>
+    private static bool TakesNumber(CasePaper paper) =>
+        paper is { Correction: null, Drawn.NumberField: null } && !paper.Drawn.Outcomes.Contains(Meeting.Convene);
+
+    private static bool IsOfCongress(string series) => PaperSeries.SymbolOf(series) == PaperSeries.Congress;
+}

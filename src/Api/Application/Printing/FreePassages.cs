@@ -1,0 +1,70 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using Procedures.Papers;
+
+namespace Procedures.Api.Application.Printing;
+
+/// <summary>A paragraph of a paper that the office may word freely.</summary>
+/// <param name="Id">the template and the passage's name: "submission.closing"</param>
+/// <param name="Standard">the template's words, as plain text</param>
+/// <param name="Words">the office's own words; null if it keeps the standard ones</param>
+public sealed record FreePassage(string Id, string Standard, string? Words)
+{
+    /// <summary>The values of the case that the standard words have and the office's own words lack.</summary>
+    public IReadOnlyList<string> Omitted { get; init; } = [];
+}
+
+/// <summary>A stretch of a printed paper, as HTML.</summary>
+/// <param name="Passage">null if the stretch is fixed</param>
+public sealed record PaperStretch(string Html, FreePassage? Passage);
+
+/// <summary>The place of a free passage in a printed paper.</summary>
+internal sealed record FreeParagraph(string Id, int Start, int End, string StartTag)
+{
+    /// <summary>Returns the HTML that replaces it. Each line becomes a paragraph.</summary>
+    public string With(string words)
+    {
+        var lines = words.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        return string.Join('\n', lines.Select(line => $"{StartTag}{WebUtility.HtmlEncode(line)}</p>"));
+    }
+}
+
+/// <summary>
+/// Finds the free passages of a printed paper. A template marks one with a class: <c>&lt;p class="free-closing"&gt;</c>.
+/// Merged values are escaped, so they cannot make such a mark.
+/// </summary>
+internal static partial class FreePassages
+{
+    public static IEnumerable<FreeParagraph> In(string html, CasePaper paper)
+    {
+        // one text cannot be right for each of several papers, or for all cases of a list
+        if (paper.Drawn.Rows is not null || paper.Drawn.List)
+            return [];
+        return Paragraph()
+            .Matches(html)
+            .GroupBy(paragraph => paragraph.Groups["name"].Value)
+            .Where(sameName => sameName.Count() == 1)
+            .Select(sameName => sameName.Single())
+            .Select(paragraph => new FreeParagraph(
+                $"{paper.Drawn.Template ?? TemplateTexts.Plain}.{paragraph.Groups["name"].Value}",
+                paragraph.Index,
+                paragraph.Index + paragraph.Length,
+                paragraph.Groups["tag"].Value
+            ));
+    }
+
+    public static string PlainText(string html)
+    {
+        var lines = html.Replace("<br>", "\n", StringComparison.Ordinal);
+        return WebUtility.HtmlDecode(Tag().Replace(lines, "")).Trim();
+    }
+
+    [GeneratedRegex(
+        """(?<tag><p class="(?:[\w -]* )?free-(?<name>[a-z0-9-]+)(?: [\w -]*)?">).*?</p>""",
+        RegexOptions.Singleline | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex Paragraph();
+
+    [GeneratedRegex("<[^>]*>")]
+    private static partial Regex Tag();
+}

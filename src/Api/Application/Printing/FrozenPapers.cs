@@ -1,0 +1,161 @@
+using System.Text.RegularExpressions;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Definitions;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Printing;
+
+/// <summary>
+/// Stores each paper once, and returns it as stored. A job freezes a numbered paper right after its step. A paper that is read before that,
+/// or has no number, is frozen when it is first read.
+/// </summary>
+public sealed partial class FrozenPapers(
+    FrozenPaperStore store,
+    PaperPrinter printer,
+    PaperEditions editions,
+    CaseStore cases,
+    Views views,
+    ILogger<FrozenPapers> log
+)
+{
+    private const int Block = 200;
+
+    /// <summary>
+    /// Returns the stored paper. A reader who may not know all of it gets an extract, printed from what that reader may know.
+    /// </summary>
+    /// <param name="seen">the case as the reader may know it</param>
+    public async Task<PaperContent> ReadAsync(CasePaper paper, FoundCase seen, Viewer reader)
+    {
+        var directory = views.Context(reader, Language.Vietnamese).Organisations;
+        var seesIssuer = reader.Sees(directory.ReachAt(paper.Issuer, paper.Date));
+        var isStoredWithCase = HolderOf(paper, seen) == seen.State.Id;
+        if (!IsFinal(paper))
+            return await printer.PrintAsync(paper, seen, reader);
+        var frozen =
+            seesIssuer || isStoredWithCase
+                ? await FreezeAsync(paper, seen, default)
+                : await store.FindAsync(HolderOf(paper, seen), KeyOf(paper), default);
+        var stored = ContentOf(frozen);
+        var seesEveryRow = seesIssuer || isStoredWithCase && frozen?.Listed <= 1;
+        var content =
+            stored is not null && seesEveryRow && (frozen!.IsOpen || seen.Drawings.Whole)
+                ? stored
+                : await printer.PrintAsync(paper, seen, reader, stored);
+        return content with { IsReworded = await IsRewordedAsync(content, paper, seen, reader) };
+    }
+
+    /// <summary>Some releases froze the papers of earlier ones with their own templates.</summary>
+    private async Task<bool> IsRewordedAsync(PaperContent content, CasePaper paper, FoundCase seen, Viewer reader)
+    {
+        var own = printer.EditionOf(paper, seen);
+        if (content.Edition <= own)
+            return false;
+        var asMade = await printer.PrintAsync(paper, seen, reader, content with { Edition = own, Signature = null });
+        return Layout().Replace(asMade.Html, "") != Layout().Replace(content.Html, "");
+    }
+
+    /// <summary>
+    /// Freezes the papers of all cases that wait for it. It is safe to stop it at any point, and to run it on several hosts at once.
+    /// </summary>
+    public async Task FreezeWaitingAsync(CancellationToken cancel = default)
+    {
+        while (await store.WaitingAsync(Block, cancel) is { Count: > 0 } waiting)
+        {
+            // all cases of a list share one paper
+            var done = new HashSet<(CaseId, string)>();
+            foreach (var id in waiting.Select(row => row.Case).Distinct())
+                await FreezeAllAsync(id, done, cancel);
+            await store.DoneAsync(waiting, cancel);
+        }
+    }
+
+    private async Task FreezeAllAsync(CaseId id, HashSet<(CaseId, string)> done, CancellationToken cancel)
+    {
+        try
+        {
+            if (await cases.FindAsync(ReadScope.ForSystem, id, cancel) is not { } whole)
+                return;
+            foreach (var paper in PapersOf(whole).Where(IsFinal))
+                if (done.Add((HolderOf(paper, whole), KeyOf(paper))))
+                    await FreezeAsync(paper, whole, cancel);
+        }
+#pragma warning disable CA1031 // one paper that cannot be printed must not hold up all others
+        catch (Exception e) when (e is not OperationCanceledException && !DatabaseFaults.IsAway(e))
+#pragma warning restore CA1031
+        {
+            log.LogError(e, "A paper could not be frozen; that is tried again when it is read.");
+        }
+    }
+
+    /// <summary>Freezes a paper. Returns null if the paper exists only in this reader's view of the case.</summary>
+    private async Task<FrozenPaper?> FreezeAsync(CasePaper seenPaper, FoundCase seen, CancellationToken cancel)
+    {
+        var holder = HolderOf(seenPaper, seen);
+        var key = KeyOf(seenPaper);
+        var anybody = views.ProvinceReader();
+        var listed = await printer.CountListedAsync(seenPaper, seen, anybody);
+        var frozen = await store.FindAsync(holder, key, cancel);
+        if (frozen?.Listed >= listed)
+            return frozen;
+
+        var whole = (await cases.FindAsync(ReadScope.ForSystem, seen.State.Id, cancel))!;
+        if (PapersOf(whole).FirstOrDefault(paper => KeyOf(paper) == key) is not { } original)
+            return null;
+        // a list that has gained a row keeps its head and its signer
+        var content = await printer.PrintAsync(original, whole, anybody, ContentOf(frozen));
+        var json = JsonSerializer.Serialize(content, CaseJson.Options);
+        return await store.AddAsync(
+            new(holder, key, listed, await IsOpenAsync(content, key, whole, anybody), json),
+            views.Context(anybody, Language.Vietnamese).Now,
+            cancel
+        );
+    }
+
+    /// <summary>Whether the paper would print the same for somebody outside the case's circle.</summary>
+    private async Task<bool> IsOpenAsync(PaperContent content, string key, FoundCase whole, Viewer anybody)
+    {
+        if (cases.ForOutsiders(whole) is not { } redacted)
+            return false;
+        if (ReferenceEquals(redacted.State, whole.State))
+            return true;
+        if (PapersOf(redacted).FirstOrDefault(paper => KeyOf(paper) == key) is not { } known)
+            return false;
+        var extract = await printer.PrintAsync(known, redacted, anybody, content);
+        return extract.Html == content.Html
+            && extract.Grounds.SequenceEqual(content.Grounds)
+            && extract.Assumed.SequenceEqual(content.Assumed);
+    }
+
+    private PaperContent? ContentOf(FrozenPaper? frozen)
+    {
+        if (frozen is null)
+            return null;
+        var content = JsonSerializer.Deserialize<PaperContent>(frozen.Content, CaseJson.Options)!;
+        return content with { Edition = content.Edition ?? editions.At(frozen.At) };
+    }
+
+    private ImmutableList<CasePaper> PapersOf(FoundCase found) =>
+        CasePapers.Of(found.Entries, found.Drawing, views.Context(views.ProvinceReader(), Language.Vietnamese));
+
+    /// <summary>A list without a number is a working sheet and is not final. It grows with every case that reaches its step.</summary>
+    private static bool IsFinal(CasePaper paper) => paper.Number is not null || !paper.Drawn.List;
+
+    private static CaseId HolderOf(CasePaper paper, FoundCase found) =>
+        paper.Drawn.List && found.State is { Parent: { } campaign } state && !state.Class.IsNeedToKnow()
+            ? campaign.Case
+            : found.State.Id;
+
+    private static string KeyOf(CasePaper paper) =>
+        paper.Drawn.List
+            ? $"{paper.Drawn.Code} {paper.Drawn.Template} {paper.Issuer} {paper.Number} {Written.Iso(paper.Date)}"
+            : FormattableString.Invariant($"{paper.Drawn.Code} {paper.Id} {paper.Entry}");
+
+    /// <summary>Tags and white space.</summary>
+    [GeneratedRegex(@"<[^>]*>|\s")]
+    private static partial Regex Layout();
+}

@@ -1,0 +1,114 @@
+using Procedures.Definitions;
+using Procedures.Steps;
+using MergeFields = System.Collections.Generic.Dictionary<string, object?>;
+
+namespace Procedures.Api.Application.Printing;
+
+/// <summary>
+/// The minutes of a meeting that has voted on many cases. Each case records who chaired and counted its own row, and nobody does that for
+/// himself. The minutes take their head from all rows, so they read the same in every case.
+/// </summary>
+internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
+{
+    private static readonly (string Field, string Words)[] Facts =
+    [
+        (VoteSheetFields.Chair, "chủ trì"),
+        (VoteSheetFields.MinutesTaker, "ghi biên bản"),
+        (VoteSheetFields.Present, "có mặt"),
+        (VoteSheetFields.Place, "địa điểm"),
+    ];
+
+    private readonly MergeFields[] votes = [.. rows.Select(VoteOf)];
+
+    public static bool Are(CasePaper paper, Definition definition) =>
+        paper is { Drawn.List: true, Number: null } && definition.Nodes.GetValueOrDefault(paper.Step) is GradedVote;
+
+    /// <summary>Returns the merge fields <c>step.*</c> of the whole meeting.</summary>
+    public MergeFields Head()
+    {
+        var usual = Facts.ToDictionary(fact => fact.Field, fact => Usual(fact.Field));
+        var head = new MergeFields(votes.MaxBy(vote => usual.Count(fact => Said(vote, fact.Key) == fact.Value))!);
+        foreach (var (field, value) in usual.Where(fact => fact.Value is not null))
+            head[field] = value;
+
+        string[] tellers =
+        [
+            .. votes.Select(TellersOf).OrderByDescending(names => names.Length).SelectMany(names => names).Distinct(),
+        ];
+        head[GradedFields.Tellers] = tellers
+            .Select((name, at) => new MergeFields { [GradedFields.Member] = name, ["no"] = at + 1 })
+            .ToList();
+        if (Dissents() is { Length: > 0 } dissents)
+            head[VoteSheetFields.Dissent] = dissents;
+
+        var chair = usual[VoteSheetFields.Chair];
+        var taker = usual[VoteSheetFields.MinutesTaker];
+        var minutes = new MergeFields(head.GetValueOrDefault("minutes") as MergeFields ?? [])
+        {
+            ["exceptions"] = rows.Select(row => ExceptionOf(row, usual, tellers)).OfType<MergeFields>().ToList(),
+            ["signers"] = Signers(tellers, Said(head, VoteSheetFields.SecondPerson), [chair, taker]),
+        };
+        minutes.Remove("taker");
+        if (taker is not null && taker != chair)
+            minutes["taker"] = taker;
+        head["minutes"] = minutes;
+        return head;
+    }
+
+    /// <summary>What most rows say. Of two who are named equally often, the stand-in gives way.</summary>
+    private string? Usual(string field) =>
+        votes
+            .Where(vote => Said(vote, field) is not null)
+            .GroupBy(vote => Said(vote, field))
+            .OrderByDescending(same => same.Count())
+            .ThenBy(same => same.Any(vote => Said(vote, GradedFields.StandIn) == same.Key))
+            .FirstOrDefault()
+            ?.Key;
+
+    /// <summary>Null if the row agrees with the head.</summary>
+    private static MergeFields? ExceptionOf(MergeFields row, Dictionary<string, string?> usual, string[] tellers)
+    {
+        var vote = VoteOf(row);
+        var differences = Facts
+            .Where(fact => Said(vote, fact.Field) is { } own && own != usual[fact.Field])
+            .Select(fact => $"{fact.Words}: {Said(vote, fact.Field)}")
+            .ToList();
+        if (TellersOf(vote) is { Length: > 0 } counting && counting.Length < tellers.Length)
+            differences.Add($"kiểm phiếu: {string.Join(", ", counting)}");
+        return differences.Count == 0
+            ? null
+            : new() { ["name"] = row["name"], ["words"] = string.Join("; ", differences) };
+    }
+
+    /// <summary>Somebody with two duties signs once.</summary>
+    private static List<MergeFields> Signers(string[] tellers, string? confirmer, string?[] signBelow) =>
+        [
+            .. tellers
+                .Select(name => (Duty: "NGƯỜI KIỂM PHIẾU", Name: (string?)name))
+                .Append((Duty: "NGƯỜI XÁC NHẬN", Name: confirmer))
+                .Where(signer => signer.Name is not null && !signBelow.Contains(signer.Name))
+                .DistinctBy(signer => signer.Name)
+                .Select(signer => new MergeFields { ["duty"] = signer.Duty, ["name"] = signer.Name }),
+        ];
+
+    /// <summary>An opinion that was not recorded for all rows names those that it concerns.</summary>
+    private string Dissents()
+    {
+        var opinions =
+            from row in rows
+            group row["name"] by Said(VoteOf(row), VoteSheetFields.Dissent) into names
+            where names.Key is not null
+            select names.Count() == rows.Count ? names.Key : $"Về {string.Join(", ", names)}: {names.Key}";
+        return string.Join('\n', opinions);
+    }
+
+    private static MergeFields VoteOf(MergeFields row) => row["step"] as MergeFields ?? [];
+
+    private static string? Said(MergeFields words, string field) => words.GetValueOrDefault(field) as string;
+
+    private static string[] TellersOf(MergeFields vote)
+    {
+        var tellers = vote.GetValueOrDefault(GradedFields.Tellers) as List<MergeFields> ?? [];
+        return [.. tellers.Select(teller => Said(teller, GradedFields.Member)).OfType<string>()];
+    }
+}

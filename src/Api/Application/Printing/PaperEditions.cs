@@ -1,0 +1,59 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Rules;
+using Procedures.Own;
+
+namespace Procedures.Api.Application.Printing;
+
+/// <summary>An edition, ready to print with.</summary>
+/// <param name="Data">the reference data with the edition's rule values and competence table</param>
+internal sealed record OpenEdition(PaperEdition Edition, PaperPress Press, ReferenceData Data);
+
+/// <summary>Gives each paper the templates and rule values of the release that made it. The office's overrides lie over them as usual.</summary>
+public sealed class PaperEditions(PaperEditionStore store, PaperPress press)
+{
+    private readonly ConcurrentDictionary<string, Earlier> earlier = [];
+
+    /// <summary>The number of this program's edition.</summary>
+    public int Current => store.Current.Number;
+
+    /// <summary>Returns the number of the edition that was in use at that time.</summary>
+    public int At(Instant time) => store.At(time).Number;
+
+    internal async Task<OpenEdition> OpenAsync(int number, ReferenceData data)
+    {
+        var edition = store[number];
+        if (edition.Name == store.Current.Name)
+            return new(edition, press, data);
+        var loaded = await LoadAsync(edition);
+        return new(edition, loaded.Press, loaded.In(data));
+    }
+
+    internal async Task<MergeFieldRevision> RevisionOfAsync(int number) =>
+        store[number].Name == store.Current.Name
+            ? MergeFieldRevision.ByIssuer
+            : (await LoadAsync(store[number])).Revision;
+
+    private async Task<Earlier> LoadAsync(PaperEdition edition) =>
+        earlier.GetValueOrDefault(edition.Name)
+        ?? earlier.GetOrAdd(edition.Name, new Earlier(await store.FilesOfAsync(edition)));
+
+    private sealed class Earlier(Shipped files)
+    {
+        private readonly ConditionalWeakTable<ReferenceData, ReferenceData> known = [];
+
+        public PaperPress Press { get; } = new(files);
+
+        public MergeFieldRevision Revision { get; } = MergeFieldRevisions.Of(files);
+
+        public ReferenceData In(ReferenceData data) => known.GetValue(data, WithOwnRules);
+
+        private ReferenceData WithOwnRules(ReferenceData data) =>
+            data with
+            {
+                Rules = files.Rules.Over(data.Own),
+                Competence = files.Competence.Over(data.Own),
+            };
+    }
+}

@@ -1,0 +1,340 @@
+using System.Text.Json.Serialization;
+using Procedures.Api.Application.Printing.Blanks;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Organisations;
+using Procedures.Papers;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Printing;
+
+/// <summary>
+/// The text of a paper and the rule values that it is based on. It is stored as JSON, so its property names must never change.
+/// </summary>
+/// <param name="Assumed">values that have no known legal text</param>
+public sealed record PaperContent(string Html, ImmutableArray<PaperGround> Grounds, ImmutableArray<PaperGround> Assumed)
+{
+    /// <summary>Null if the paper was stored without a signature.</summary>
+    public PaperSignature? Signature { get; init; }
+
+    /// <summary>Null if the paper was stored without a head.</summary>
+    public PaperHead? Head { get; init; }
+
+    /// <summary>The number of the edition that printed it. Null if it was stored by a release that kept no editions.</summary>
+    public int? Edition { get; init; }
+
+    /// <summary>A later release froze it, with other words than it had when it was made.</summary>
+    [JsonIgnore]
+    public bool IsReworded { get; init; }
+
+    /// <summary>The text, split at its free passages. Empty for a paper that is read from the store.</summary>
+    [JsonIgnore]
+    public ImmutableArray<PaperStretch> Stretches { get; init; } = [];
+
+    /// <summary>Empty for a paper that is read from the store.</summary>
+    [JsonIgnore]
+    public ImmutableArray<PaperBlank> Blanks { get; init; } = [];
+}
+
+/// <summary>
+/// The parts of a paper's head that come from the tree. The tree can be changed retroactively, so an extract takes them from the stored
+/// paper.
+/// </summary>
+/// <param name="Above">the organisation above the issuer</param>
+public sealed record PaperHead(string? Above, string? Place)
+{
+    /// <summary>Null if the paper was stored without them.</summary>
+    public AddresseeNames? Addressees { get; init; }
+}
+
+/// <summary>The merge fields <c>case.grassroots</c>, <c>case.between</c> and <c>case.decider</c>.</summary>
+public sealed record AddresseeNames(string? Grassroots, string Between, string? Decider);
+
+/// <summary>The signature block of a paper. Posts can be changed retroactively, so an extract takes it from the stored paper.</summary>
+public sealed record PaperSignature(string Post, string? Name);
+
+/// <param name="Cited">false: no text is known for it, so the paper cannot cite it</param>
+public sealed record PaperGround(Text Words, string? Rule, bool Cited);
+
+/// <summary>
+/// Prints a paper from what a reader may know of its case. It uses the templates, names and rule values that were known when the paper was
+/// made. Later entries do not change it, even if they apply from an earlier day, and neither does an upgrade.
+/// </summary>
+public sealed class PaperPrinter(
+    MemberStore members,
+    CaseDryRun dryRuns,
+    Views views,
+    PaperEditions editions,
+    ListedCases listed,
+    ReferenceDataCache referenceData
+)
+{
+    /// <param name="reader">a paper that lists many cases has only the rows that this reader may see</param>
+    /// <param name="stored">the paper as it was frozen; its head, its signature and its edition stay</param>
+    public async Task<PaperContent> PrintAsync(
+        CasePaper paper,
+        FoundCase found,
+        Viewer reader,
+        PaperContent? stored = null
+    )
+    {
+        var prepared = await PrepareAsync(paper, found, reader, stored);
+        // a correction cites minutes by the number in their head, which no register holds
+        if (
+            paper.Correction is { Original: { Number: null } minutes } correction
+            && prepared.Writer.Revision > MergeFieldRevision.First
+        )
+        {
+            var number = (await PrepareAsync(minutes, found, reader, stored: null)).Writer.Number;
+            paper = paper with { Correction = correction with { Original = minutes with { Number = number } } };
+        }
+        return Print(paper, found, prepared);
+    }
+
+    /// <summary>Reads at once the names and facts of the papers that a page is about to print one by one.</summary>
+    internal async Task ReadAheadAsync(IReadOnlyList<(CasePaper Paper, FoundCase Case)> papers, Instant madeAt)
+    {
+        if (papers.Count < 2 || !PageReads.AreCached)
+            return;
+        var tree = referenceData.Current.Directory;
+        var people = papers.SelectMany(made =>
+            PaperWriter.PeopleIn(made.Paper, made.Case.State, made.Case.Drawing, tree)
+        );
+        await Task.WhenAll(
+            members.NamesAsync([.. people.Distinct()], madeAt),
+            dryRuns.ReadAheadForPapersAsync(papers.Select(made => (made.Case.State, made.Paper.Date)))
+        );
+    }
+
+    /// <summary>Prints a paper that lists exactly these cases, such as the rows of a sheet that is not sent yet.</summary>
+    internal async Task<PaperContent> PrintListAsync(
+        CasePaper paper,
+        FoundCase found,
+        Viewer reader,
+        ImmutableArray<ListedCase> rows
+    ) => Print(paper, found, await PrepareAsync(paper, found, reader, stored: null, draftRows: rows));
+
+    private static PaperContent Print(CasePaper paper, FoundCase found, Prepared prepared)
+    {
+        var (writer, words, type, context, edition, ownWords) = prepared;
+        if (paper.Correction is not null)
+            return new(CorrectionSheet.Print(paper, words, type, found.Drawing, context, writer.Revision), [], [])
+            {
+                Edition = edition,
+            };
+        var filled = new FilledPaper(type.PrintMarked(paper.Drawn.Template, words), paper, ownWords);
+        return new(
+            filled.Html,
+            [
+                .. writer
+                    .Grounds()
+                    .Select(ground => new PaperGround(ground.Words, ground.Rule, ground.Cited is not null)),
+            ],
+            [
+                .. writer
+                    .Assumed(type.TextOf(paper.Drawn.Template))
+                    .Select(value => new PaperGround(value.Words, value.Rule, Cited: false)),
+            ]
+        )
+        {
+            Signature = writer.Signature,
+            Head = writer.Head,
+            Edition = edition,
+            Stretches = filled.Stretches,
+            Blanks = filled.Blanks,
+        };
+    }
+
+    /// <summary>Returns the number of the edition that was in use when the paper was made.</summary>
+    public int EditionOf(CasePaper paper, FoundCase found) => editions.At(EntryOf(paper, found).At);
+
+    /// <summary>Returns the merge fields that a template of today may use.</summary>
+    public async Task<Dictionary<string, object?>> WordsAsync(CasePaper paper, FoundCase found, Viewer reader) =>
+        (await PrepareAsync(paper, found, reader, stored: null, isTrial: true)).Words;
+
+    /// <summary>Prints a paper that is not issued yet. Its number and date stay blank.</summary>
+    /// <param name="rows">the cases that it will list</param>
+    internal async Task<string> PrintDraftAsync(
+        CasePaper paper,
+        FoundCase found,
+        Viewer reader,
+        ImmutableArray<ListedCase> rows
+    )
+    {
+        var draft = await PrepareAsync(paper, found, reader, stored: null, draftRows: rows);
+        var printed = draft.Type.PrintMarked(paper.Drawn.Template, NumberAndDate.LeaveOut(draft.Words));
+        return new FilledPaper(printed, paper, draft.OwnWords).Html;
+    }
+
+    /// <summary>How many cases a paper lists for a reader; 0: it is no list.</summary>
+    public async Task<int> CountListedAsync(CasePaper paper, FoundCase found, Viewer reader)
+    {
+        if (!paper.Drawn.List)
+            return 0;
+        var context = views.Context(reader, Language.Vietnamese);
+        return (await listed.OnAsync(paper, AsOf(found.Entries, paper.Entry), found.Drawings, reader, context)).Length;
+    }
+
+    /// <param name="Words">the merge fields</param>
+    private sealed record Prepared(
+        PaperWriter Writer,
+        Dictionary<string, object?> Words,
+        PaperType Type,
+        ViewContext Context,
+        int Edition,
+        IReadOnlyDictionary<string, string> OwnWords
+    );
+
+    /// <param name="isTrial">somebody tries a template on the paper, so today's edition is used</param>
+    private async Task<Prepared> PrepareAsync(
+        CasePaper paper,
+        FoundCase found,
+        Viewer reader,
+        PaperContent? stored,
+        bool isTrial = false,
+        ImmutableArray<ListedCase>? draftRows = null
+    )
+    {
+        var state = AsOf(found.Entries, paper.Entry);
+        var definition = found.Drawing;
+        var made = EntryOf(paper, found);
+        var entered = referenceData.Current.AsEnteredUntil(made.At);
+        var number = isTrial ? editions.Current : stored?.Edition ?? editions.At(made.At);
+        var (edition, press, then) = await editions.OpenAsync(number, entered);
+        var type = press.On(then.Own, paper.Date).For(AsWordedThen(paper, found), definition);
+        var people = await members.NamesAsync(PaperWriter.PeopleIn(paper, state, definition, then.Directory), made.At);
+        var context = views.Context(reader, Language.Vietnamese) with
+        {
+            Now = made.At,
+            Organisations = then.Directory,
+            Competence = then.Competence,
+            Rules = then.Rules,
+            Members = people,
+        };
+
+        var areMinutes = ListMinutes.Are(paper, definition);
+        // the other rows of such minutes have their corrections, so the own row gets them too
+        if (areMinutes)
+            state = MinutesCorrections
+                .In(found, paper.Step, paper.Entry)
+                .Aggregate(state, (corrected, later) => later.Correction.ApplyTo(corrected));
+        var rows = paper.Drawn.List
+            ? draftRows ?? await listed.OnAsync(paper, state, found.Drawings, reader, context)
+            : [];
+        if (areMinutes)
+        {
+            var named = rows.SelectMany(row => PaperWriter.PeopleIn(paper, row.State, row.Drawing, then.Directory));
+            people = await members.NamesAsync([.. named.Union(people.Keys)], made.At);
+            context = context with { Members = people };
+        }
+        var printsQuotas = paper.Drawn.List && type.Contains(paper.Drawn.Template, "{{#each quotas}}");
+        // today's engine may need rule values that an earlier edition lacks
+        var forEngine = entered with { Competence = then.Competence };
+        var writer = new PaperWriter(paper, state, made, definition, context, people, press.Citations)
+        {
+            Comments = PaperWriter.CommentsIn(found.Entries, paper.Entry),
+            Askings = WrittenAsking.In(found.Entries, paper.Entry),
+            Revision = await editions.RevisionOfAsync(number),
+            Amended = paper.Drawn.List
+                ? VoidRows.AmendedBy(paper, CasePapers.Of(found.Entries, definition, context), rows)
+                : null,
+            Competence = await dryRuns.CompetenceOfPaperAsync(state, paper.Date, forEngine),
+            List = [.. rows.Select(RowOf)],
+            Missing = paper.Drawn.List ? await listed.WithoutAsync(paper, state, found.Drawings, reader, context) : [],
+            Quotas = printsQuotas ? await listed.QuotasAsync(paper, state, definition, rows, reader, context) : [],
+        };
+        var earlier = EarlierMergeFields.AreOf(edition.Name)
+            ? new EarlierMergeFields(edition.Name, paper, state, context)
+            : null;
+        if ((stored?.Signature ?? await SignatureAsync(earlier, made.At)) is { } signature)
+            writer.Signature = signature;
+        if (stored?.Head is { } head)
+            writer.Head = head;
+        var words = writer.Write();
+        earlier?.Restore(words, writer, definition, rows);
+        return new(writer, words, type, context, edition.Number, OwnWords.For(paper, found.Entries, state));
+
+        Dictionary<string, object?> RowOf(ListedCase row, int index) =>
+            new PaperWriter(
+                paper with
+                {
+                    Step = row.Step,
+                },
+                row.State,
+                made,
+                row.Drawing,
+                context,
+                people,
+                press.Citations
+            ).AsRow(index + 1);
+    }
+
+    /// <summary>A case may have moved to a version that words the paper differently.</summary>
+    private PrintedPaper AsWordedThen(CasePaper paper, FoundCase found)
+    {
+        var version = found
+            .Entries.Where(entry => entry.Number <= paper.Entry)
+            .SelectMany(entry => entry.Events)
+            .Select(VersionAfter)
+            .LastOrDefault(id => id is not null);
+        var drawing = version is null ? null : referenceData.Current.Definitions.Find(version);
+        var then = drawing is null ? null : paper.Drawn.In(drawing);
+        return then is null ? paper.Drawn : paper.Drawn with { Html = then.Html, Wording = then.Wording };
+    }
+
+    private static string? VersionAfter(CaseEvent @event) =>
+        @event switch
+        {
+            CaseOpened opened => opened.DefinitionVersion,
+            CaseMigrated migrated => migrated.To,
+            MigrationUndone undone => undone.Before.DefinitionVersion,
+            _ => null,
+        };
+
+    private async Task<PaperSignature?> SignatureAsync(EarlierMergeFields? earlier, Instant made)
+    {
+        if (earlier?.Signer() is not var (post, holder))
+            return null;
+        if (holder is null)
+            return new(post, null);
+        var names = await members.NamesAsync([holder.Person], made);
+        return new(post, PersonNames.Written(names.GetValueOrDefault(holder.Person) ?? holder.Name));
+    }
+
+    private static CaseEntry EntryOf(CasePaper paper, FoundCase found) =>
+        found.Entries.First(entry => entry.Number == paper.Entry);
+
+    /// <summary>Returns the case as it was after an entry, with only the data that papers use. Tokens and work items are ignored.</summary>
+    internal static CaseState AsOf(IEnumerable<CaseEntry> entries, int number) =>
+        CaseEntry.Fold(
+            entries
+                .Where(entry => entry.Number <= number)
+                .Select(entry =>
+                    entry with
+                    {
+                        Events =
+                        [
+                            .. entry.Events.Where(@event =>
+                                @event
+                                    is CaseOpened
+                                        or WorkItemCompleted
+                                        or InterruptRaised
+                                        or Lapsed
+                                        or PaperIssued
+                                        or SubjectLookedUp
+                                        or CaseMoved
+                                        or TakenBack
+                                        or CaseRewound
+                                        or StepCorrected
+                                        or RulesApplied
+                            ),
+                        ],
+                    }
+                )
+                .Where(entry => !entry.Events.IsEmpty)
+        );
+}

@@ -1,0 +1,193 @@
+using Procedures.Organisations;
+using Procedures.Papers;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Printing;
+
+/// <summary>Who signs a paper, with which post, and in whose name. The letters after its number say which body issues it.</summary>
+/// <param name="state">the case as it was when the paper was made</param>
+internal sealed class PaperSigner(CasePaper paper, CaseState state, OrganisationDirectory organisations)
+{
+    private const string Board = "Ban Tổ chức";
+    private const string Commission = "Ủy ban Kiểm tra";
+    private const string StandingCommittee = "Ban thường vụ";
+    private const string PermanentMembers = "Thường trực";
+
+    /// <summary>The row of the competence table that fits the case. It names the body of a paper that comes before the vote.</summary>
+    public Competence? Competence { get; init; }
+
+    /// <summary>True for a paper of <see cref="MergeFieldRevision.First"/>, which keeps the words that it had.</summary>
+    public bool IsOfFirstRevision { get; init; }
+
+    /// <summary>Null: nobody held the post on the paper's day.</summary>
+    public Holder? Holder => IsOfFirstRevision ? FirstHolder : organisations.Signer(Role, paper.Issuer, paper.Date);
+
+    /// <summary><see cref="Holder"/> in the first revision, where a substitute signed. Never change what it gives.</summary>
+    private Holder? FirstHolder =>
+        organisations
+            .Holders(Role, paper.Issuer, paper.Date)
+            .FirstOrDefault(holder => holder.How != Holder.OnBehalf && holder.Organisation == paper.Issuer);
+
+    /// <summary>
+    /// Whether the holder of the post made the paper on its day, and the register has since ended that post before the day. A congress
+    /// that is entered later does this. The paper keeps its author as its signer.
+    /// </summary>
+    public bool WasReplacedAfter(CaseEntry made) =>
+        made is { Person: { } author }
+        && made.At.Day == paper.Date
+        && made.Role == (Holder?.Role ?? Role)
+        && made.Organisation == paper.Issuer
+        && organisations.LostPostsOf(author, paper.Date).Contains((made.Role, paper.Issuer));
+
+    public string Post =>
+        (Holder?.Role ?? Role) switch
+        {
+            Roles.CellSecretary or Roles.CommitteeSecretary => "BÍ THƯ",
+            Roles.CellDeputy or Roles.StandingDeputySecretary => "PHÓ BÍ THƯ",
+            Roles.InspectionHead => Body == Commission ? "CHỦ NHIỆM" : "CHỦ NHIỆM ỦY BAN KIỂM TRA",
+            Roles.OrganisationHead or Roles.ProvincialOrganisationHead when Organ == Board => "TRƯỞNG BAN",
+            var other => organisations.Roles.NameOf(other).ToUpperInvariant(),
+        };
+
+    /// <summary>The organ of the committee that issues the paper. Null: the committee or the cell issues it itself.</summary>
+    public string? Organ
+    {
+        get
+        {
+            if (IsOfCell)
+                return null;
+            if (PaperSeries.IsOfBoard(paper.Drawn.Series))
+                return Board;
+            return PaperSeries.IsOfCommission(paper.Drawn.Series) || IsByCommission ? Commission : null;
+        }
+    }
+
+    /// <summary>The body in whose name it is signed. Null: the cell, or the whole committee.</summary>
+    public string? Body
+    {
+        get
+        {
+            if (IsOfCell || Organ is not null)
+                return Organ;
+            if (IsOfFirstRevision)
+                return FirstBody;
+            return (state.LastBodyOf(paper.Issuer) ?? Ordering) switch
+            {
+                Bodies.StandingCommittee => StandingCommittee,
+                Bodies.PermanentMembers => PermanentMembers,
+                _ => null,
+            };
+        }
+    }
+
+    /// <summary>T/M (on behalf of a body) or T/L (by order). Empty for the head of a board, because a board is not a collective body.</summary>
+    public string Behalf
+    {
+        get
+        {
+            if (IsOfCell)
+                return "T/M CHI BỘ";
+            if (Organ == Board)
+                return (Holder?.Role ?? Role) == Head ? "" : "T/L TRƯỞNG BAN";
+            var body = Body?.ToUpperInvariant() ?? (IsOfProvince ? "TỈNH ỦY" : "ĐẢNG ỦY");
+            return $"{(Role == Head ? "T/M" : "T/L")} {body}";
+        }
+    }
+
+    /// <summary>The letters after the number. A number from the register comes with them.</summary>
+    public string Series
+    {
+        get
+        {
+            if (IsOfFirstRevision)
+                return FirstSeries;
+            var drawn = paper.Drawn.Series;
+            if (paper.Number is not null || drawn.Length == 0)
+                return drawn;
+            var whole = HasSymbol || IsNumberedByRegister ? drawn : $"{drawn}/{PaperSeries.Committee}";
+            var ofBody = IsByCommission ? PaperSeries.OfCommission(whole) : whole;
+            return PaperSeries.At(ofBody, paper.Issuer, organisations, paper.Date);
+        }
+    }
+
+    /// <summary>A congress issues its papers in its own name, not in that of the committee.</summary>
+    public bool IsOfCongress => PaperSeries.SymbolOf(paper.Drawn.Series) == PaperSeries.Congress;
+
+    private bool HasSymbol => PaperSeries.SymbolOf(paper.Drawn.Series) is not null;
+
+    private bool IsNumberedByRegister => paper.Drawn.Outcomes.Contains(DocumentStep.Issued);
+
+    /// <summary>Whether the commission acts for the committee. The engine has decided that already if a committee's book gave the number.</summary>
+    private bool IsByCommission
+    {
+        get
+        {
+            if (IsOfFirstRevision || IsOfCongress)
+                return false;
+            if (paper.Number is not null)
+                return !PaperSeries.FollowsIssuer(paper.Drawn.Series)
+                    && state.LastBodyOf(paper.Issuer) == Bodies.InspectionCommission;
+            var isOfDecider = paper.Drawn.Issuer == Places.Decider && Competence?.Decider == paper.Issuer;
+            var body = state.LastBodyOf(paper.Issuer) ?? (isOfDecider ? Competence?.DeciderBody : null);
+            return body == Bodies.InspectionCommission;
+        }
+    }
+
+    /// <summary>The body by whose order another post than the secretary signs; null if the secretary signs.</summary>
+    private string? Ordering =>
+        paper.Drawn.Signs is null or Roles.CommitteeSecretary
+            ? null
+            : organisations.ActingBody(paper.Issuer, Bodies.StandingCommittee, paper.Date);
+
+    private string Role => paper.Drawn.Signs is { } drawn && !IsMissingInCell(drawn) ? drawn : Head;
+
+    /// <summary>A cell has no organs. Its secretary signs what their heads would.</summary>
+    private bool IsMissingInCell(string role) =>
+        !IsOfFirstRevision
+        && IsOfCell
+        && organisations.Roles.Find(role) is { } post
+        && !post.At.Contains(organisations.TypeAt(paper.Issuer, paper.Date));
+
+    private string Head =>
+        Body switch
+        {
+            Board => IsOfProvince ? Roles.ProvincialOrganisationHead : Roles.OrganisationHead,
+            Commission => Roles.InspectionHead,
+            _ => IsOfCell ? Roles.CellSecretary : Roles.CommitteeSecretary,
+        };
+
+    /// <summary><see cref="Body"/> in the first revision. Never change what it gives.</summary>
+    private string? FirstBody =>
+        state
+            .Visits.Values.OrderBy(visit => visit.Number)
+            .Select(visit => visit.Body)
+            .LastOrDefault(body => body?.Organisation == paper.Issuer)
+            ?.Body switch
+        {
+            Bodies.FullCommittee => null,
+            Bodies.InspectionCommission => Commission,
+            Bodies.PermanentMembers => PermanentMembers,
+            _ => StandingCommittee,
+        };
+
+    /// <summary><see cref="Series"/> in the first revision. Never change what it gives.</summary>
+    private string FirstSeries
+    {
+        get
+        {
+            if (!PaperSeries.IsOfOrganisation(paper.Drawn.Series))
+                return paper.Drawn.Series;
+            var kind = paper.Drawn.Series.Split('/')[0];
+            if (IsOfCell)
+                return $"{kind}/CB";
+            return IsOfProvince ? $"{kind}/TU" : $"{kind}/ĐU";
+        }
+    }
+
+    private bool IsOfProvince => paper.Issuer == organisations.Root;
+
+    private bool IsOfCell =>
+        organisations.Find(paper.Issuer) is not null
+        && OrganisationTypes.IsCell(organisations.TypeAt(paper.Issuer, paper.Date));
+}

@@ -1,0 +1,39 @@
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Printing;
+
+/// <summary>Words a member's elected offices for a paper: "Bí thư Chi bộ thôn 1, Ủy viên Ban chấp hành Đảng bộ xã Mẫu".</summary>
+/// <param name="nameOf">an organisation's name at the time of the paper</param>
+internal sealed class PartyOffices(OrganisationDirectory organisations, Func<OrganisationId, string> nameOf)
+{
+    /// <summary>A removal ends the offices on the eve of its decision, so the offices of that eve count too.</summary>
+    public string Of(PersonId person, DateOnly day)
+    {
+        DateOnly[] days = [day.AddDays(-1), day];
+        var posts = days.SelectMany(on => organisations.PostsOf(person, on)).Select(OfPost);
+        var seats = days.SelectMany(on => organisations.SeatsOf(person, on)).Select(OfSeat);
+        return string.Join(", ", posts.Concat(seats).OfType<string>().Distinct());
+    }
+
+    private string? OfPost(Position post) =>
+        post.Role switch
+        {
+            Roles.CellSecretary or Roles.CommitteeSecretary => $"Bí thư {Committee(post.Organisation)}",
+            Roles.CellDeputy => $"Phó bí thư {Committee(post.Organisation)}",
+            Roles.StandingDeputySecretary => $"Phó bí thư thường trực {Committee(post.Organisation)}",
+            Roles.InspectionHead => $"Chủ nhiệm Ủy ban kiểm tra {Committee(post.Organisation)}",
+            _ => null,
+        };
+
+    private string? OfSeat(BodyMember seat) =>
+        seat.Body switch
+        {
+            Bodies.CellCommittee => $"Chi ủy viên {nameOf(seat.Organisation)}",
+            Bodies.FullCommittee => $"Ủy viên Ban chấp hành {nameOf(seat.Organisation)}",
+            Bodies.StandingCommittee => $"Ủy viên Ban thường vụ {Committee(seat.Organisation)}",
+            Bodies.InspectionCommission => $"Ủy viên Ủy ban kiểm tra {Committee(seat.Organisation)}",
+            _ => null,
+        };
+
+    private string Committee(OrganisationId organisation) => CommitteeNames.Of(nameOf(organisation));
+}

@@ -1,0 +1,77 @@
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Cases;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Printing;
+
+/// <summary>A row that has lost its force, on a list that stays in force for others.</summary>
+/// <param name="ReplacedBy">the numbered paper that the row's case has issued instead; null if there is none yet</param>
+internal sealed record VoidRow(string Name, DateOnly Since, CasePaper? ReplacedBy);
+
+/// <summary>Finds the rows of a list whose cases were reopened or discarded since it was made.</summary>
+public sealed class VoidRows(ListedCases listed, CaseStore cases, Views views)
+{
+    /// <summary>Returns only rows that the reader may know. Empty if no row is left, because the paper is then void as a whole.</summary>
+    internal async Task<List<VoidRow>> OfAsync(PaperInCase wanted, ViewContext context)
+    {
+        var (paper, found, _) = wanted;
+        // a list without a number is printed anew, so it has no void row of another case
+        if (!paper.Drawn.List || paper is { Number: null, LapsedOn: null })
+            return [];
+
+        var then = PaperPrinter.AsOf(found.Entries, paper.Entry);
+        var others = await listed.OthersAsync(paper, then, found.Drawings, views.ProvinceReader(), context);
+        var byForce = others.ToLookup(IsOnList);
+        if (paper.LapsedOn is not null && !byForce[true].Any())
+            return [];
+
+        List<VoidRow?> rows = [RowOf(wanted)];
+        foreach (var state in byForce[false].Where(HasIssued))
+        {
+            if (await cases.FindAsync(context.Viewer.ForReads(), state.Id) is not { } other)
+                continue;
+            var papers = CasePapers.Of(other.Entries, other.Drawing, context);
+            if (papers.FindLast(copy => PaperCorrections.IsSameList(copy, paper)) is { } itsCopy)
+                rows.Add(RowOf(new(itsCopy, other, papers)));
+        }
+        return [.. rows.OfType<VoidRow>().OrderBy(row => NameOrder.Of(row.Name), StringComparer.Ordinal)];
+
+        bool IsOnList(CaseState state) =>
+            found.Drawings.Find(state.DefinitionVersion) is { } drawing
+            && ListedCases.StepsOn(paper, state, drawing).Any();
+
+        bool HasIssued(CaseState state) =>
+            state.Papers.Any(issued => issued.Number == paper.Number && issued.Issuer == paper.Issuer);
+    }
+
+    /// <summary>Returns the earlier list whose void rows this paper replaces; null unless all its rows were on that list.</summary>
+    internal static CasePaper? AmendedBy(
+        CasePaper paper,
+        IEnumerable<CasePaper> all,
+        ImmutableArray<ListedCase> rows
+    ) =>
+        all.LastOrDefault(earlier =>
+            earlier is { Number: not null, LapsedOn: not null, Correction: null }
+            && earlier.Drawn.Code == paper.Drawn.Code
+            && earlier.Issuer == paper.Issuer
+            && earlier.Entry < paper.Entry
+            && earlier.Number != paper.Number
+            && rows.All(row =>
+                row.State.Papers.Any(issued =>
+                    issued.Lapsed && issued.Code == earlier.Drawn.Code && issued.Number == earlier.Number
+                )
+            )
+        );
+
+    private static VoidRow? RowOf(PaperInCase copy)
+    {
+        var (paper, found, all) = copy;
+        if (paper.LapsedOn is not { } since)
+            return null;
+        var replacement = all.LastOrDefault(later =>
+            later is { Number: not null, LapsedOn: null, Correction: null } && later.Drawn.Code == paper.Drawn.Code
+        );
+        return new(PersonNames.Written(found.State.Subject.Name), since, replacement);
+    }
+}

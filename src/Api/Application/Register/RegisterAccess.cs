@@ -1,0 +1,73 @@
+using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Storage.Access;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Register;
+
+/// <summary>Which changes of the register need a second person, whether they are typed or imported.</summary>
+internal static class RegisterAccess
+{
+    /// <summary>Returns null if the change widens nobody's access.</summary>
+    /// <param name="after">null: posts and tree stay as they are</param>
+    /// <param name="addresses">new e-mail addresses of people who have an account</param>
+    public static AccessChange? ChangeOf(
+        Text title,
+        OrganisationDirectory before,
+        OrganisationDirectory? after,
+        AccessGuard guard,
+        params AccountAddress[] addresses
+    )
+    {
+        // Maintaining the tree within his own area is an organisation officer's job, and it gives him no new access.
+        var mayGain = guard.By.Administrator || guard.OwnPosts.Any(post => guard.Posts.Oversees(post.Role));
+        Position[] posts = mayGain && after is not null ? [.. guard.Posts.Gained(before, after, guard.Today)] : [];
+        Text[] moves = mayGain && after is not null ? [.. Moves(before, after)] : [];
+        if (posts.Length + moves.Length + addresses.Length == 0)
+            return null;
+
+        var places = addresses
+            .SelectMany(address => guard.PlacesOf(address.Person).DefaultIfEmpty(address.Cell))
+            .Concat(posts.Select(post => post.Organisation));
+        return new(
+            title,
+            [
+                .. moves,
+                .. posts.Select(post => RequestLines.NewPost(post.Name, post.Role, post.Organisation, guard)),
+                .. addresses.Select(address => new Text(
+                    $"{address.Name}: thư điện tử mới {address.Email}",
+                    $"{address.Name}: new e-mail address {address.Email}"
+                )),
+            ],
+            moves.Length > 0 ? before.Root : guard.Above(places),
+            [.. posts.Select(post => post.Person).Union(addresses.Select(address => address.Person))]
+        );
+    }
+
+    /// <summary>The restricted cases of an organisation go to other people when its place in the tree changes.</summary>
+    private static IEnumerable<Text> Moves(OrganisationDirectory before, OrganisationDirectory after)
+    {
+        foreach (var now in after.All)
+        {
+            if (before.Find(now.Id) is not { } was)
+                continue;
+            if (now.Successor != was.Successor && now.Successor is { } into)
+                yield return new(
+                    $"{now.Name} sáp nhập vào {after.NameOf(into)}",
+                    $"{now.NameEn} merges into {after.LabelOf(into).En}"
+                );
+            if (Differ(was.Parents, now.Parents) && now.Parents[^1].Value is { } parent)
+                yield return new(
+                    $"{now.Name} trực thuộc {after.NameOf(parent)}",
+                    $"{now.NameEn} goes below {after.LabelOf(parent).En}"
+                );
+            if (Differ(was.Types, now.Types) && now.Types[^1].Value is var type)
+                yield return new(
+                    $"{now.Name} đổi loại: {OrganisationTypes.NameOf(type)}",
+                    $"{now.NameEn} changes its type: {OrganisationTypes.LabelOf(type).En}"
+                );
+        }
+    }
+
+    private static bool Differ<T>(IEnumerable<Dated<T>> was, IEnumerable<Dated<T>> now) =>
+        !was.Select(stretch => stretch.Value).SequenceEqual(now.Select(stretch => stretch.Value));
+}

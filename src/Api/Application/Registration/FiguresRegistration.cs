@@ -1,0 +1,40 @@
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Figures.Forms;
+using Procedures.Api.Application.Figures.Locks;
+using Procedures.Api.Application.Figures.Statistics;
+using Procedures.Api.Application.Home;
+using Procedures.Api.Application.Leading.FigureUrgings;
+using Procedures.Api.Application.Records;
+
+namespace Procedures.Api.Application.Registration;
+
+internal static class FiguresRegistration
+{
+    /// <summary>The board and the leader's first page. Needs the storage, the cases, the campaigns and the digests.</summary>
+    public static IServiceCollection AddFigures(this IServiceCollection services)
+    {
+        services.AddSingleton<FigureEntries>();
+        services.AddSingleton<BoardFigures>();
+        services.AddSingleton<FigureQueries>();
+        services.AddSingleton<FigureCaseLists>();
+        services.AddSingleton<FigureLists>();
+        services.AddSingleton<HomeQueries>();
+        services.AddSingleton<RecordQueries>();
+        services.AddSingleton<FigureChoices>().AddSingleton<FigureUrging>();
+        services.AddSingleton<ITakenList, TakenFigures>();
+        services.AddSingleton<ITakenList, TakenFigureList>();
+        services
+            .AddSingleton<FormReports>()
+            .AddSingleton<FormQueries>()
+            .AddSingleton<FormFiles>()
+            .AddSingleton<HalfYearPapers>();
+        services.AddSingleton<LockCommands>().AddSingleton<DueLocks>();
+        services
+            .AddSingleton<StepStatistics>()
+            .AddSingleton<StepTotals>()
+            .AddSingleton<DisciplineFigures>()
+            .AddSingleton<ITakenList, StepTimeList>();
+        return services;
+    }
+}

@@ -1,0 +1,28 @@
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Imports;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Imports;
+
+namespace Procedures.Api.Application.Registration;
+
+internal static class ImportsRegistration
+{
+    /// <summary>Lists from files: reading, preview, confirming, undoing. Needs storage and timers.</summary>
+    public static IServiceCollection AddImports(this IServiceCollection services, IConfiguration configuration)
+    {
+        services.AddSingleton(it => new PersonNumbers(
+            it.GetRequiredService<SettingStore>(),
+            configuration["Register:NumberKey"]
+        ));
+        services.AddSingleton<OrganisationPreview>();
+        services.AddSingleton<ImportReader>();
+        services.AddSingleton<ImportService>();
+        services.AddHostedService(it => it.GetRequiredService<ImportService>());
+        services.AddSingleton<ImportCommands>();
+        services.AddSingleton<ImportQueries>();
+        services.AddSingleton<DamagedNames>();
+        services.AddSingleton<MemberList>();
+        services.AddSingleton<ITakenList>(it => it.GetRequiredService<MemberList>());
+        return services;
+    }
+}

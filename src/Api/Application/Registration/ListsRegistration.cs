@@ -1,0 +1,11 @@
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.WorkItems.RowFiles;
+
+namespace Procedures.Api.Application.Registration;
+
+internal static class ListsRegistration
+{
+    /// <summary>Registers the services that export every registered <see cref="ITakenList"/> as a workbook.</summary>
+    public static IServiceCollection AddLists(this IServiceCollection services) =>
+        services.AddSingleton<TakenLists>().AddSingleton<TakenPeople>().AddSingleton<RowExport>();
+}

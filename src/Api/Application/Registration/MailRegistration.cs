@@ -1,0 +1,45 @@
+using Microsoft.Extensions.Options;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mail.Gateway;
+using Procedures.Api.Application.Mail.Smtp;
+using Procedures.Api.Application.Mailing;
+
+namespace Procedures.Api.Application.Registration;
+
+public static class MailRegistration
+{
+    /// <summary>Adds <see cref="SmtpOptions"/>, the <see cref="IMailTransport"/> that they ask for, and the outbox that it empties. Contradictory settings stop the start with one sentence each.</summary>
+    public static IServiceCollection AddProceduresMail(this IServiceCollection services, IConfiguration configuration)
+    {
+        services.AddOptions<SmtpOptions>().Bind(configuration.GetSection(SmtpOptions.Section)).ValidateOnStart();
+        services.AddSingleton<IValidateOptions<SmtpOptions>, SmtpOptionsCheck>();
+        services.AddSingleton<IMailTransport>(it =>
+            it.GetRequiredService<IOptions<SmtpOptions>>().Value is { IsConfigured: true } smtp
+                ? new SmtpTransport(smtp, it.GetService<TimeProvider>() ?? TimeProvider.System)
+                : new NoMailServer()
+        );
+        services.AddSingleton(it => new MailAddresses(configuration, () => it.GetService<IListeningAddress>()?.First));
+        services.AddSingleton<MailWriter>();
+        services.AddSingleton<OutboxQueries>();
+        services.AddSingleton<OutboxCommands>();
+        services.AddSingleton<ITakenList, OutboxList>();
+        services.AddSingleton<OutboxMessages>();
+        services.AddSingleton<OutboxBatches>();
+        services.AddSingleton<OutboxSender>();
+        services.AddSingleton<OutboxPreview>();
+        services.AddOptions<GatewayOptions>().Bind(configuration.GetSection(GatewayOptions.Section)).ValidateOnStart();
+        services.AddSingleton<IValidateOptions<GatewayOptions>, GatewayOptionsCheck>();
+        services.AddSingleton<GatewayClient>();
+        services.AddSingleton<MessageSender>();
+        return services;
+    }
+
+    private sealed class SmtpOptionsCheck : IValidateOptions<SmtpOptions>
+    {
+        public ValidateOptionsResult Validate(string? name, SmtpOptions options) =>
+            options.Problems().ToArray() is { Length: > 0 } problems
+                ? ValidateOptionsResult.Fail(problems)
+                : ValidateOptionsResult.Success;
+    }
+}

@@ -1,0 +1,11 @@
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Meetings;
+
+namespace Procedures.Api.Application.Registration;
+
+public static class MeetingsRegistration
+{
+    /// <summary>How cells keep their meetings.</summary>
+    public static IServiceCollection AddMeetings(this IServiceCollection services) =>
+        services.AddSingleton<MeetingFigures>().AddSingleton<ITakenList, MeetingList>();
+}

@@ -1,0 +1,25 @@
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Records.Earlier;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Seats;
+
+namespace Procedures.Api.Application.Registration;
+
+internal static class OrganisationsRegistration
+{
+    /// <summary>Reads the register, and changes it by hand. Needs timers: open work follows.</summary>
+    public static IServiceCollection AddOrganisations(this IServiceCollection services)
+    {
+        services.AddSingleton<OrganisationQueries>();
+        services.AddSingleton<MemberQueries>().AddSingleton<MemberReads>();
+        services.AddSingleton<ITakenList, OrganisationList>();
+        services.AddSingleton<MemberSanctions>();
+        services.AddSingleton<CampaignFollowing>();
+        services.AddSingleton<MovePreview>();
+        services.AddSingleton<RegisterCommands>();
+        services.AddSingleton<ProposalCommands>();
+        services.AddSingleton<SeatCommands>().AddSingleton<SeatQueries>().AddSingleton<SeatSuggestions>();
+        services.AddSingleton<EarlierRecords>().AddSingleton<EarlierFiles>();
+        return services;
+    }
+}

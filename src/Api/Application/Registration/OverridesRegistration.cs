@@ -1,0 +1,20 @@
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Rules;
+
+namespace Procedures.Api.Application.Registration;
+
+internal static class OverridesRegistration
+{
+    /// <summary>Registers an office's overrides of the shipped rules, competence, posts and templates.</summary>
+    public static IServiceCollection AddOverrides(this IServiceCollection services)
+    {
+        services.AddSingleton<OverrideUses>();
+        services.AddSingleton<OverrideQueries>();
+        services.AddSingleton<OverrideCommands>();
+        services.AddSingleton<OverridePreviews>();
+        services.AddSingleton<OverrideExchange>();
+        services.AddSingleton<RuleReviews>();
+        services.AddSingleton<ITakenList, RuleList>();
+        return services;
+    }
+}

@@ -1,0 +1,41 @@
+using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Papers.Books;
+using Procedures.Api.Application.Printing;
+using Procedures.Api.Application.WorkItems.Previews;
+using Procedures.Api.Storage.Rules;
+
+namespace Procedures.Api.Application.Registration;
+
+public static class PapersRegistration
+{
+    /// <summary>Papers of cases, their files and scans, and the books of their numbers.</summary>
+    public static IServiceCollection AddPapers(this IServiceCollection services) =>
+        services
+            .AddSingleton(provider => new PaperPress(provider.GetRequiredService<ShippedFiles>().Shipped))
+            .AddSingleton<ListedCases>()
+            .AddSingleton<PaperCodes>()
+            .AddSingleton<FileCommands>()
+            .AddSingleton<ScanCommands>()
+            .AddSingleton<PaperEditions>()
+            .AddSingleton<PaperPrinter>()
+            .AddSingleton<FrozenPapers>()
+            .AddSingleton<PaperCorrections>()
+            .AddSingleton<MinutesCorrections>()
+            .AddSingleton<VoidRows>()
+            .AddSingleton<PaperFates>()
+            .AddSingleton<PaperQueries>()
+            .AddSingleton<UnfinishedForms>()
+            .AddSingleton<StepPreviews>()
+            .AddSingleton<RowPreviews>()
+            .AddSingleton<BlankQueries>()
+            .AddSingleton<PaperPdfs>()
+            .AddSingleton<SimulatedPapers>()
+            .AddSingleton<TemplateTrials>()
+            .AddSingleton<PaperSummaries>()
+            .AddSingleton<PaperBookCommands>()
+            .AddSingleton<PaperRegisterQueries>()
+            .AddSingleton<PaperCommands>()
+            .AddSingleton<ITakenList, PaperList>();
+}

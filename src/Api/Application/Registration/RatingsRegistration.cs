@@ -1,0 +1,17 @@
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Ratings;
+
+namespace Procedures.Api.Application.Registration;
+
+public static class RatingsRegistration
+{
+    /// <summary>The ratings that the register holds.</summary>
+    public static IServiceCollection AddRatings(this IServiceCollection services) =>
+        services
+            .AddSingleton<RatingFigures>()
+            .AddSingleton<RatingLists>()
+            .AddSingleton<RatingStories>()
+            .AddSingleton<ITakenList, RatingTableList>()
+            .AddSingleton<ITakenList, RatedList>()
+            .AddSingleton<ITakenList, DueAwardList>();
+}

@@ -1,0 +1,21 @@
+using Procedures.Api.Application.Setup;
+
+namespace Procedures.Api.Application.Registration;
+
+public static class SetupRegistration
+{
+    /// <summary>The first day of an office.</summary>
+    public static IServiceCollection AddSetup(this IServiceCollection services) =>
+        services
+            .AddSingleton<SetupQueries>()
+            .AddSingleton<AccountSteps>()
+            .AddSingleton<StaffingQueries>()
+            .AddSingleton<StaffingCommands>()
+            .AddSingleton<FirstDayQueries>()
+            .AddSingleton<SwitchCommands>()
+            .AddSingleton<RolloutQueries>()
+            .AddSingleton<RolloutPreviews>()
+            .AddSingleton<RolloutCommands>()
+            .AddSingleton<GapQueries>()
+            .AddSingleton<MailTrial>();
+}

@@ -1,0 +1,29 @@
+using Procedures.Api.Application.Occasions;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.History;
+
+namespace Procedures.Api.Application.Registration;
+
+public static class TimersRegistration
+{
+    /// <summary>
+    /// Registers deadlines, daily openings and the nightly work, and what they use: mail, digests and working days. Needs the storage.
+    /// </summary>
+    public static IServiceCollection AddTimers(this IServiceCollection services, IConfiguration configuration)
+    {
+        services.AddProceduresMail(configuration).AddSystems(configuration).AddDigests().AddWorkingDays();
+        services.AddSingleton<PeriodOpenings>();
+        services.AddSingleton<Suggesting>();
+        services.AddSingleton<DailyOpenings>();
+        services.AddSingleton<Rerouting>();
+        services.AddSingleton<DailyAnchor>();
+        services.AddSingleton<NightlyCount>();
+        services.AddSingleton<DueWork>();
+        services.AddSingleton<ClockStops>();
+        services.AddSingleton<IClockAdvance, ClockAdvance>();
+        services.AddSingleton<IWorkRouter>(it => it.GetRequiredService<Rerouting>());
+        return services;
+    }
+}

@@ -1,0 +1,15 @@
+using Procedures.Api.Application.Approvals;
+using Procedures.Api.Application.TwoPeople;
+
+namespace Procedures.Api.Application.Registration;
+
+internal static class TwoPeopleRegistration
+{
+    /// <summary>Every command on accounts, the register, rules or procedures needs this.</summary>
+    public static IServiceCollection AddTwoPeople(this IServiceCollection services) =>
+        services
+            .AddSingleton<TwoPersonRule>()
+            .AddSingleton<ApprovedActs>()
+            .AddSingleton<RequestCommands>()
+            .AddSingleton<RequestQueries>();
+}

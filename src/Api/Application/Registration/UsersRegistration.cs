@@ -1,0 +1,45 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Storage.History;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Users;
+
+namespace Procedures.Api.Application.Registration;
+
+internal static class UsersRegistration
+{
+    /// <summary>Registers the acts on accounts, posts and absences. Needs the timers, which re-route open work.</summary>
+    public static IServiceCollection AddUsers(this IServiceCollection services, IConfiguration configuration)
+    {
+        services.AddSingleton<Logins>().AddSingleton<DemoChoices>();
+        AccessOptions.Register(services, configuration);
+        services.AddSingleton<Sessions>().AddSingleton<SessionQueries>().AddSingleton<SentForms>();
+        services.AddSingleton<SecondFactors>().AddSingleton<SignInLog>();
+        services
+            .AddSingleton<UserQueries>()
+            .AddSingleton<ITakenList, AccountList>()
+            .AddSingleton<ITakenList, AuditLogList>()
+            .AddSingleton<ITakenList, PostList>();
+        services.AddSingleton<UserCommands>();
+        services.AddSingleton<AccessMails>().AddSingleton<Confirmations>();
+        services.AddSingleton<CodeSender>().AddHostedService(it => it.GetRequiredService<CodeSender>());
+        services.AddSingleton(it => new AccountsInBulk(
+            it.GetRequiredService<UserTransactions>(),
+            it.GetRequiredService<ReferenceDataCache>(),
+            it.GetRequiredService<CaseClock>(),
+            it.GetRequiredService<Rerouting>(),
+            it.GetRequiredService<IMailTransport>(),
+            it.GetRequiredService<Outbox>(),
+            it.GetRequiredService<TwoPersonRule>(),
+            configuration.NamesIdentityProvider()
+        ));
+        services.AddSingleton<ContactQueries>().AddSingleton<ContactCommands>();
+        services.AddSingleton<PostQueries>();
+        services.AddSingleton<VacancyQueries>();
+        return services;
+    }
+}

@@ -1,0 +1,37 @@
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Guards;
+using Procedures.Api.Application.Occasions;
+using Procedures.Api.Application.Sittings;
+using Procedures.Api.Application.WorkItems;
+
+namespace Procedures.Api.Application.Registration;
+
+internal static class WorkItemsRegistration
+{
+    public static IServiceCollection AddWorkItems(this IServiceCollection services) =>
+        services
+            .AddSingleton<WorkItemQueries>()
+            .AddSingleton<WorkItemCommands>()
+            .AddSingleton<InboxQueries>()
+            .AddSingleton<DeviceQueries>()
+            .AddSingleton<HandOver>()
+            .AddSingleton<BulkCompletionQueries>()
+            .AddSingleton<BulkCommands>()
+            .AddSingleton<SheetCommands>()
+            .AddSingleton<AgendaCommands>()
+            .AddSingleton<OpenVotes>()
+            .AddSingleton<ItemCalls>()
+            .AddSingleton<SittingQueries>()
+            .AddSingleton<SittingForms>()
+            .AddSingleton<SittingPacks>()
+            .AddSingleton<SittingCommands>()
+            .AddSingleton<WrittenRounds>()
+            .AddSingleton<WorkGuards>()
+            .AddSingleton<QuotaGuard>()
+            .AddSingleton<QuotaLists>()
+            .AddSingleton<SuggestedWork>()
+            .AddSingleton<SheetDrafts>()
+            .AddSingleton<SheetTypists>()
+            .AddSingleton<ImpactPreview>()
+            .AddSingleton<ITakenList, InboxExport>();
+}

@@ -1,0 +1,17 @@
+using Procedures.Api.Application.Rules;
+
+namespace Procedures.Api.Application.Registration;
+
+internal static class WorkingDaysRegistration
+{
+    /// <summary>The working calendar, and the deadlines that follow it.</summary>
+    public static IServiceCollection AddWorkingDays(this IServiceCollection services)
+    {
+        services.AddSingleton<Recounts>();
+        services.AddSingleton<RecountService>();
+        services.AddHostedService(it => it.GetRequiredService<RecountService>());
+        services.AddSingleton<CalendarCommands>();
+        services.AddSingleton<CalendarYears>();
+        return services;
+    }
+}

@@ -1,0 +1,56 @@
+using Procedures.Api.Application.TwoPeople;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Rules;
+using Procedures.Guarding;
+using Procedures.Own;
+
+namespace Procedures.Api.Application.Rules;
+
+/// <summary>Describes the changes of rules, competence, posts and templates that need a second person.</summary>
+internal static class OverrideAccess
+{
+    /// <summary>Returns null if no entry widens anybody's access.</summary>
+    public static AccessChange? ChangeOf(IReadOnlyList<OwnEntry> entries, ReferenceData referenceData, DateOnly today)
+    {
+        var before = referenceData.ContextOn(today);
+        var after = referenceData
+            .With(entries.Select((entry, at) => entry with { Number = referenceData.Own.Last + 1 + at }))
+            .ContextOn(today);
+        var overrides = new GuardedOverrides(before, after, [.. referenceData.Definitions.All]);
+        var lines = entries.Where(overrides.CanWiden).SelectMany(entry => Lines(entry, before, after)).ToArray();
+        return lines.Length == 0
+            ? null
+            : new(
+                new("Sửa quy định về hồ sơ hạn chế", "Change rules for restricted cases"),
+                [.. lines],
+                referenceData.Directory.Root,
+                []
+            );
+    }
+
+    private static IEnumerable<Text> Lines(OwnEntry entry, OwnLook before, OwnLook after)
+    {
+        var kind = OwnKinds.Find(entry.Kind)!;
+        var was = before.Find(kind, entry.Key)?.Shown(entry.From).Content;
+        var now = after.Find(kind, entry.Key)!.Shown(entry.From).Content;
+        yield return Labelled(kind.Name, kind.NameOf(entry.Key, now));
+        if (kind.LongText(now) is { } text)
+        {
+            var oldLines = was is null ? [] : kind.LongText(was.Value)!.Split('\n');
+            foreach (var line in oldLines.Except(text.Split('\n')))
+                yield return Labelled(new("Bỏ dòng", "Line removed"), new(line));
+            foreach (var line in text.Split('\n').Except(oldLines))
+                yield return Labelled(new("Thêm dòng", "Line added"), new(line));
+        }
+        else
+        {
+            if (was is not null)
+                yield return Labelled(new("Hiện nay", "Now"), kind.Words(entry.Key, was.Value, before));
+            yield return Labelled(new("Nội dung mới", "New"), kind.Words(entry.Key, now, after));
+        }
+        yield return RequestLines.From(entry.From);
+        yield return RequestLines.Because(entry.Reason);
+    }
+
+    private static Text Labelled(Text label, Text words) => new($"{label.Vi}: {words.Vi}", $"{label.En}: {words.En}");
+}

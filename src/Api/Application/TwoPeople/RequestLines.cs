@@ -1,0 +1,17 @@
+namespace Procedures.Api.Application.TwoPeople;
+
+/// <summary>Lines that several kinds of requests show to the second person.</summary>
+internal static class RequestLines
+{
+    public static Text NewPost(string name, string role, OrganisationId place, AccessGuard guard)
+    {
+        var post = guard.NameOfPost(role, place);
+        return new($"{name} nhận chức danh: {post.Vi}", $"{name} gets the post: {post.En}");
+    }
+
+    public static Text Because(string reason) => new($"Lý do: {reason}", $"Reason: {reason}");
+
+    public static Text From(DateOnly day) => new($"Từ ngày {day.Print()}", $"From {day.Print()}");
+
+    public static Text Until(DateOnly day) => new($"Đến hết ngày {day.Print()}", $"Until {day.Print()}");
+}

@@ -1,0 +1,94 @@
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Printing;
+using Procedures.Api.Application.Printing.Blanks;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.WorkItems.Previews;
+
+/// <summary>Prints the papers of steps that are sent together: the rows of a sheet, or the ticked lines of an agenda.</summary>
+public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPrinter printer, Views views)
+{
+    /// <summary>Each row costs a dry run, and a committee's list has thousands.</summary>
+    public const int MostRows = 200;
+
+    /// <summary>Prints each list once, with all rows. A blank in a list, or in a field that all rows share, is asked for once.</summary>
+    /// <param name="sharedFields">the ids of the fields at the head of the sheet</param>
+    public async Task<StepPreview> OfSheetAsync(
+        Viewer viewer,
+        IEnumerable<(WorkItemKey Key, CompleteRequest Request)> rows,
+        IReadOnlyCollection<string> sharedFields,
+        Language language
+    )
+    {
+        var context = views.Context(viewer, language);
+        var made = await TryAsync(rows, context);
+        var previewed = new List<PreviewedPaper>();
+        foreach (
+            var list in made.Where(row => row.Paper.Drawn.List).GroupBy(row => (row.Paper.Drawn, row.Paper.Issuer))
+        )
+        {
+            var first = list.FirstOrDefault(row => !row.Step.IsSketch, list.First());
+            var listed = ListedCases.InOrder(list.Select(row => row.AsListed()), first.Paper.Date, context);
+            previewed.Add(await previews.PrintAsync(first.Step, first.Paper, context, listed));
+        }
+        foreach (var row in made.Where(row => !row.Paper.Drawn.List))
+            previewed.Add(await PrintAsync(row, IsShared, context));
+        return new(previewed, Refusal: null);
+
+        bool IsShared(PaperBlank blank) => OwnWords.IsOfMeeting(blank.Id) || sharedFields.Contains(blank.Field);
+    }
+
+    /// <summary>The hours and the place of the meeting are asked for once.</summary>
+    public async Task<IReadOnlyList<PreviewedPaper>> OfAgendaAsync(
+        Viewer viewer,
+        IEnumerable<(WorkItemKey Key, CompleteRequest Request)> lines,
+        Language language
+    )
+    {
+        var context = views.Context(viewer, language);
+        var previewed = new List<PreviewedPaper>();
+        foreach (var line in await TryAsync(lines, context))
+            previewed.Add(await PrintAsync(line, blank => OwnWords.IsOfMeeting(blank.Id), context));
+        return previewed;
+    }
+
+    private async Task<List<PaperOfRow>> TryAsync(
+        IEnumerable<(WorkItemKey Key, CompleteRequest Request)> rows,
+        ViewContext context
+    )
+    {
+        var previewed = rows.Take(MostRows).ToArray();
+        await cases.ReadAheadAsync(context.Viewer.ForReads(), [.. previewed.Select(row => row.Key)]);
+        var made = new List<PaperOfRow>();
+        foreach (var (key, request) in previewed)
+        {
+            if (await previews.TryRowAsync(key, request, context) is { } step)
+                made.AddRange(step.Papers.Select(paper => new PaperOfRow(key, step, paper)));
+        }
+        var ofOneCase = made.Where(row => !row.Paper.Drawn.List);
+        await printer.ReadAheadAsync([.. ofOneCase.Select(row => (row.Paper, row.Step.Case))], context.Now);
+        return made;
+    }
+
+    private async Task<PreviewedPaper> PrintAsync(PaperOfRow row, Func<PaperBlank, bool> isShared, ViewContext context)
+    {
+        var paper = await previews.PrintAsync(row.Step, row.Paper, context);
+        var owner = $"{row.Paper.Drawn.Name.Vi}, {PersonNames.Written(row.Step.Case.State.Subject.Name)}";
+        return paper with
+        {
+            // the page has no box for the passages of another case
+            Stretches = [new(paper.Printed.Html, Passage: null)],
+            Blanks = [.. paper.Blanks.Select(blank => isShared(blank) ? blank : RowWords.Own(blank, row.Key, owner))],
+        };
+    }
+
+    private sealed record PaperOfRow(WorkItemKey Key, TriedStep Step, CasePaper Paper)
+    {
+        public ListedCase AsListed() =>
+            new(PaperPrinter.AsOf(Step.Case.Entries, Paper.Entry), Step.Case.Drawing, Paper.Step);
+    }
+}

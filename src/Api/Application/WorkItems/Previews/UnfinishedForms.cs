@@ -1,0 +1,88 @@
+using Procedures.Api.Application.Forms;
+using Procedures.Api.Application.Viewing;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Running;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.WorkItems.Previews;
+
+/// <summary>Lets a paper be sketched from a form that the engine does not accept yet.</summary>
+public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
+{
+    /// <summary>Returns a completion with the values that can be read. It has no result of a vote or of a roll, and is never stored.</summary>
+    internal async Task<WorkItemCompleted> AsCompletedAsync(
+        FoundWorkItem open,
+        CompleteRequest request,
+        ViewContext context
+    )
+    {
+        var step = open.Case.Drawing.Step(open.Item.Step);
+        var data = FormReader.Readable(step, request.Data ?? CaseJson.Empty);
+        data = await WithoutStrangersAsync(step.Fields, data, context);
+        var day = step.EventDate is { } field ? Value.At(data, field).Day : null;
+
+        var partsLeft = step.Parts.SkipWhile(part => open.Item.Part is { } due && part.Id != due).ToList();
+        var chosen = step.Outcome(request.Outcome ?? "")?.Id;
+        var finishesPart = chosen is null && partsLeft.Count > 1;
+        var outcome = finishesPart ? partsLeft[0].Id : chosen ?? step.Outcomes.FirstOrDefault()?.Id;
+        // without these two, a higher level's paper would get the letterhead of the case's own cell
+        var seat = WaitingVote.SeatWhenOpened(open.Item, step) ?? await DrawnSeatAsync(open, step);
+        var holder = open.Item.Assignees.FirstOrDefault(assignee => assignee.How != Holder.OnBehalf);
+        return new(
+            WorkItem: open.Item.Id,
+            Step: step.Id,
+            Outcome: outcome ?? "",
+            Data: data,
+            On: day ?? context.Today,
+            At: context.Now,
+            By: context.Viewer.Person,
+            How: "",
+            From: open.State.Tokens.GetValueOrDefault(open.Item.Token)?.From,
+            Comment: request.Comment is { } comment ? FormLimits.Shorten(comment) : null,
+            ReturnTo: null,
+            Vote: null
+        )
+        {
+            Next = finishesPart ? partsLeft[1].Id : null,
+            Seat = seat,
+            Handler = seat?.Organisation ?? holder?.Organisation,
+            Passages = StandingPassages.Sorted(request.Passages) ?? StandingPassages.Of(open),
+        };
+    }
+
+    /// <summary>The committee's body that the drawing names for a vote; null for any other step.</summary>
+    private async Task<Seat?> DrawnSeatAsync(FoundWorkItem open, HumanStep step) =>
+        WaitingVote.IsAt(step) ? (await dryRuns.VotesAsync([(open.State, open.Item)]))[0].Seat : null;
+
+    /// <summary>Nobody has checked the typed ids, so the paper names only members whom the viewer could look up anyway.</summary>
+    private async Task<JsonElement> WithoutStrangersAsync(
+        ImmutableArray<Field> fields,
+        JsonElement data,
+        ViewContext context
+    )
+    {
+        var typed = FormMembers.WithoutKnownName([(fields, data)], context);
+        var known = await members.NamesAsync(context.Viewer.ForReads(), typed);
+        var strangers = typed.Except(known.Keys).Select(person => person.Value).ToHashSet();
+        if (strangers.Count == 0)
+            return data;
+        var form = JsonObject.Create(data)!;
+        Remove(fields, form);
+        return JsonSerializer.SerializeToElement(form);
+
+        void Remove(ImmutableArray<Field> columns, JsonObject row)
+        {
+            foreach (var column in columns)
+            {
+                if (column.Type == FieldType.Member && row[column.Id] is { } id && strangers.Contains((int)id))
+                    row.Remove(column.Id);
+                foreach (var inner in (row[column.Id] as JsonArray ?? []).OfType<JsonObject>())
+                    Remove(column.Fields, inner);
+            }
+        }
+    }
+}
