@@ -118,19 +118,10 @@ public sealed record CaseEntry(
     /// </summary>
     internal static CaseState Close(CaseState state, int number, PersonId? person, ImmutableArray<CaseEvent> events)
     {
-        var last =
-            state.Last is { } act
-            && act.Event != number
-            && !events.Any(@event => @event is TakeBackKept)
-            && events.Any(@event => @event is not (Reminded or CommentAdded or TalkEvent or CircleChanged))
-                ? null
-                : state.Last;
-        var migration =
-            state.Migration is { } carried
-            && carried.Entry != number
-            && events.Any(@event => @event is not (Reminded or CommentAdded or TalkEvent or CircleChanged))
-                ? null
-                : state.Migration;
+        var changesCase = events.Any(@event => @event is not (Reminded or CommentAdded or TalkEvent or CircleChanged));
+        var keepsLast = !changesCase || state.Last?.Event == number || events.Any(@event => @event is TakeBackKept);
+        var last = keepsLast ? state.Last : null;
+        var migration = !changesCase || state.Migration?.Entry == number ? state.Migration : null;
         return state with { Version = number, Last = last, Migration = migration, Scopes = Live(state) };
     }
 

@@ -158,22 +158,10 @@ public sealed record WorkItemCompleted(
             EventDate = On > @case.EventDate || @case.Visits.IsEmpty ? On : @case.EventDate,
             Last = new LastCompletion(@case.Version + 1, WorkItem, Step, By),
         };
-        return Next is { } next
-            ? done.With(
-                Step,
-                new PartsDone(
-                    [
-                        .. @case.PartsOf(Step),
-                        new FinishedPart(Outcome, On, At, By, @case.Version + 1, Data)
-                        {
-                            Record = Record,
-                            Words = Words,
-                        },
-                    ],
-                    next
-                )
-            )
-            : (done with { Visits = @case.Visits.SetItem(Step, Visited(@case)) }).With(Step, null);
+        if (Next is not { } next)
+            return done.With(Step, null) with { Visits = @case.Visits.SetItem(Step, Visited(@case)) };
+        var part = new FinishedPart(Outcome, On, At, By, @case.Version + 1, Data) { Record = Record, Words = Words };
+        return done.With(Step, new PartsDone([.. @case.PartsOf(Step), part], next));
     }
 
     private Visit Visited(CaseState @case)
@@ -244,19 +232,15 @@ public sealed record WorkItemAssigned(
     public override CaseState ApplyTo(CaseState @case)
     {
         var item = @case.WorkItems[WorkItem];
-        return @case with
-        {
-            WorkItems = @case.WorkItems.SetItem(
-                WorkItem,
-                item with
-                {
-                    Assignees = Assignees,
-                    ClaimedBy = ClaimedBy,
-                    DelegatedBy = DelegatedBy,
-                    Version = KeepsForm ? item.Version : item.Version + 1,
-                }
-            ),
-        };
+        return @case.WithWorkItem(
+            item with
+            {
+                Assignees = Assignees,
+                ClaimedBy = ClaimedBy,
+                DelegatedBy = DelegatedBy,
+                Version = KeepsForm ? item.Version : item.Version + 1,
+            }
+        );
     }
 }
 
@@ -270,19 +254,15 @@ public sealed record SheetEntered(
     public override CaseState ApplyTo(CaseState @case)
     {
         var item = @case.WorkItems[WorkItem];
-        return @case with
-        {
-            WorkItems = @case.WorkItems.SetItem(
-                WorkItem,
-                item with
-                {
-                    Pending = Sheet,
-                    Assignees = Second,
-                    ClaimedBy = null,
-                    Version = item.Version + 1,
-                }
-            ),
-        };
+        return @case.WithWorkItem(
+            item with
+            {
+                Pending = Sheet,
+                Assignees = Second,
+                ClaimedBy = null,
+                Version = item.Version + 1,
+            }
+        );
     }
 }
 
@@ -301,21 +281,17 @@ public sealed record SheetDisputed(
     public override CaseState ApplyTo(CaseState @case)
     {
         var item = @case.WorkItems[WorkItem];
-        return @case with
-        {
-            WorkItems = @case.WorkItems.SetItem(
-                WorkItem,
-                item with
-                {
-                    Pending = null,
-                    Assignees = First,
-                    ClaimedBy = null,
-                    Returned = Returned,
-                    Prefill = Unconfirmed ?? item.Prefill,
-                    Version = item.Version + 1,
-                }
-            ),
-        };
+        return @case.WithWorkItem(
+            item with
+            {
+                Pending = null,
+                Assignees = First,
+                ClaimedBy = null,
+                Returned = Returned,
+                Prefill = Unconfirmed ?? item.Prefill,
+                Version = item.Version + 1,
+            }
+        );
     }
 }
 
@@ -399,10 +375,7 @@ public sealed record DeadlineChanged(Deadline Deadline, string Change, string? R
 public sealed record DeadlineAttached(int WorkItem, int Deadline) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
-        @case with
-        {
-            WorkItems = @case.WorkItems.SetItem(WorkItem, @case.WorkItems[WorkItem] with { Deadline = Deadline }),
-        };
+        @case.WithWorkItem(@case.WorkItems[WorkItem] with { Deadline = Deadline });
 }
 
 /// <param name="LateDays">Working days late as of the event date; 0 if the deadline was met.</param>
@@ -661,7 +634,7 @@ public sealed record WorkItemRedrawn(WorkItem Item, string From) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case)
     {
-        var redrawn = @case with { WorkItems = @case.WorkItems.SetItem(Item.Id, Item) };
+        var redrawn = @case.WithWorkItem(Item);
         return From != Item.Step && @case.Parts?.GetValueOrDefault(From) is { } begun
             ? redrawn.With(From, null).With(Item.Step, begun)
             : redrawn;
@@ -681,33 +654,25 @@ public sealed record TakenBack(string Step, CaseState Before) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => Restore(Before, @case);
 
-    internal static CaseState Restore(CaseState before, CaseState @case) =>
-        before with
+    internal static CaseState Restore(CaseState before, CaseState @case)
+    {
+        var deadlines = before.Deadlines;
+        foreach (var earlier in before.Deadlines.Values)
+        {
+            var current = @case.Deadlines.GetValueOrDefault(earlier.Id);
+            if (current is not null && current.Due == earlier.Due && current.Sent.Count > earlier.Sent.Count)
+                deadlines = deadlines.SetItem(earlier.Id, earlier with { Sent = current.Sent, Next = current.Next });
+        }
+        return before with
         {
             Version = @case.Version,
             LastId = @case.LastId,
             RulesUsed = @case.RulesUsed,
             // the circle is not restored, so it still shows who knew the case in the meantime
             Circle = @case.Circle ?? before.Circle,
-            Deadlines = before.Deadlines.SetItems(
-                before
-                    .Deadlines.Values.Where(deadline =>
-                        @case.Deadlines.GetValueOrDefault(deadline.Id) is { } since
-                        && since.Due == deadline.Due
-                        && since.Sent.Count > deadline.Sent.Count
-                    )
-                    .Select(deadline =>
-                        KeyValuePair.Create(
-                            deadline.Id,
-                            deadline with
-                            {
-                                Sent = @case.Deadlines[deadline.Id].Sent,
-                                Next = @case.Deadlines[deadline.Id].Next,
-                            }
-                        )
-                    )
-            ),
+            Deadlines = deadlines,
         };
+    }
 }
 
 /// <summary>

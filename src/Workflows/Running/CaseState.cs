@@ -153,14 +153,22 @@ public sealed record CaseState
     /// <summary>Returns the finished parts of a step that is not done yet, including voided parts.</summary>
     internal ImmutableArray<FinishedPart> PartsOf(string step) => Parts?.GetValueOrDefault(step)?.Finished ?? [];
 
-    internal CaseState With(string step, PartsDone? done) =>
-        done is not null
-            ? this with
+    internal CaseState With(string step, PartsDone? done)
+    {
+        if (done is not null)
+            return this with
             {
                 Parts = (Parts ?? ImmutableSortedDictionary<string, PartsDone>.Empty).SetItem(step, done),
-            }
-        : Parts?.ContainsKey(step) != true ? this
-        : this with { Parts = Parts.Count == 1 ? null : Parts.Remove(step) };
+            };
+        if (Parts?.ContainsKey(step) != true)
+            return this;
+        return this with { Parts = Parts.Count == 1 ? null : Parts.Remove(step) };
+    }
+
+    internal CaseState WithWorkItem(WorkItem item) => this with { WorkItems = WorkItems.SetItem(item.Id, item) };
+
+    internal Deadline? DeadlineOfSpan(string span) =>
+        Deadlines.Values.FirstOrDefault(deadline => deadline.IsSpan && deadline.Of == span);
 }
 
 public enum CaseStatus
@@ -541,8 +549,13 @@ public sealed record Suspension(Instant At, DateOnly On, string Reason, PersonId
     /// <summary>
     /// Returns the period of suspension up to a day, but not beyond its planned end. Null for a manual suspension, which is not counted.
     /// </summary>
-    internal Rest? EndingOn(DateOnly day) =>
-        !Drawn ? null : new(On, (Until < day ? Until.Value : day) is var last && last > On ? last : On);
+    internal Rest? EndingOn(DateOnly day)
+    {
+        if (!Drawn)
+            return null;
+        var end = Until < day ? Until.Value : day;
+        return new(On, end > On ? end : On);
+    }
 }
 
 /// <summary>A period in which a case was suspended.</summary>

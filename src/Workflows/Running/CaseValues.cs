@@ -158,8 +158,8 @@ internal sealed class CaseValues(
             "organisation" => run.RegisterValues.OfOrganisation(
                 rest,
                 on,
-                rows.IsEmpty ? null
-                    : Value.At(rows.Peek().Json, "organisation").Whole is { } named ? new OrganisationId(named)
+                !rows.IsEmpty && Value.At(rows.Peek().Json, "organisation").Whole is { } named
+                    ? new OrganisationId(named)
                     : null
             ),
             "records" => run.RegisterValues.Noted(rest, member?.Id),
@@ -168,9 +168,8 @@ internal sealed class CaseValues(
             "previous" => run.RegisterValues.Previous(rest),
             "campaign" => Campaign(rest),
             "related" => run.Related.ValueAt(rest),
-            _ => run.Definition.Nodes.ContainsKey(head) ? Step(head, rest)
-            : Step(head, rest) is { IsEmpty: false } value ? value
-            : Given(path),
+            _ when run.Definition.Nodes.ContainsKey(head) => Step(head, rest),
+            _ => Step(head, rest) is { IsEmpty: false } value ? value : Given(path),
         };
     }
 
@@ -226,11 +225,9 @@ internal sealed class CaseValues(
     {
         var dot = rest.IndexOf('.', StringComparison.Ordinal);
         var visit = State.Visits.GetValueOrDefault(dot < 0 ? rest : rest[..dot]);
-        return Value.Of(
-            visit is null ? 0
-            : dot < 0 ? visit.Count
-            : visit.Outcomes.GetValueOrDefault(rest[(dot + 1)..])
-        );
+        if (visit is null)
+            return Value.Of(0);
+        return Value.Of(dot < 0 ? visit.Count : visit.Outcomes.GetValueOrDefault(rest[(dot + 1)..]));
     }
 
     private DateOnly? Opened(string id) =>
@@ -398,19 +395,19 @@ internal sealed class CaseValues(
             };
 
     /// <summary>Returns the name of the case's campaign, or the due day of one of its milestones.</summary>
-    private Value Campaign(string name) =>
-        State.Parent is not { } parent ? Value.Empty
-        : name == "name" ? Value.Of(parent.Name)
-        : run
-            .Campaigns.CampaignOf(parent)
-            ?.Milestones.Select((milestone, at) => (milestone, at))
-            .FirstOrDefault(entry => entry.milestone.Id == name)
-            is { milestone: not null } found
-            ? Value.Of(
-                parent.Progress?.Milestones.ElementAtOrDefault(found.at).Due
-                    ?? (found.milestone.Due is PathTerm { Path: var path } ? Given(path).Day : null)
-            )
-        : Value.Empty;
+    private Value Campaign(string name)
+    {
+        if (State.Parent is not { } parent)
+            return Value.Empty;
+        if (name == "name")
+            return Value.Of(parent.Name);
+        var milestones = run.Campaigns.CampaignOf(parent)?.Milestones ?? [];
+        var (index, milestone) = milestones.Index().FirstOrDefault(entry => entry.Item.Id == name);
+        if (milestone is null)
+            return Value.Empty;
+        var ownDate = parent.Progress?.Milestones.ElementAtOrDefault(index).Due;
+        return Value.Of(ownDate ?? (milestone.Due is PathTerm planned ? Given(planned.Path).Day : null));
+    }
 
     /// <summary>The suffix after a place that gives the place's name, for use in sentences.</summary>
     internal const string NameOfPlace = ".name";

@@ -85,6 +85,13 @@ public sealed record CompleteWorkItem(
     /// <summary>The office's own words for free passages of the step's papers, by the id of the passage.</summary>
     public ImmutableSortedDictionary<string, string>? Passages { get; init; }
 
+    /// <summary>Creates a completion that the engine makes itself. It has no version to check and ticks no paper.</summary>
+    internal static CompleteWorkItem Of(int workItem, string? outcome, JsonElement data, Actor by) =>
+        new(workItem, null, outcome, data, ImmutableSortedDictionary<string, DossierTick>.Empty, null, null)
+        {
+            By = by,
+        };
+
     public override bool FitsIn(CaseState seen) => base.FitsIn(seen) && Dossier.Keys.All(seen.Dossier.ContainsKey);
 }
 

@@ -177,15 +177,15 @@ public sealed class Facts(
     private readonly HashSet<PersonId> onRolls = [];
 
     private Facts(Facts before, OrganisationDirectory organisations)
-        : this(organisations, before.Competence, before.Rules, before.Calendars, before.Province) =>
-        (loaded, onRolls, Drawings, LatestDrawing, AreInvented, Source) = (
-            before.loaded,
-            before.onRolls,
-            before.Drawings,
-            before.LatestDrawing,
-            before.AreInvented,
-            before.Source
-        );
+        : this(organisations, before.Competence, before.Rules, before.Calendars, before.Province)
+    {
+        loaded = before.loaded;
+        onRolls = before.onRolls;
+        Drawings = before.Drawings;
+        LatestDrawing = before.LatestDrawing;
+        AreInvented = before.AreInvented;
+        Source = before.Source;
+    }
 
     /// <summary>Whether the people are invented for a simulation. They have no secrets, so whoever tests a drawing sees every reason.</summary>
     internal bool AreInvented { get; init; }

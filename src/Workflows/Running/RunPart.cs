@@ -64,8 +64,11 @@ internal abstract class RunPart(Run run)
             )
         );
 
-    protected static void RefuseOn(Errors errors) =>
-        RefuseUnless(errors.IsEmpty, errors.IsEmpty ? Refusal.AlreadyDone : errors.ToRefusal());
+    protected static void RefuseOn(Errors errors)
+    {
+        if (!errors.IsEmpty)
+            throw new RefusedException(errors.ToRefusal());
+    }
 
     protected static string? TrimOrNull(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 }

@@ -19,7 +19,8 @@ internal sealed record StepContext
 
     internal StepContext(Run run, HumanStep step, WorkItem? item = null)
     {
-        (this.run, Item) = (run, item);
+        this.run = run;
+        Item = item;
         Part = step.Part(item?.Part);
         Step = step.In(Part);
     }
@@ -82,10 +83,11 @@ internal sealed record StepContext
     /// <summary>Subtracts a rule's duration from a day.</summary>
     public DateOnly Before(DateOnly day, string rule) => Away(day, rule, -1);
 
-    private DateOnly Away(DateOnly day, string rule, int way) =>
-        Rule(rule).Duration.Duration is var time
-            ? DeadlineArithmetic.Due(day, time with { Amount = way * Math.Abs(time.Amount) }, run.Calendar)
-            : day;
+    private DateOnly Away(DateOnly day, string rule, int sign)
+    {
+        var length = Rule(rule).Duration.Duration;
+        return DeadlineArithmetic.Due(day, length with { Amount = sign * Math.Abs(length.Amount) }, run.Calendar);
+    }
 
     /// <summary>The organisation that a place word means for this case; null where there is none.</summary>
     public OrganisationId? Place(string of) => run.Routing.PlaceOf(of);

@@ -357,10 +357,6 @@ public sealed record StepInput(
     internal static StepInput YesNo(string name, string vi, string en, string help, string helpEn) =>
         new(name, "Boolean", new(vi, en), new(help, helpEn), "checkbox", false) { Editor = InputEditor.YesNo };
 
-    /// <summary>A number.</summary>
-    internal static StepInput Number(string name, string vi, string en, string help, string helpEn) =>
-        new(name, "Object", new(vi, en), new(help, helpEn), "singleline", false) { Editor = InputEditor.Number };
-
     /// <summary>A list of objects, each with these properties: motions, milestones.</summary>
     internal static StepInput List(
         string name,

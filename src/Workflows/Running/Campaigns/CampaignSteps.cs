@@ -62,25 +62,8 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
             Emit(moved);
             return Accept(Nothing);
         }
-        Run.Completion.Write(
-            item,
-            context,
-            settled,
-            new CompleteWorkItem(
-                item.Id,
-                null,
-                settled.Outcome,
-                CaseJson.Empty,
-                ImmutableSortedDictionary<string, DossierTick>.Empty,
-                null,
-                null
-            )
-            {
-                By = By,
-            },
-            CaseJson.Empty,
-            "system"
-        );
+        var completion = CompleteWorkItem.Of(item.Id, settled.Outcome, CaseJson.Empty, By);
+        Run.Completion.Write(item, context, settled, completion, CaseJson.Empty, "system");
         return Accept(new Answer(settled.Outcome, settled.Words));
     }
 

@@ -142,18 +142,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         };
         context = context with { Typed = step.Fill(context) };
         var asked = context.Step with { Fields = step.Sheet(context), Foresees = null };
-        var again = new CompleteWorkItem(
-            done.WorkItem,
-            null,
-            done.Outcome,
-            Run.Scores.Graded(asked, context.Typed),
-            ImmutableSortedDictionary<string, DossierTick>.Empty,
-            done.Comment,
-            null
-        )
-        {
-            By = By,
-        };
+        var graded = Run.Scores.Graded(asked, context.Typed);
+        var again = CompleteWorkItem.Of(done.WorkItem, done.Outcome, graded, By) with { Comment = done.Comment };
         var data = Run.FormChecks.ReadForm(asked, context.Chosen, again, step.DayOfEvent(context), out var errors);
         if (!errors.IsEmpty || step.Settle(context with { Typed = data }, data, errors) is not { } settled)
             return (data, null, errors);
@@ -278,12 +268,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         );
 
         var effects = ImmutableArray.CreateBuilder<RegisterEffect>();
-        foreach (
-            var effect in gone.Cast<RecordEffect>()
-                .Select(AnnulmentOf)
-                .OfType<RecordEffect>()
-                .Concat(added.Cast<RecordEffect>())
-        )
+        var annulments = gone.Cast<RecordEffect>().Select(AnnulmentOf).OfType<RecordEffect>();
+        foreach (var effect in annulments.Concat(added.Cast<RecordEffect>()))
         {
             var resolved = Run.Effects.Resolved(effect);
             if (Run.PendingRegister.Note(resolved) is { } refused)

@@ -25,9 +25,7 @@ internal sealed class CaseSpans(Run run) : RunPart(run)
         var fixedDay = span.Due?.Of(values).Day;
         if ((fixedDay ?? span.From?.Of(values).Day) is not { } start)
             return;
-        var running = State.Deadlines.Values.FirstOrDefault(otherDeadline =>
-            otherDeadline.IsSpan && otherDeadline.Of == span.Id
-        );
+        var running = State.DeadlineOfSpan(span.Id);
         var deadline = new Deadline
         {
             Id = running?.Id ?? Run.NextId(),
@@ -67,12 +65,7 @@ internal sealed class CaseSpans(Run run) : RunPart(run)
                 span.Until.Contains(step) || span.Until.Contains($"{step}.{outcome}")
             )
         )
-            if (
-                State.Deadlines.Values.FirstOrDefault(otherDeadline =>
-                    otherDeadline.IsSpan && otherDeadline.Of == span.Id
-                ) is
-                { } deadline
-            )
+            if (State.DeadlineOfSpan(span.Id) is { } deadline)
                 Run.Deadlines.End(deadline, on, reason);
     }
 }

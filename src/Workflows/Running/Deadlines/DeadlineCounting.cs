@@ -167,10 +167,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         if (deadline.Length is null)
             return Schedule(awake);
         // days of the pause before the deadline's start are not added
-        var from =
-            since > deadline.Start ? since
-            : since is null ? null
-            : deadline.Start;
+        var from = since < deadline.Start ? deadline.Start : since;
         var rest = from is { } day
             ? Math.Max(0, Calendar.WorkingDaysBetween(day, Today))
             : deadline.RestingWith!.Value - Calendar.WorkingDaysBetween(Today, deadline.Due);

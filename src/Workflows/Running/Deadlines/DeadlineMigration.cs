@@ -87,21 +87,18 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                 Run.Deadlines.End(running, null, null);
         }
         // a span that is new in this version starts if it would have begun by now
-        foreach (
-            var span in Definition.Spans.Where(span =>
-                State.Deadlines.Values.All(deadline => !deadline.IsSpan || deadline.Of != span.Id)
-            )
-        )
-            if (
-                span.StartsAt is null
-                    ? span.Until.All(step => !Run.IsDone(step)) && !span.Until.IsEmpty
-                    : State.Visits.TryGetValue(span.StartsAt, out var began)
-                        && !began.Lapsed
-                        && span.Until.All(step =>
-                            !State.Visits.TryGetValue(step, out var ended) || ended.Number < began.Number
-                        )
-            )
+        foreach (var span in Definition.Spans)
+            if (State.DeadlineOfSpan(span.Id) is null && WouldBeRunning(span))
                 Run.Spans.Start(span, Values());
+    }
+
+    private bool WouldBeRunning(Span span)
+    {
+        if (span.StartsAt is null)
+            return !span.Until.IsEmpty && !span.Until.Any(Run.IsDone);
+        if (State.Visits.GetValueOrDefault(span.StartsAt) is not { Lapsed: false } start)
+            return false;
+        return span.Until.All(step => !State.Visits.TryGetValue(step, out var end) || end.Number < start.Number);
     }
 
     /// <param name="drawnLength">the length that the drawing gives in place of a rule</param>

@@ -9,45 +9,10 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
 {
     internal void StartFor(int item, HumanStep step)
     {
-        if (step.Deadline is not { } drawn)
+        if (step.Deadline is not { } drawn || TryContinue(item, step))
             return;
         if (step.Part(State.WorkItems[item].Part)?.Due is { } ofPart)
             drawn = drawn with { Rule = null, From = null, Due = ofPart };
-        if (
-            State.Deadlines.Values.FirstOrDefault(otherDeadline =>
-                otherDeadline.Of == step.Id
-                && !otherDeadline.IsSpan
-                && otherDeadline.Reminder is null
-                && otherDeadline.WorkItem is null
-                && !otherDeadline.AwaitsSupplement
-                && otherDeadline.Token == State.WorkItems[item].Token
-            ) is
-            { } own
-        )
-        {
-            var moved = Run.ComputedDays.MovedByStep(own, step);
-            Emit(
-                new DeadlineChanged((moved ?? own) with { WorkItem = item }, moved is null ? "kept" : "restarted", null)
-            );
-            Attach(item, own.Id);
-            return;
-        }
-        if (
-            State.Deadlines.Values.FirstOrDefault(otherDeadline =>
-                otherDeadline.Of == step.Id && otherDeadline.AwaitsSupplement
-            ) is
-            { } resting
-        )
-        {
-            var back = Run.Counting.AfterRest(resting, State.Visits.GetValueOrDefault(step.Id)?.At.Day) with
-            {
-                WorkItem = item,
-                Token = State.WorkItems[item].Token,
-            };
-            Emit(new DeadlineChanged(back, "resumed", null));
-            Attach(item, back.Id);
-            return;
-        }
         var values = Values();
         var from = drawn.When.FirstOrDefault(start => start.When.Holds(values))?.From ?? drawn.From;
         var start = from?.Of(values).Day ?? State.WorkItems[item].OpenedOn;
@@ -81,14 +46,34 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             deadline = Run.Counting.Count(deadline with { Length = length });
             deadline = deadline with { OriginalDue = deadline.Due };
         }
-        Emit(
-            new DeadlineChanged(
-                Run.Counting.Afresh(Run.Counting.InTimeOnArrival(Run.Counting.CaughtUp(deadline))),
-                "started",
-                null
-            )
-        );
+        deadline = Run.Counting.InTimeOnArrival(Run.Counting.CaughtUp(deadline));
+        Emit(new DeadlineChanged(Run.Counting.Afresh(deadline), "started", null));
         Attach(item, deadline.Id);
+    }
+
+    /// <summary>Attaches a deadline that the step kept in a loop, or paused for a supplement. False: it has none.</summary>
+    private bool TryContinue(int item, HumanStep step)
+    {
+        var token = State.WorkItems[item].Token;
+        var deadlines = State.Deadlines.Values.Where(deadline => deadline.Of == step.Id).ToArray();
+        var detached = deadlines.FirstOrDefault(deadline =>
+            deadline is { IsSpan: false, Reminder: null, WorkItem: null, AwaitsSupplement: false }
+            && deadline.Token == token
+        );
+        if (detached is not null)
+        {
+            var moved = Run.ComputedDays.MovedByStep(detached, step);
+            var change = moved is null ? "kept" : "restarted";
+            Emit(new DeadlineChanged((moved ?? detached) with { WorkItem = item }, change, null));
+            Attach(item, detached.Id);
+            return true;
+        }
+        if (deadlines.FirstOrDefault(deadline => deadline.AwaitsSupplement) is not { } paused)
+            return false;
+        var resumed = Run.Counting.AfterRest(paused, State.Visits.GetValueOrDefault(step.Id)?.At.Day);
+        Emit(new DeadlineChanged(resumed with { WorkItem = item, Token = token }, "resumed", null));
+        Attach(item, resumed.Id);
+        return true;
     }
 
     private void Attach(int item, int deadline) => Emit(new DeadlineAttached(item, deadline));
@@ -194,22 +179,13 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
                 $"The deadline of {deadline.Due.Print()} has passed; extend before it does."
             )
         );
-        Emit(
-            new DeadlineChanged(
-                Run.Counting.Afresh(
-                    Run.Counting.Count(
-                        deadline with
-                        {
-                            ExtendedBy = deadline.ExtendedBy + extend.WorkingDays,
-                            Extensions = deadline.Extensions + 1,
-                            Passed = false,
-                        }
-                    )
-                ),
-                "extended",
-                extend.Reason
-            )
-        );
+        var extended = deadline with
+        {
+            ExtendedBy = deadline.ExtendedBy + extend.WorkingDays,
+            Extensions = deadline.Extensions + 1,
+            Passed = false,
+        };
+        Emit(new DeadlineChanged(Run.Counting.Afresh(Run.Counting.Count(extended)), "extended", extend.Reason));
         return Accept(Nothing);
     }
 
@@ -292,9 +268,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         var own = item.Deadline is { } id ? State.Deadlines.GetValueOrDefault(id) : null;
         var spans = Definition
             .Spans.Where(span => span.Until.Contains(step.Id) && !span.Watch)
-            .Select(span =>
-                State.Deadlines.Values.FirstOrDefault(deadline => deadline.IsSpan && deadline.Of == span.Id)
-            );
+            .Select(span => State.DeadlineOfSpan(span.Id));
         return spans
             .Prepend(own)
             .OfType<Deadline>()

@@ -75,15 +75,10 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             )
                 continue;
             var barred = Run.Bars.BarredBy(found);
-            if (
-                (
-                    barred is null
-                        ? SentTwice(found, effects) ?? HitsSuccessor(found) ?? Run.PendingRegister.Apply(found, day)
-                    : State.Subject.Kind == Subject.OrganisationKind ? SpeakWithInspection
-                    : Refusal.SpeakFirst.Sentence
-                ) is
-                { } reason
-            )
+            var reason = barred is null
+                ? SentTwice(found, effects) ?? HitsSuccessor(found) ?? Run.PendingRegister.Apply(found, day)
+                : BarredSentence;
+            if (reason is not null)
             {
                 Run.PendingRegister.RollBackTo(before);
                 return ([], new(found, reason, at, barred));
@@ -135,6 +130,9 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             $"This case is about {name}, which has ended. It cannot change {successor}. Withdraw the case."
         );
     }
+
+    private Text BarredSentence =>
+        State.Subject.Kind == Subject.OrganisationKind ? SpeakWithInspection : Refusal.SpeakFirst.Sentence;
 
     private Text Incomplete(Effect effect, IValues row)
     {
@@ -278,19 +276,12 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         );
         var latest = all.LastOrDefault(row => IsAbout(effect.Row, row));
         if (effect is Recorded recorded)
-            return
-                (
-                    recorded.Which is { } named ? all.FirstOrDefault(row => row.Id == named)
-                    : recorded.Replaces ? latest
-                    : null
-                )
-                    is { } former
-                ? recorded with
-                {
-                    Replaced = former.Id,
-                    Which = null,
-                }
-                : recorded;
+        {
+            var former = recorded.Replaces ? latest : null;
+            if (recorded.Which is { } id)
+                former = all.FirstOrDefault(row => row.Id == id);
+            return former is null ? recorded : recorded with { Replaced = former.Id, Which = null };
+        }
         var change = (RecordChanged)effect;
         if ((change.Which is { } which ? all.FirstOrDefault(row => row.Id == which) : latest) is not { } before)
             return change;
@@ -386,10 +377,10 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         var fields = Definition.Nodes.GetValueOrDefault(names[0]) is HumanStep step ? step.Fields : [];
         Field? found = null;
         foreach (var name in names.Skip(1))
-            (found, fields) = (
-                fields.FirstOrDefault(field => field.Id == name),
-                fields.FirstOrDefault(field => field.Id == name)?.Fields ?? []
-            );
+        {
+            found = fields.FirstOrDefault(field => field.Id == name);
+            fields = found?.Fields ?? [];
+        }
         return found?.Type == FieldType.Organisation;
     }
 

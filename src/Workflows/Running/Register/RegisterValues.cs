@@ -18,9 +18,9 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         var person = member ?? State.Subject.Person;
         OrganisationId? organisation = person is null ? State.Subject.Organisation ?? State.Organisation : null;
         var rows = WithEnds(kind, Run.PendingRegister.Records(kind, person, organisation), person, organisation);
-        return value is null ? Value.Of([.. rows.Select(Row)])
-            : rows.IsEmpty ? Value.Empty
-            : Value.At(Row(rows[^1]).Json, value);
+        if (value is null)
+            return Value.Of([.. rows.Select(Row)]);
+        return rows.IsEmpty ? Value.Empty : Value.At(Row(rows[^1]).Json, value);
     }
 
     /// <summary>Returns the register's records of a kind about the case's subject.</summary>
@@ -135,11 +135,15 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
     /// Returns the subject's cell before the one on the day. For a case of a period, it is the cell at the period's
     /// start. Null if the subject has not moved.
     /// </summary>
-    internal OrganisationId? FormerCell(DateOnly on) =>
-        State.Subject.Person is not { } person ? null
-        : State.Occasion?.Period is not { } period ? Facts.FormerCell(person, on)
-        : Facts.Member(person, period.Start) is { IsMember: true } then && then.Cell != State.Organisation ? then.Cell
-        : null;
+    internal OrganisationId? FormerCell(DateOnly on)
+    {
+        if (State.Subject.Person is not { } person)
+            return null;
+        if (State.Occasion?.Period is not { } period)
+            return Facts.FormerCell(person, on);
+        var atStart = Facts.Member(person, period.Start);
+        return atStart is { IsMember: true } && atStart.Cell != State.Organisation ? atStart.Cell : null;
+    }
 
     /// <summary>Whether somebody sits on the committee of the case's organisation.</summary>
     internal bool IsInCommittee(PersonId person, DateOnly on) =>

@@ -54,22 +54,12 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
             )
         );
         if (By.Person is { } actor && !never.Contains(actor) && rows.All(row => row.Person != actor))
-            rows.Add(
-                (
-                    then.FirstOrDefault(row => row.Person == actor)
-                    ?? KnowerOf(
-                        actor,
-                        By.Name,
-                        By.Role ?? "",
-                        By.Organisation ?? State.Organisation,
-                        Knower.Handles,
-                        null
-                    )
-                ) with
-                {
-                    Until = Now + HandedOn,
-                }
-            );
+        {
+            var organisation = By.Organisation ?? State.Organisation;
+            var actorRow = then.FirstOrDefault(row => row.Person == actor)
+                ?? KnowerOf(actor, By.Name, By.Role ?? "", organisation, Knower.Handles, null);
+            rows.Add(actorRow with { Until = Now + HandedOn });
+        }
         return [.. rows, .. Keepers()];
     }
 
@@ -91,26 +81,9 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
         ];
         if (IsPersonnel)
             return [.. people, .. then.Where(row => row.As == Knower.Keeps)];
-        return
-        [
-            .. people,
-            new Knower(
-                0,
-                null,
-                "",
-                Roles.InspectionOfficer,
-                CommissionOf(
-                    State
-                        .Visits.Values.Where(visit => visit.Body is not null)
-                        .MaxBy(visit => visit.Number)
-                        ?.Body?.Organisation
-                        ?? State.Organisation
-                ),
-                Knower.Inspects,
-                null,
-                end
-            ),
-        ];
+        var lastMeeting = State.Visits.Values.Where(visit => visit.Body is not null).MaxBy(visit => visit.Number);
+        var commission = CommissionOf(lastMeeting?.Body?.Organisation ?? State.Organisation);
+        return [.. people, new Knower(0, null, "", Roles.InspectionOfficer, commission, Knower.Inspects, null, end)];
     }
 
     /// <summary>The first moment after the time that a rule gives from today.</summary>

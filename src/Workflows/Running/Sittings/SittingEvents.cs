@@ -16,20 +16,14 @@ public sealed record SittingRecorded : CaseEvent
 public sealed record PlacedAtSitting(int WorkItem, string Step, SittingLink Sitting, string? Reason) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
-        @case with
-        {
-            WorkItems = @case.WorkItems.SetItem(WorkItem, @case.WorkItems[WorkItem] with { Sitting = Sitting }),
-        };
+        @case.WithWorkItem(@case.WorkItems[WorkItem] with { Sitting = Sitting });
 }
 
 /// <summary>A sitting has put a vote off. The vote stays open, and its deadlines run on.</summary>
 public sealed record VotePutOff(int WorkItem, string Step, SittingLink Sitting, DateOnly To, string Reason) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
-        @case with
-        {
-            WorkItems = @case.WorkItems.SetItem(WorkItem, @case.WorkItems[WorkItem] with { PutOffTo = To }),
-        };
+        @case.WithWorkItem(@case.WorkItems[WorkItem] with { PutOffTo = To });
 }
 
 /// <summary>A written round has started, received an answer or ended.</summary>
@@ -37,9 +31,5 @@ public sealed record VotePutOff(int WorkItem, string Step, SittingLink Sitting, 
 /// <param name="Words">what happened, for the history. It never says how a member voted</param>
 public sealed record WrittenRoundChanged(WorkItem Item, Text Words, string? Reason = null) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) =>
-        @case with
-        {
-            WorkItems = @case.WorkItems.SetItem(Item.Id, Item),
-        };
+    public override CaseState ApplyTo(CaseState @case) => @case.WithWorkItem(Item);
 }

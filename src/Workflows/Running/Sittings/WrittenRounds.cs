@@ -296,24 +296,9 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     /// <summary>Enters the answers as the asker in a trial run. It changes nothing in this run.</summary>
     private Accepted EnterAnswers(WorkItem item, WrittenRound round, DateOnly day)
     {
-        var done = new CompleteWorkItem(
-            item.Id,
-            null,
-            null,
-            round.SheetOn(day),
-            ImmutableSortedDictionary<string, DossierTick>.Empty,
-            null,
-            null
-        )
-        {
-            By = round.AskedBy,
-        };
-        return new Run(State, Definition, Facts, round.AskedBy, Now).Completion.Enter(
-            item,
-            Definition.Step(item.Step),
-            done,
-            Holder.AsHolder
-        );
+        var done = CompleteWorkItem.Of(item.Id, null, round.SheetOn(day), round.AskedBy);
+        var trial = new Run(State, Definition, Facts, round.AskedBy, Now);
+        return trial.Completion.Enter(item, Definition.Step(item.Step), done, Holder.AsHolder);
     }
 
     /// <summary>Stores the changed round. The vote stays in each member's inbox until that member has answered.</summary>

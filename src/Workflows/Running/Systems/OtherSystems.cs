@@ -40,19 +40,15 @@ internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
             || AnswerDue(item) < Today
         )
             return Decision.Refuse(AnswerFromSystem.NotAwaited);
-        return Run.Completion.Enter(
-            item,
-            step,
-            CompletionOf(item, AskSystemStep.Answered, answer.Data),
-            AnswerFromSystem.How
-        );
+        var done = CompleteWorkItem.Of(item.Id, AskSystemStep.Answered, answer.Data, By);
+        return Run.Completion.Enter(item, step, done, AnswerFromSystem.How);
     }
 
     internal void EndWithoutAnswer(WorkItem item, HumanStep step)
     {
         // the handler is not late when another system stays silent
         Run.Deadlines.EndFor(item, null, null);
-        var done = CompletionOf(item, AskSystemStep.NoAnswer, CaseJson.Empty);
+        var done = CompleteWorkItem.Of(item.Id, AskSystemStep.NoAnswer, CaseJson.Empty, By);
         Run.Completion.Write(
             item,
             new StepContext(Run, step, item),
@@ -80,12 +76,6 @@ internal sealed class OtherSystems(Run run) : RunPart(run), IWaiting
 
     private DateOnly? AnswerDue(WorkItem item) =>
         item.Deadline is { } id ? State.Deadlines.GetValueOrDefault(id)?.Due : null;
-
-    private CompleteWorkItem CompletionOf(WorkItem item, string outcome, JsonElement data) =>
-        new(item.Id, item.Version, outcome, data, ImmutableSortedDictionary<string, DossierTick>.Empty, null, null)
-        {
-            By = By,
-        };
 
     // The question stays asked. The engine refuses the answer until the case is resumed.
     void IWaiting.OnSuspension(string reason) { }

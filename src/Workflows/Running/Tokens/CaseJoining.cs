@@ -128,19 +128,7 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
             && Run.Deadlines.LateDeadline(item, step) is not null
         )
             data[late] = $"Trả lời cùng hồ sơ {alike.With}.";
-        return Run.Completion.Complete(
-            new CompleteWorkItem(
-                item.Id,
-                null,
-                alike.Outcome,
-                JsonSerializer.SerializeToElement(data),
-                ImmutableSortedDictionary<string, DossierTick>.Empty,
-                alike.Comment,
-                null
-            )
-            {
-                By = By,
-            }
-        );
+        var completion = CompleteWorkItem.Of(item.Id, alike.Outcome, JsonSerializer.SerializeToElement(data), By);
+        return Run.Completion.Complete(completion with { Comment = alike.Comment });
     }
 }

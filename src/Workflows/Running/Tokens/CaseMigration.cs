@@ -25,7 +25,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             .Concat(State.Scopes.Values.Select(scope => scope.Fork))
             .Distinct()
             .ToImmutableSortedDictionary(node => node, node => PlaceOf(node, migrate), StringComparer.Ordinal);
-        var due = State.Deadlines.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.Due);
+        var deadlinesBefore = State.Deadlines;
         // a case that has already been opened to everybody does not become secret again
         var isEased = State.Class < migrate.From.Class;
         var redrawn = DrawnNodes.Redrawn(migrate.From, Definition);
@@ -53,32 +53,9 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         );
         foreach (var token in State.Tokens.Values)
             CarryOver(token, places[token.Node], !redrawn.Contains(token.Node), migrate.Reason);
-        foreach (var asked in State.Deadlines.Values.Where(deadline => deadline.AwaitsSupplement))
-        {
-            if (
-                Definition.Nodes.GetValueOrDefault(migrate.Mapping.GetValueOrDefault(asked.Of, asked.Of))
-                is HumanStep asker
-            )
-                Run.DeadlineMigration.CarryDeadlineOver(asked, asker, migrate.Reason);
-            else
-                Run.Deadlines.End(asked, null, null);
-        }
-        Run.DeadlineMigration.CarrySpansOver(migrate.Reason);
-        if (State.Suspension is { } halt)
-            foreach (
-                var begun in State.Deadlines.Values.Where(deadline =>
-                    deadline is { IsWait: false, RestingWith: null, Reminder: null }
-                )
-            )
-                Emit(new DeadlineChanged(Run.Counting.Rested(begun, halt.At.Day), "rested", migrate.Reason));
-        foreach (
-            var late in State.Deadlines.Values.Where(deadline =>
-                DeadlineMigration.IsRunning(deadline)
-                && due.TryGetValue(deadline.Id, out var was)
-                && was != deadline.Due
-            )
-        )
-            Run.DeadlineMigration.NotifyHandlers(late, due[late.Id]);
+        MigrateOtherDeadlines(migrate);
+        foreach (var deadline in DeadlinesMovedSince(deadlinesBefore))
+            Run.DeadlineMigration.NotifyHandlers(deadline, deadlinesBefore[deadline.Id].Due);
         if (State.Status == CaseStatus.Running)
             Run.Settle();
         if (
@@ -89,6 +66,28 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             Run.TakingBack.KeepTakeBack();
         return Accept(Nothing);
     }
+
+    /// <summary>Migrates the deadlines that belong to no open task. In a suspended case, new deadlines start paused.</summary>
+    private void MigrateOtherDeadlines(MigrateCase migrate)
+    {
+        foreach (var paused in State.Deadlines.Values.Where(deadline => deadline.AwaitsSupplement))
+        {
+            var stepId = migrate.Mapping.GetValueOrDefault(paused.Of, paused.Of);
+            if (Definition.Nodes.GetValueOrDefault(stepId) is HumanStep step)
+                Run.DeadlineMigration.CarryDeadlineOver(paused, step, migrate.Reason);
+            else
+                Run.Deadlines.End(paused, null, null);
+        }
+        Run.DeadlineMigration.CarrySpansOver(migrate.Reason);
+        if (State.Suspension is { } suspension)
+            foreach (var deadline in State.Deadlines.Values.Where(DeadlineMigration.IsRunning))
+                Emit(new DeadlineChanged(Run.Counting.Rested(deadline, suspension.At.Day), "rested", migrate.Reason));
+    }
+
+    private IEnumerable<Deadline> DeadlinesMovedSince(ImmutableSortedDictionary<int, Deadline> before) =>
+        State
+            .Deadlines.Values.Where(DeadlineMigration.IsRunning)
+            .Where(deadline => before.TryGetValue(deadline.Id, out var earlier) && earlier.Due != deadline.Due);
 
     internal Decision UndoMigration(UndoMigration undo)
     {
@@ -105,7 +104,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         if (Definition.VersionId != State.Migration!.From)
             throw new InvalidOperationException("A case goes back with the definition that it came from.");
         var entry = State.Migration.Entry;
-        var withdrawn = State.Deadlines.ToImmutableDictionary(pair => pair.Key, pair => pair.Value.Due);
+        var deadlinesBefore = State.Deadlines;
         Emit(
             new MigrationUndone(
                 State.DefinitionVersion,
@@ -118,14 +117,12 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         Run.DeadlineMigration.FollowDrawnReminders();
         // notices that still wait for the morning mail are dropped; whoever has read about the new day is notified that
         // the old one applies
-        foreach (
-            var back in State.Deadlines.Values.Where(deadline =>
-                DeadlineMigration.IsRunning(deadline)
-                && withdrawn.TryGetValue(deadline.Id, out var was)
-                && was != deadline.Due
-            )
-        )
-            Run.DeadlineMigration.NotifyHandlers(back, withdrawn[back.Id], Facts.NoticeReaders(entry));
+        foreach (var deadline in DeadlinesMovedSince(deadlinesBefore))
+            Run.DeadlineMigration.NotifyHandlers(
+                deadline,
+                deadlinesBefore[deadline.Id].Due,
+                Facts.NoticeReaders(entry)
+            );
         Run.TakingBack.KeepTakeBack();
         return Accept(Nothing);
     }

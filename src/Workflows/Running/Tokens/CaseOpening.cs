@@ -30,7 +30,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             subject is { Kind: Subject.Applicant, Facts.BirthDate: { } born }
             && Run.BirthDates.WrongBirth(born) is { } wrong
         )
-            RefuseUnless(false, Refusal.At("subject.birthDate", "invalid", wrong));
+            throw new RefusedException(Refusal.At("subject.birthDate", "invalid", wrong));
         Emit(
             new CaseOpened(
                 open.Id,
@@ -50,6 +50,25 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
             }
         );
         Run.WorkItems.StartFirstFormWith(WithOpenersCommittee(open.Data));
+        RequireMayOpen(open);
+        if (open.IsPreview)
+            return new Accepted(State, [], Nothing);
+        foreach (var span in Definition.Spans.Where(span => span.StartsAt is null))
+            Run.Spans.Start(span, Values());
+        Run.Place(Definition.First, 0, null);
+        Run.Settle();
+        Run.Names.NameAfterFirstForm();
+        Run.Periods.AwaitClosing();
+        if (!State.IsClosed)
+            Run.HeldSanctions.WatchSanctions();
+        if (!State.IsClosed)
+            Run.Moves.FollowMerger($"{Facts.Organisations.NameOf(State.Organisation)} đã sáp nhập.");
+        return Accept(Nothing);
+    }
+
+    /// <summary>Checks the actor's permission, the organisation's competence and the subject's eligibility.</summary>
+    private void RequireMayOpen(OpenCase open)
+    {
         // a suggestion was made to a post that could start the case that morning, and it stays valid for the day
         var isSuggested =
             open.Occasion is not null && By.Person is { } opener && !Run.Involvement.Excluded.Contains(opener);
@@ -76,19 +95,6 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
                 "By the register this procedure does not apply to this person."
             )
         );
-        if (open.IsPreview)
-            return new Accepted(State, [], Nothing);
-        foreach (var span in Definition.Spans.Where(span => span.StartsAt is null))
-            Run.Spans.Start(span, Values());
-        Run.Place(Definition.First, 0, null);
-        Run.Settle();
-        Run.Names.NameAfterFirstForm();
-        Run.Periods.AwaitClosing();
-        if (!State.IsClosed)
-            Run.HeldSanctions.WatchSanctions();
-        if (!State.IsClosed)
-            Run.Moves.FollowMerger($"{Facts.Organisations.NameOf(State.Organisation)} đã sáp nhập.");
-        return Accept(Nothing);
     }
 
     /// <summary>Returns a new case number, or the number of the asking case followed by a serial number.</summary>
@@ -129,10 +135,9 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         // the campaign's launch has already decided the subjects and the year
         if (open.Parent is not null)
             return open.Occasion;
-        var occasion =
-            open.Occasion is not { } found ? check.ByHand(open.Period)
-            : check.IsInScope(found.Period) ? found
-            : null;
+        var occasion = open.Occasion ?? check.ByHand(open.Period);
+        if (open.Occasion is { } suggested && !check.IsInScope(suggested.Period))
+            occasion = null;
         // the register may not have the record yet
         if (open.Occasion is null && Definition.Start.Openings.All(opening => opening.Records is not null))
             return occasion;

@@ -74,39 +74,23 @@ internal sealed class Notices(Run run) : RunPart(run)
     internal void Notify(Token token, NoticeStep notice)
     {
         if (notice.Each is { } rows)
-        {
-            foreach (var row in Values().At(rows).Items.Select(item => Values().InRow(Condition.Row(item))))
-                if (
-                    notice
-                        .To.SelectMany(who => RecipientsOf(who, Run.Routing.ActingBody(token), row))
-                        .DistinctBy(recipient => recipient.Person)
-                        .ToImmutableArray() is
-                    { IsEmpty: false } asked
-                )
-                    Emit(
-                        new NoticeSent(
-                            notice.Id,
-                            asked,
-                            Merge.Fill(notice.Subject ?? notice.Label, row),
-                            Merge.Fill(notice.Body ?? notice.Label, row)
-                        )
-                    );
+            foreach (var row in Values().At(rows).Items)
+                Send(token, notice, Values().InRow(Condition.Row(row)));
+        else
+            Send(token, notice, row: null);
+    }
+
+    private void Send(Token token, NoticeStep notice, IValues? row)
+    {
+        var recipients = notice
+            .To.SelectMany(who => RecipientsOf(who, Run.Routing.ActingBody(token), row))
+            .DistinctBy(recipient => recipient.Person)
+            .ToImmutableArray();
+        if (row is not null && recipients.IsEmpty)
             return;
-        }
-        var values = Values();
-        ImmutableArray<Recipient> to =
-        [
-            .. notice
-                .To.SelectMany(who => RecipientsOf(who, Run.Routing.ActingBody(token)))
-                .DistinctBy(recipient => recipient.Person),
-        ];
-        Emit(
-            new NoticeSent(
-                notice.Id,
-                to,
-                Merge.Fill(notice.Subject ?? notice.Label, values),
-                Merge.Fill(notice.Body ?? notice.Label, values)
-            )
-        );
+        var values = row ?? Values();
+        var subject = Merge.Fill(notice.Subject ?? notice.Label, values);
+        var body = Merge.Fill(notice.Body ?? notice.Label, values);
+        Emit(new NoticeSent(notice.Id, recipients, subject, body));
     }
 }

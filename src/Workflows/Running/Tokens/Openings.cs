@@ -299,10 +299,7 @@ internal sealed class OpeningCheck(
             return ofRecord;
         foreach (var opening in Own.Where(opening => opening.Records is null))
         {
-            var named =
-                opening.Every is not { } every ? null
-                : period is null ? every.On(Today, Values(Today))
-                : every.Named(period, Values(Today));
+            var named = opening.Every is { } every ? In(every, period)?.Period : null;
             if ((opening.Every is null || named is not null) && IsInScope(opening, named))
                 return Of(opening, named);
         }

@@ -25,15 +25,11 @@ internal sealed class Sequels(Run run) : RunPart(run)
         if (of.Of(values).Whole is not { } id)
             return null;
         if (Run.Effects.IsOrganisation(of, sequel.Each))
-            return (
-                new Subject(
-                    Subject.OrganisationKind,
-                    null,
-                    new OrganisationId(id),
-                    Facts.Organisations.NameOf(new OrganisationId(id))
-                ),
-                new OrganisationId(id)
-            );
+        {
+            var organisation = new OrganisationId(id);
+            var name = Facts.Organisations.NameOf(organisation);
+            return (new Subject(Subject.OrganisationKind, null, organisation, name), organisation);
+        }
         return Facts.Member(new PersonId(id), Today) is { } record
             ? (
                 new Subject(Subject.Member, record.Id, null, record.Name) { Facts = SubjectFacts.Of(record) },

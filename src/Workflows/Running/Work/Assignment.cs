@@ -107,7 +107,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
     private Assignee Colleague(WorkItem item, PersonId to)
     {
         if (State.Circle is not null && Run.Involvement.Excluded.Contains(to))
-            RefuseUnless(false, Refusal.At("to", "involved", Refusal.Involved(Run.Names.NameOf(to)).Sentence));
+            throw new RefusedException(Refusal.At("to", "involved", Refusal.Involved(Run.Names.NameOf(to)).Sentence));
         RefuseUnless(to != Concerned, Refusal.PersonConcerned);
         RefuseUnless(
             to != item.Pending?.EnteredBy,

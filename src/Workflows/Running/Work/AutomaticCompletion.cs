@@ -24,23 +24,7 @@ internal sealed class AutomaticCompletion(Run run) : RunPart(run)
     {
         try
         {
-            Run.Completion.Enter(
-                item,
-                step,
-                new CompleteWorkItem(
-                    item.Id,
-                    item.Version,
-                    outcome,
-                    data,
-                    ImmutableSortedDictionary<string, DossierTick>.Empty,
-                    null,
-                    null
-                )
-                {
-                    By = By,
-                },
-                Deadline.ByItself
-            );
+            Run.Completion.Enter(item, step, CompleteWorkItem.Of(item.Id, outcome, data, By), Deadline.ByItself);
             return true;
         }
         catch (RefusedException)

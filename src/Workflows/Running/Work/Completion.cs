@@ -42,10 +42,8 @@ internal sealed class Completion(Run run) : RunPart(run)
         var refused = context.Chosen is { } chosen ? Run.FormChecks.Withheld(asked, chosen, data) : null;
         RefuseUnless(refused is null, refused!);
         context = context with { Typed = data };
-        if (
-            (asked.EventDate is not { } day || !errors.Has(day))
-            && Run.Routing.Reroute(item, step, context.On) is { } rerouted
-        )
+        var hasValidDate = asked.EventDate is not { } dateField || !errors.Has(dateField);
+        if (hasValidDate && Run.Routing.Reroute(item, step, context.On) is { } rerouted)
             return rerouted;
         var formIsRight = errors.IsEmpty;
         var wrongFields = errors.Fields;
@@ -57,10 +55,8 @@ internal sealed class Completion(Run run) : RunPart(run)
         if (formIsRight && settled is not null)
             (data, settled) = Run.Scores.Measured(asked, data, settled);
         RefuseUnless(settled is not null || !errors.IsEmpty, Refusal.UnknownOutcome);
-        if (
-            (settled is null ? context.Chosen : OutcomeOf(context, settled)) is { } outcome
-            && settled is not { TookPlace: false }
-        )
+        var outcome = settled is null ? context.Chosen : OutcomeOf(context, settled);
+        if (outcome is not null && settled is not { TookPlace: false })
         {
             Run.FormChecks.CheckPapers(asked, outcome, done, data, errors);
             // a meeting or a step in parts may yet turn out not to take place, or not to end
@@ -123,25 +119,17 @@ internal sealed class Completion(Run run) : RunPart(run)
         var seat = context.Step.Seat(context);
         var on = Run.EventDateOf(step, data);
         var reason = FormChecks.BreachReason(data, done);
-        foreach (
-            var line in step.Dossier.Where(line =>
-                !done.Dossier.ContainsKey(line.Code) && Definition.Prints(step, outcome.Id, line.Code)
-            )
-        )
-            Run.Dossier.TickLine(line.Code, new(DossierState.Checked, on, null, null, null));
-        foreach (var (code, tick) in done.Dossier)
-            Run.Dossier.TickLine(code, tick);
+        TickDossier(step, outcome, done, on);
         var target =
             settled.Next is not null || outcome.SuspendsUntil is not null
                 ? step.Id
                 : Run.FormChecks.ReturnTarget(step, outcome, done.ReturnTo);
-        var again =
-            (target ?? (Definition.Map.From(step.Id, outcome.Id) is [{ To: var next }] ? next : null)) == step.Id;
+        var loopsBack = (target ?? OnlyNextNode(step.Id, outcome)) == step.Id;
         Run.Reminders.EndReminders(item);
         if (outcome.Supplement)
             Run.Deadlines.RestForSupplement(item, on);
         // a step that loops back keeps its deadline, unless it is put off to another day and counted from there
-        else if (again && context.Part?.Due is null && outcome is not { ReturnsToItself: true, Unfinished: true })
+        else if (loopsBack && context.Part?.Due is null && outcome is not { ReturnsToItself: true, Unfinished: true })
             Run.WorkItems.PassOn(item);
         else
             Run.Deadlines.EndFor(item, on, reason);
@@ -176,32 +164,18 @@ internal sealed class Completion(Run run) : RunPart(run)
             Emit(brought);
         if (settled.Next is not null)
         {
-            if (
-                Run.Effects.ChangeRegister(
-                    token,
-                    step.Id,
-                    step.Effects.Where(effect => effect.On == outcome.Id),
-                    Values(step, data, outcome.Id)
-                )
-            )
-                Run.WorkItems.Open(State.Tokens[token.Id], Definition.Step(step.Id), null);
-            Run.Settle();
+            OpenNextPart(token, step, outcome, data);
             return;
         }
+
         Run.Campaigns.StopAsking(token);
         Run.Circle.Disclose(step.Id, outcome.Id);
         Run.Spans.EndAt(step.Id, on, reason, outcome.Id);
         var values = Values(step, data, outcome.Id);
         Lapse(outcome, target, token);
         Run.Spans.StartAt(step.Id, values);
-        if (
-            !Run.Effects.ChangeRegister(
-                token,
-                step.Id,
-                step.Effects.Where(effect => effect.On is null || effect.On == outcome.Id),
-                values
-            )
-        )
+        var effects = step.Effects.Where(effect => effect.On is null || effect.On == outcome.Id);
+        if (!Run.Effects.ChangeRegister(token, step.Id, effects, values))
         {
             Run.CloseSidePaths(item.Id, "Bước chính đã xong.");
             Run.Settle();
@@ -214,30 +188,55 @@ internal sealed class Completion(Run run) : RunPart(run)
             ActOnHost(host, outcome, values);
         if (outcome.MovesTo is { } field && values.At(field).Number is { } moved)
             Run.Moves.Relocate(new OrganisationId((int)moved), on, new(outcome.Label.Vi, IsByHand: false));
-        if (!again)
+        if (!loopsBack)
             Run.CloseSidePaths(item.Id, "Bước chính đã xong.");
-        var returned =
-            target is not null || outcome.Supplement ? new Returned(step.Id, By.Name, done.Comment ?? "", Now) : null;
         if (outcome.SuspendsUntil is { } until)
         {
             Run.WorkItems.Open(State.Tokens[token.Id] with { From = step.Id }, Definition.Step(step.Id), null);
             Run.Suspensions.Halt(done.Comment ?? outcome.Label.Vi, on, until.Of(values).Day, drawn: true);
-            Run.Settle();
-            return;
         }
-        if (target is not null)
-            Run.GoBack(State.Tokens[token.Id], target, step.Id, returned);
-        else if (State.Tokens.TryGetValue(token.Id, out var here))
-            Run.Leave(here, outcome.Id, step.Id, returned);
+        else
+            MoveToken(token.Id, step, outcome, target, done.Comment);
         Run.Settle();
     }
+
+    /// <summary>Records the user's ticks. A paper that the step itself prints counts as checked.</summary>
+    private void TickDossier(HumanStep step, Outcome outcome, CompleteWorkItem done, DateOnly on)
+    {
+        foreach (var line in step.Dossier)
+            if (!done.Dossier.ContainsKey(line.Code) && Definition.Prints(step, outcome.Id, line.Code))
+                Run.Dossier.TickLine(line.Code, new(DossierState.Checked, on, null, null, null));
+        foreach (var (code, tick) in done.Dossier)
+            Run.Dossier.TickLine(code, tick);
+    }
+
+    private void OpenNextPart(Token token, HumanStep step, Outcome finishedPart, JsonElement data)
+    {
+        var effects = step.Effects.Where(effect => effect.On == finishedPart.Id);
+        if (Run.Effects.ChangeRegister(token, step.Id, effects, Values(step, data, finishedPart.Id)))
+            Run.WorkItems.Open(State.Tokens[token.Id], Definition.Step(step.Id), null);
+        Run.Settle();
+    }
+
+    private void MoveToken(int tokenId, HumanStep step, Outcome outcome, string? returnTarget, string? comment)
+    {
+        var isReturn = returnTarget is not null || outcome.Supplement;
+        var returned = isReturn ? new Returned(step.Id, By.Name, comment ?? "", Now) : null;
+        if (returnTarget is not null)
+            Run.GoBack(State.Tokens[tokenId], returnTarget, step.Id, returned);
+        else if (State.Tokens.TryGetValue(tokenId, out var token))
+            Run.Leave(token, outcome.Id, step.Id, returned);
+    }
+
+    private string? OnlyNextNode(string step, Outcome outcome) =>
+        Definition.Map.From(step, outcome.Id) is [var line] ? line.To : null;
 
     private void Lapse(Outcome outcome, string? target, Token token)
     {
         ImmutableArray<string> steps = [];
         if (target is not null)
             steps = [.. Run.RepeatedFrom(target)];
-        else if (!outcome.Lapse.IsEmpty && Definition.Map.From(token.Node, outcome.Id) is [{ To: var next }])
+        else if (!outcome.Lapse.IsEmpty && OnlyNextNode(token.Node, outcome) is { } next)
             steps = [.. Run.VisitedFrom(next).Where(step => step != token.Node)];
         Run.Lapse(outcome.Lapse, steps, outcome.Label.Vi);
     }

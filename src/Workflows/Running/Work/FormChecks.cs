@@ -19,18 +19,13 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             .Spans.Where(span =>
                 (span.Until.Contains(step.Id) || span.Until.Contains($"{step.Id}.{done.Outcome}")) && !span.Watch
             )
-            .Select(span =>
-                State.Deadlines.Values.FirstOrDefault(deadline => deadline.IsSpan && deadline.Of == span.Id)
+            .Select(span => State.DeadlineOfSpan(span.Id));
+        var late = own.Concat(spans)
+            .OfType<Deadline>()
+            .FirstOrDefault(deadline =>
+                deadline.Statutory && deadline.RestingWith is null && StepDeadlines.IsLate(deadline, on)
             );
-        if (
-            own.Concat(spans)
-                .OfType<Deadline>()
-                .FirstOrDefault(deadline =>
-                    deadline.Statutory && deadline.RestingWith is null && StepDeadlines.IsLate(deadline, on)
-                )
-                is not { } late
-            || BreachReason(data, done) is not null
-        )
+        if (late is null || BreachReason(data, done) is not null)
             return;
         errors.Add(
             "breachReason",

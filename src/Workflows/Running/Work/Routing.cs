@@ -60,9 +60,8 @@ internal sealed class Routing(Run run) : RunPart(run)
         if (who.When is { } when && !when.Holds(Values()))
             return [];
         if (who.Person is { } path)
-            return CasePerson(path, who.Own, restricted) is { } person ? person
-                : who.OrElse is { } other ? Assignees(other, acting, before, restricted)
-                : [];
+            return CasePerson(path, who.Own, restricted)
+                ?? (who.OrElse is { } other ? Assignees(other, acting, before, restricted) : []);
         return who.Role is not null && PlaceOf(who.Of ?? "cell", acting, before) is { } place
             ? Holders(who.Role!, place, who.Own, restricted)
             : [];

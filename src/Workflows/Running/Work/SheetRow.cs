@@ -86,16 +86,9 @@ public readonly record struct SheetKey(string Sheet, OrganisationId Organisation
 /// <param name="Reason">why it was put off; null: it followed its case</param>
 public sealed record SheetRowMoved(int WorkItem, string Step, SheetRow Row, string? Reason = null) : CaseEvent
 {
-    public override CaseState ApplyTo(CaseState @case) =>
-        @case with
-        {
-            WorkItems = @case.WorkItems.SetItem(
-                WorkItem,
-                @case.WorkItems[WorkItem] with
-                {
-                    Together = Row,
-                    Version = @case.WorkItems[WorkItem].Version + 1,
-                }
-            ),
-        };
+    public override CaseState ApplyTo(CaseState @case)
+    {
+        var item = @case.WorkItems[WorkItem];
+        return @case.WithWorkItem(item with { Together = Row, Version = item.Version + 1 });
+    }
 }

@@ -44,12 +44,9 @@ public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase
         [
             .. Cases.Where(branch => branch.Condition.Holds(values)).Select(branch => branch.Port),
         ];
-        run.Take(
-            token,
-            hits.IsEmpty ? [Default]
-                : MatchAny ? hits
-                : [hits[0]]
-        );
+        if (hits.IsEmpty)
+            hits = [Default];
+        run.Take(token, MatchAny ? hits : [hits[0]]);
     }
 }
 

@@ -21,7 +21,9 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     public ElectionBallotWork(Election step, StepContext context)
     {
-        (this.step, this.context, before) = (step, context, ElectionListWork.SoFar(step, context));
+        this.step = step;
+        this.context = context;
+        before = ElectionListWork.SoFar(step, context);
         changes = [.. before.Changes, .. ElectionForm.Changes(context.Typed)];
         day = new(step, context, changes);
         threshold = day.Rule(step.Threshold);
@@ -201,7 +203,26 @@ internal sealed class ElectionBallotWork : IElectionWork
                 TookPlace = false,
                 Record = Settled.Recorded(before with { Changes = changes }),
             };
-        if (ElectionForm.Person(context.Typed, ElectionFields.SecondPerson) is { } second && !Board.Contains(second))
+        if (ElectionForm.Person(context.Typed, ElectionFields.SecondPerson) is { } second)
+            CheckSecondTeller(second, errors);
+        if (!IsVoid)
+            return SettleCounts(errors);
+        if (!errors.IsEmpty)
+            return null;
+        var reason = Value.At(context.Typed, ElectionFields.VoidReason).Print();
+        var voided = before.Course.Voided(Count([]), @base.Size, reason);
+        return Settled.Then(
+            Election.Ballot,
+            new($"Hủy lần bầu {Ahead.Number}: {reason}", $"Round {Ahead.Number} is void: {reason}")
+        ) with
+        {
+            Record = Settled.Recorded(Record(voided, null)),
+        };
+    }
+
+    private void CheckSecondTeller(PersonId second, Errors errors)
+    {
+        if (!Board.Contains(second))
             errors.Add(
                 ElectionFields.SecondPerson,
                 new(
@@ -209,25 +230,12 @@ internal sealed class ElectionBallotWork : IElectionWork
                     "The second teller is one of the counting board."
                 )
             );
-        if (
-            ElectionForm.Person(context.Typed, ElectionFields.SecondPerson) is { } teller
-            && day.Absence(teller) is { } absent
-        )
-            errors.Add(ElectionFields.SecondPerson, absent);
-        if (IsVoid)
-        {
-            if (!errors.IsEmpty)
-                return null;
-            var reason = Value.At(context.Typed, ElectionFields.VoidReason).Print();
-            var voided = before.Course.Voided(Count([]), @base.Size, reason);
-            return Settled.Then(
-                Election.Ballot,
-                new($"Hủy lần bầu {Ahead.Number}: {reason}", $"Round {Ahead.Number} is void: {reason}")
-            ) with
-            {
-                Record = Settled.Recorded(Record(voided, null)),
-            };
-        }
+        if (day.Absence(second) is { } absence)
+            errors.Add(ElectionFields.SecondPerson, absence);
+    }
+
+    private Settled? SettleCounts(Errors errors)
+    {
         if (Counts(context.Typed) is not { } counts)
         {
             errors.Add(
@@ -276,20 +284,17 @@ internal sealed class ElectionBallotWork : IElectionWork
     }
 
     /// <summary>Returns the election's course after the round as typed so far; null while counts are missing or do not add up.</summary>
-    private ElectionCourse? Counted(JsonElement data) =>
-        !IsVoid
-        && day.TooFew() is null
-        && Counts(data) is { } counts
-        && Count(counts) is var count
-        && Ahead.Check(count).IsEmpty
-            ? before.Course.Counted(
-                count,
-                @base.Size,
-                threshold.Threshold.Threshold,
-                MostDecides,
-                step.Rounds is { } rounds ? day.Rule(rounds).Count : 0
-            )
-            : null;
+    private ElectionCourse? Counted(JsonElement data)
+    {
+        if (IsVoid || day.TooFew() is not null || Counts(data) is not { } counts)
+            return null;
+        var count = Count(counts);
+        if (!Ahead.Check(count).IsEmpty)
+            return null;
+        var mostVotesWin = MostDecides;
+        var maxRounds = step.Rounds is { } rule ? day.Rule(rule).Count : 0;
+        return before.Course.Counted(count, @base.Size, threshold.Threshold.Threshold, mostVotesWin, maxRounds);
+    }
 
     private bool MostDecides => step.Tie is { } tie && day.Rule(tie).On;
 

@@ -71,13 +71,15 @@ internal sealed class ElectionDay
         foreach (var change in Before.SelectMany(other => other.Record.Changes).Concat(now))
         {
             if (change.Came)
+            {
                 ever.Add(change.Member);
-            if (change.Came)
                 here.Add(change.Member);
+            }
             else
                 here.Remove(change.Member);
         }
-        (came, Here) = (ever.ToImmutable(), here.ToImmutable());
+        came = ever.ToImmutable();
+        Here = here.ToImmutable();
         threshold = step.Threshold;
     }
 

@@ -18,32 +18,26 @@ internal sealed class ElectionListWork : IElectionWork
 
     public ElectionListWork(Election step, StepContext context)
     {
-        (this.step, this.context, before) = (step, context, SoFar(step, context));
+        this.step = step;
+        this.context = context;
+        before = SoFar(step, context);
         day = new(step, context, before.Changes);
         var threshold = day.Rule(step.Threshold);
         @base = day.Base(threshold);
         var among = ElectionForm.People(step.Among is null ? Value.Empty : context.Values.At(step.Among));
-        electorate = new(
-            day.OrganisationName,
-            day.On,
-            day.Electable(Proposed.Concat(Floor(context.Typed).Select(name => name.Member))),
-            day.Present(@base),
-            @base.Size
-        )
+        var nominees = Proposed.AddRange(Floor(context.Typed).Select(nomination => nomination.Member));
+        var electable = day.Electable(nominees);
+        var bindsCommittee = step.Bound is { } bound && day.Rule(bound).On;
+        var alreadyElected = day
+            .Before.Where(earlier => step.Role is null ? earlier.Step.Body == step.Body : earlier.Step.Role is not null)
+            .SelectMany(earlier => earlier.Record.Elected);
+        electorate = new(day.OrganisationName, day.On, electable, day.Present(@base), @base.Size)
         {
-            Committee =
-                step.Bound is { } bound && day.Rule(bound).On ? day.Committee(step) : ImmutableHashSet<PersonId>.Empty,
+            Committee = bindsCommittee ? day.Committee(step) : ImmutableHashSet<PersonId>.Empty,
             Among = among.IsEmpty ? null : among.ToImmutableHashSet(),
-            Posts = day
-                .Before.Where(other => step.Role is null ? other.Step.Body == step.Body : other.Step.Role is not null)
-                .SelectMany(other => other.Record.Elected)
-                .Select(row => row.Member)
-                .ToImmutableHashSet(),
+            Posts = alreadyElected.Select(winner => winner.Member).ToImmutableHashSet(),
             NameElsewhere = day.NameOf,
-            Barred = Proposed
-                .Concat(Floor(context.Typed).Select(name => name.Member))
-                .Where(context.MayHoldNoPost)
-                .ToImmutableHashSet(),
+            Barred = nominees.Where(context.MayHoldNoPost).ToImmutableHashSet(),
         };
         rules = new(threshold.Threshold.Threshold)
         {
@@ -57,18 +51,16 @@ internal sealed class ElectionListWork : IElectionWork
     }
 
     /// <summary>Returns the record of the earlier parts. If an earlier meeting broke off, it returns what that meeting had elected.</summary>
-    public static ElectionRecord SoFar(Election step, StepContext context) =>
-        ElectionRecord.Read(context.Finished.LastOrDefault()?.Record)
-        ?? (
-            context.Visit(step.Id) is { Lapsed: false, Outcome: Election.NoMeeting } broken
-            && ElectionRecord.Read(broken.Record) is { Elected.IsEmpty: false } held
-                ? held with
-                {
-                    Changes = [],
-                    Course = held.Course with { Stage = ElectionStage.List },
-                }
-                : new()
-        );
+    public static ElectionRecord SoFar(Election step, StepContext context)
+    {
+        if (ElectionRecord.Read(context.Finished.LastOrDefault()?.Record) is { } ofLastPart)
+            return ofLastPart;
+        if (context.Visit(step.Id) is not { Lapsed: false, Outcome: Election.NoMeeting } interrupted)
+            return new();
+        if (ElectionRecord.Read(interrupted.Record) is not { Elected.IsEmpty: false } earlier)
+            return new();
+        return earlier with { Changes = [], Course = earlier.Course with { Stage = ElectionStage.List } };
+    }
 
     /// <summary>Seats are asked only for the first list of a body. A post has one seat, and a new list is for the seats that are left.</summary>
     private bool AsksSeats => step.Body is not null && before.Course.Rounds.IsEmpty;
@@ -89,56 +81,38 @@ internal sealed class ElectionListWork : IElectionWork
         if (IsNobodyLeft)
             return [.. drawn.Where(field => field.Id == ElectionFields.MeetingDate)];
         var list = List(context.Typed);
-        return
-        [
-            .. day.Asked(drawn)
-                .Where(field =>
-                    field.Id switch
-                    {
-                        ElectionFields.Seats => AsksSeats,
-                        ElectionFields.Keep => list.IsTooLong,
-                        _ => true,
-                    }
-                )
-                .Select(field =>
-                    field.Id switch
-                    {
-                        ElectionFields.Keep => field with
-                        {
-                            OptionsFrom = null,
-                            Options =
-                            [
-                                .. list.Accepted.Select(who => new FieldOption($"{who.Member}", new Text(who.Name))),
-                            ],
-                            Help = new(
-                                $"Nhiều nhất {list.Most} người: những người được nhiều người đồng ý nhất; bằng nhau thì đại hội chọn.",
-                                $"At most {list.Most}: those with most supporters; between equals the meeting chooses."
-                            ),
-                        },
-                        // If the committee proposes too few names, the floor must nominate. Official, probationary and temporary members may
-                        // all nominate.
-                        ElectionFields.Floor => field with
-                        {
-                            Required = Proposed.Length < Seats(context.Typed),
-                            Fields =
-                            [
-                                .. field
-                                    .Fields.Where(column => column.Id != "supporters" || step.Support is not null)
-                                    .Select(column =>
-                                        column.Id == "by"
-                                            ? column with
-                                            {
-                                                OptionsFrom = null,
-                                                Options = day.Choices,
-                                            }
-                                            : column
-                                    ),
-                            ],
-                        },
-                        _ => field,
-                    }
-                ),
-        ];
+        var fields = day.Asked(drawn)
+            .Where(field => field.Id != ElectionFields.Seats || AsksSeats)
+            .Where(field => field.Id != ElectionFields.Keep || list.IsTooLong);
+        return [.. fields.Select(Adapt)];
+
+        Field Adapt(Field field) =>
+            field.Id switch
+            {
+                ElectionFields.Keep => KeepField(field, list),
+                ElectionFields.Floor => FloorField(field),
+                _ => field,
+            };
+    }
+
+    private static Field KeepField(Field field, CandidateList list) =>
+        field with
+        {
+            OptionsFrom = null,
+            Options = [.. list.Accepted.Select(who => new FieldOption($"{who.Member}", new Text(who.Name)))],
+            Help = new(
+                $"Nhiều nhất {list.Most} người: những người được nhiều người đồng ý nhất; bằng nhau thì đại hội chọn.",
+                $"At most {list.Most}: those with most supporters; between equals the meeting chooses."
+            ),
+        };
+
+    /// <summary>If the committee proposes too few names, the floor must nominate. Full, probationary and temporary members all may.</summary>
+    private Field FloorField(Field field)
+    {
+        var columns = field
+            .Fields.Where(column => column.Id != "supporters" || step.Support is not null)
+            .Select(column => column.Id == "by" ? column with { OptionsFrom = null, Options = day.Choices } : column);
+        return field with { Required = Proposed.Length < Seats(context.Typed), Fields = [.. columns] };
     }
 
     public JsonObject Prefill()
@@ -148,35 +122,33 @@ internal sealed class ElectionListWork : IElectionWork
             data[ElectionFields.Seats] = seats;
         // start with the counting board of the previous list, without those who are candidates or absent
         var earlier = day.Before.Reverse().Select(other => other.Step.Id);
-        var board = (IsAnew ? earlier.Prepend(step.Id) : earlier)
-            .Select(other =>
-                context
-                    .Values.At($"{other}.{ElectionFields.Board}")
-                    .Items.OfType<ObjectValue>()
-                    .Where(row =>
-                        ElectionForm.Person(row.Json, "member") is { } teller
-                        && !Proposed.Contains(teller)
-                        && day.Absence(teller) is null
-                    )
-                    .ToArray()
-            )
-            .FirstOrDefault(rows => rows.Length > 0);
+        var elections = IsAnew ? earlier.Prepend(step.Id) : earlier;
+        var board = elections.Select(AvailableTellers).FirstOrDefault(rows => rows.Length > 0);
         data[ElectionFields.Board] = board is null
             ? new JsonArray(new JsonObject { ["head"] = true }, new JsonObject())
             : new JsonArray([.. board.Select(row => row.ToJson())]);
         return data;
     }
 
+    private ObjectValue[] AvailableTellers(string election)
+    {
+        var board = context.Values.At($"{election}.{ElectionFields.Board}").Items.OfType<ObjectValue>();
+        return [.. board.Where(row => ElectionForm.Person(row.Json, "member") is { } teller && IsAvailable(teller))];
+
+        bool IsAvailable(PersonId teller) => !Proposed.Contains(teller) && day.Absence(teller) is null;
+    }
+
     /// <summary>In the example everybody agrees, and the floor nominates as many names as the list lacks.</summary>
     public JsonObject Example()
     {
         var data = Prefill();
-        var seats = AsksSeats
-            ? Math.Max((int?)(data[ElectionFields.Seats]?.GetValue<decimal>()) ?? 1, rules.SeatsMin ?? 1)
-            : Seats(context.Typed);
+        var prefilledSeats = (int?)data[ElectionFields.Seats]?.GetValue<decimal>();
+        var seats = AsksSeats ? Math.Max(prefilledSeats ?? 1, rules.SeatsMin ?? 1) : Seats(context.Typed);
         if (AsksSeats)
             data[ElectionFields.Seats] = seats;
-        var names = List(JsonSerializer.SerializeToElement(new JsonObject { [ElectionFields.Seats] = seats })).Accepted;
+        var formWithSeats = JsonSerializer.SerializeToElement(new JsonObject { [ElectionFields.Seats] = seats });
+        var names = List(formWithSeats).Accepted;
+        var namesNeeded = rules.SurplusRequired ? seats + 1 : seats;
         var free = day
             .Members.Where(member =>
                 names.All(name => name.Member != member.Person)
@@ -189,7 +161,7 @@ internal sealed class ElectionListWork : IElectionWork
                 electorate.ReasonsAgainst(person).IsEmpty && !electorate.Committee.Contains(person)
             )
             .OrderBy(HasWonAPost)
-            .Take(Math.Max(0, seats + (rules.SurplusRequired ? 1 : 0) - names.Length))
+            .Take(Math.Max(0, namesNeeded - names.Length))
             .ToArray();
         data[ElectionFields.Floor] = new JsonArray([
             .. added.Select(person => new JsonObject
@@ -200,13 +172,12 @@ internal sealed class ElectionListWork : IElectionWork
                 ["supporters"] = electorate.Present,
             }),
         ]);
+        var tellers = free.Except(added).Reverse().Take(2);
         data[ElectionFields.Board] = new JsonArray([
-            .. free.Except(added)
-                .Reverse()
-                .Take(2)
-                .Select((person, i) => new JsonObject { ["member"] = person.Value, ["head"] = i == 0 }),
+            .. tellers.Select((person, i) => new JsonObject { ["member"] = person.Value, ["head"] = i == 0 }),
         ]);
-        (data[ElectionFields.Withdrawn], data[ElectionFields.Keep]) = (null, null);
+        data[ElectionFields.Withdrawn] = null;
+        data[ElectionFields.Keep] = null;
         return data;
     }
 
@@ -222,43 +193,30 @@ internal sealed class ElectionListWork : IElectionWork
         if (IsNobodyLeft)
             return new() { Result = NobodyLeft };
         var list = List(context.Typed);
+        var candidates = list.Names.Select(who => new OfferedRow(who.Name, How(who.Member), who.Member));
+        var rejected = list.Away.Select(who => new OfferedRow(who.Name, new Text(who.Vi, who.En), who.Member));
         return new()
         {
-            Numbers =
-            [
-                new("seats", new("Cần bầu", "Seats"), list.Seats),
-                new("names", new("Danh sách", "Names"), list.Names.Length),
-                new("surplus", new("Số dư", "Surplus"), list.Surplus),
-                .. list.SurplusMost is { } most
-                    ? [new OfferedNumber("surplusMost", new("Số dư nhiều nhất", "Largest surplus"), most)]
-                    : ImmutableArray<OfferedNumber>.Empty,
-                new("present", new("Có mặt, có quyền bầu", "Present who vote"), electorate.Present),
-                .. rules.Support is { } support && electorate.Present > 0
-                    ?
-                    [
-                        new OfferedNumber(
-                            "support",
-                            new("Cần người đồng ý giới thiệu", "Supporters needed"),
-                            support.VotesNeeded(electorate.Present)
-                        ),
-                    ]
-                    : ImmutableArray<OfferedNumber>.Empty,
-            ],
+            Numbers = [.. NumbersOf(list)],
             Rows =
             [
-                new(
-                    "names",
-                    new("Danh sách bầu cử", "Candidates"),
-                    [.. list.Names.Select(who => new OfferedRow(who.Name, How(who.Member), who.Member))]
-                ),
-                new(
-                    "away",
-                    new("Không vào danh sách", "Not on the list"),
-                    [.. list.Away.Select(who => new OfferedRow(who.Name, new Text(who.Vi, who.En), who.Member))]
-                ),
+                new("names", new("Danh sách bầu cử", "Candidates"), [.. candidates]),
+                new("away", new("Không vào danh sách", "Not on the list"), [.. rejected]),
             ],
             Result = Words(list),
         };
+    }
+
+    private IEnumerable<OfferedNumber> NumbersOf(CandidateList list)
+    {
+        yield return new("seats", new("Cần bầu", "Seats"), list.Seats);
+        yield return new("names", new("Danh sách", "Names"), list.Names.Length);
+        yield return new("surplus", new("Số dư", "Surplus"), list.Surplus);
+        if (list.SurplusMost is { } most)
+            yield return new("surplusMost", new("Số dư nhiều nhất", "Largest surplus"), most);
+        yield return new("present", new("Có mặt, có quyền bầu", "Present who vote"), electorate.Present);
+        if (electorate.Present > 0 && rules.Support?.VotesNeeded(electorate.Present) is { } supporters)
+            yield return new("support", new("Cần người đồng ý giới thiệu", "Supporters needed"), supporters);
     }
 
     public Settled? Settle(Errors errors)
@@ -280,85 +238,71 @@ internal sealed class ElectionListWork : IElectionWork
         if (!errors.IsEmpty)
             return null;
         var course = before.Course.Listed(list);
-        var record = (
-            before with
-            {
-                Office = Office,
-                Seats = course.Seats,
-                Open = course.Open,
-                Names =
-                [
-                    .. list.Names.Select((who, i) => new CandidateRow(i + 1, who.Member, who.Name, How(who.Member).Vi)),
-                ],
-                Away = list.Away,
-                Support = rules.Support?.VotesNeeded(electorate.Present),
-                Present = electorate.Present,
-                Base = @base.Size,
-                Shares = day.Shares(day.Rule(step.Threshold)),
-                Course = course,
-            }
-        ).Printing(course);
-        return Settled.Then(Election.Ballot, Words(list)) with { Record = Settled.Recorded(record) };
+        var record = before with
+        {
+            Office = Office,
+            Seats = course.Seats,
+            Open = course.Open,
+            Names =
+            [
+                .. list.Names.Select((who, i) => new CandidateRow(i + 1, who.Member, who.Name, How(who.Member).Vi)),
+            ],
+            Away = list.Away,
+            Support = rules.Support?.VotesNeeded(electorate.Present),
+            Present = electorate.Present,
+            Base = @base.Size,
+            Shares = day.Shares(day.Rule(step.Threshold)),
+            Course = course,
+        };
+        return Settled.Then(Election.Ballot, Words(list)) with { Record = Settled.Recorded(record.Printing(course)) };
     }
 
     /// <summary>As papers name it: "chi ủy", "bí thư chi bộ".</summary>
     private string Office =>
-        (
-            step.Role is { } role
-                ? context.Facts.Organisations.Roles.NameOf(role)
-                : context.Facts.Organisations.Bodies.NameOf(step.Body!)
-        )
-            is var name
-            ? name.LowerFirst()
-            : "";
+        step.Role is { } role
+            ? context.Facts.Organisations.Roles.NameOf(role).LowerFirst()
+            : context.Facts.Organisations.Bodies.NameOf(step.Body!).LowerFirst();
 
     private static Text Words(CandidateList list)
     {
         var (vi, en) = list.SurplusMost is { } most
             ? ($", số dư {list.Surplus}/{most}", $", surplus {list.Surplus} of {most}")
             : ("", "");
-        var away = string.Concat(list.Away.Select(refused => " " + refused.Vi));
+        var rejectionsVi = string.Concat(list.Away.Select(refused => " " + refused.Vi));
+        var rejectionsEn = string.Concat(list.Away.Select(refused => " " + refused.En));
         return new(
-            $"Danh sách {list.Names.Length} người, cần bầu {list.Seats}{vi}.{away}",
-            $"{list.Names.Length} names for {list.Seats} seats{en}.{string.Concat(list.Away.Select(refused => " " + refused.En))}"
+            $"Danh sách {list.Names.Length} người, cần bầu {list.Seats}{vi}.{rejectionsVi}",
+            $"{list.Names.Length} names for {list.Seats} seats{en}.{rejectionsEn}"
         );
     }
 
-    private int Seats(JsonElement data) =>
-        IsAnew ? before.Course.Open
-        : AsksSeats
-            ? ElectionForm.Count(data, ElectionFields.Seats)
-                ?? (int)(step.Seats?.Of(context.Values).Number ?? rules.SeatsMin ?? 1)
-        : 1;
+    private int Seats(JsonElement data)
+    {
+        if (IsAnew)
+            return before.Course.Open;
+        if (!AsksSeats)
+            return 1;
+        var typedSeats = ElectionForm.Count(data, ElectionFields.Seats);
+        return typedSeats ?? (int)(step.Seats?.Of(context.Values).Number ?? rules.SeatsMin ?? 1);
+    }
 
-    private CandidateList List(JsonElement data) =>
-        CandidateList.Of(
-            new(Seats(data), Proposed)
-            {
-                Floor = [.. Floor(data)],
-                Withdrawn =
-                [
-                    .. ElectionForm
-                        .Rows(data, ElectionFields.Withdrawn)
-                        .Select(row => (Who: ElectionForm.Person(row, "member"), Row: row))
-                        .Where(entry => entry.Who is not null)
-                        .Select(entry => new Withdrawal(entry.Who!.Value, ElectionForm.Yes(entry.Row, "allowed"))),
-                ],
-                Keep = ElectionForm.People(Value.At(data, ElectionFields.Keep)),
-                For = ElectionForm.Count(data, ElectionFields.ListFor) ?? 0,
-                Against = ElectionForm.Count(data, ElectionFields.ListAgainst) ?? 0,
-                Board =
-                [
-                    .. ElectionForm
-                        .Rows(data, ElectionFields.Board)
-                        .Select(row => (Who: ElectionForm.Person(row, "member"), Row: row))
-                        .Where(entry => entry.Who is not null)
-                        .Select(entry => new Teller(entry.Who!.Value, ElectionForm.Yes(entry.Row, "head"))),
-                ],
-            },
-            rules,
-            electorate
-        );
+    private CandidateList List(JsonElement data)
+    {
+        var withdrawals = MemberRows(data, ElectionFields.Withdrawn)
+            .Select(row => new Withdrawal(row.Member, ElectionForm.Yes(row.Json, "allowed")));
+        var tellers = MemberRows(data, ElectionFields.Board)
+            .Select(row => new Teller(row.Member, ElectionForm.Yes(row.Json, "head")));
+        var sheet = new ListSheet(Seats(data), Proposed)
+        {
+            Floor = [.. Floor(data)],
+            Withdrawn = [.. withdrawals],
+            Keep = ElectionForm.People(Value.At(data, ElectionFields.Keep)),
+            For = ElectionForm.Count(data, ElectionFields.ListFor) ?? 0,
+            Against = ElectionForm.Count(data, ElectionFields.ListAgainst) ?? 0,
+            Board = [.. tellers],
+        };
+        return CandidateList.Of(sheet, rules, electorate);
+    }
 
     private ImmutableArray<PersonId> Proposed =>
         IsAnew
@@ -367,14 +311,24 @@ internal sealed class ElectionListWork : IElectionWork
 
     private static IEnumerable<FloorName> Floor(JsonElement data)
     {
-        foreach (var row in ElectionForm.Rows(data, ElectionFields.Floor))
-            if (ElectionForm.Person(row, "member") is { } who)
-                yield return new(
-                    who,
-                    Value.At(row, "how").Print() == ElectionFields.Self ? who : ElectionForm.Person(row, "by"),
-                    ElectionForm.Yes(row, "agreed"),
-                    ElectionForm.Count(row, "supporters")
-                );
+        foreach (var (nominee, row) in MemberRows(data, ElectionFields.Floor))
+        {
+            var isSelfNominated = Value.At(row, "how").Print() == ElectionFields.Self;
+            var nominator = isSelfNominated ? nominee : ElectionForm.Person(row, "by");
+            yield return new(
+                nominee,
+                nominator,
+                ElectionForm.Yes(row, "agreed"),
+                ElectionForm.Count(row, "supporters")
+            );
+        }
+    }
+
+    private static IEnumerable<(PersonId Member, JsonElement Json)> MemberRows(JsonElement data, string field)
+    {
+        foreach (var row in ElectionForm.Rows(data, field))
+            if (ElectionForm.Person(row, "member") is { } member)
+                yield return (member, row);
     }
 
     /// <summary>How a name came onto the list, as the minutes say it.</summary>

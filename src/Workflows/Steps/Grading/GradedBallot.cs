@@ -24,12 +24,11 @@ internal sealed class GradedBallot
 
     public GradedBallot(GradedVote step, StepContext context)
     {
-        (this.step, this.context) = (step, context);
-        (grades, threshold, quorum) = (
-            context.Rule(step.Grades).Grades,
-            context.Threshold(step.Threshold, step.Body),
-            context.Rule(step.Quorum)
-        );
+        this.step = step;
+        this.context = context;
+        grades = context.Rule(step.Grades).Grades;
+        threshold = context.Threshold(step.Threshold, step.Body);
+        quorum = context.Rule(step.Quorum);
         @base = context
             .Base(
                 step.Body,
@@ -216,6 +215,11 @@ internal sealed class GradedBallot
 
         foreach (var problem in problems)
             errors.Add(problem.Path, new(problem.Vi, problem.En));
+        return SettleOwnBallot(errors);
+    }
+
+    private Settled? SettleOwnBallot(Errors errors)
+    {
         var votes = GradedFields.VotesIn(context.Typed);
         var valid = Typed(VoteSheetFields.Valid);
         foreach (var vote in votes.Where(vote => vote.Count > 0))
@@ -304,10 +308,7 @@ internal sealed class GradedBallot
             $"{Body.En} may only propose {grade.En} in this case, not decide it."
         );
 
-    private Text Body =>
-        context.Facts.Organisations.Bodies is var bodies && context.Seat(step.Body).Body is var body
-            ? bodies.LabelOf(body)
-            : new("");
+    private Text Body => context.Facts.Organisations.Bodies.LabelOf(context.Seat(step.Body).Body);
 
     /// <summary>Why nobody can mark a grade; null: it may be marked.</summary>
     private Text? NotOpen(string grade) =>
@@ -397,6 +398,7 @@ internal sealed class GradedBallot
     private JsonElement Record(BallotGrade? result, string? how, int sum, Text words, LastBallot? before = null)
     {
         var measure = ThresholdOf(result, how);
+        var votes = GradedFields.VotesIn(context.Typed).ToLookup(vote => vote.Grade, vote => vote.Count);
         var record = new JsonObject
         {
             ["sum"] = sum,
@@ -407,14 +409,7 @@ internal sealed class GradedBallot
             ["presentNeeded"] = PresentNeeded,
             ["votes"] = new JsonObject(
                 grades.Grades.Select(otherGrade =>
-                    KeyValuePair.Create(
-                        otherGrade.Id,
-                        (JsonNode?)
-                            GradedFields
-                                .VotesIn(context.Typed)
-                                .Where(vote => vote.Grade == otherGrade.Id)
-                                .Sum(vote => vote.Count)
-                    )
+                    KeyValuePair.Create(otherGrade.Id, (JsonNode?)votes[otherGrade.Id].Sum())
                 )
             ),
             ["threshold"] = measure.Cited.Vi,

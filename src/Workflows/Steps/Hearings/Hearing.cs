@@ -203,14 +203,19 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     }
 
     private static Text NoteOf(Invitation invitation) =>
-        invitation.IsExcused
-            ? new("xin hoãn có lý do, không tính là vắng mặt", "asked for another day with a reason: not missed")
-        : invitation.HoldsFrom is not { } first ? new("chưa có ngày đến tay", "not known to have arrived")
-        : invitation.Holds(invitation.For) ? new("đến tay đúng hạn", "arrived in time")
-        : new(
-            $"đến tay muộn, nghe sớm nhất ngày {first.Print()}",
-            $"arrived late: {first.Print()} is the earliest day"
-        );
+        invitation switch
+        {
+            { IsExcused: true } => new(
+                "xin hoãn có lý do, không tính là vắng mặt",
+                "asked for another day with a reason: not missed"
+            ),
+            { HoldsFrom: null } => new("chưa có ngày đến tay", "not known to have arrived"),
+            _ when invitation.Holds(invitation.For) => new("đến tay đúng hạn", "arrived in time"),
+            { HoldsFrom: { } first } => new(
+                $"đến tay muộn, nghe sớm nhất ngày {first.Print()}",
+                $"arrived late: {first.Print()} is the earliest day"
+            ),
+        };
 
     internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)
     {
@@ -251,15 +256,36 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                     $"{missed} of {needed} invitations are proved; absence may be recorded after the last."
                 )
             );
-        var late =
-            isTooFew
-                ? invited.Where(invitation =>
-                    invitation.For <= context.On
-                    && invitation.HoldsFrom is not null
-                    && !invitation.Holds(invitation.For)
+        var late = invited.Where(invitation =>
+            isTooFew && invitation.For <= context.On && invitation.HoldsFrom > invitation.For
+        );
+        if (outcome == Heard && !invited.Any(invitation => invitation.Holds(context.On)))
+            late = invited.TakeLast(1);
+        RefuseShortNotice(context, late, errors);
+        if (!errors.IsEmpty)
+            return null;
+        Text? words =
+            outcome == Absent
+                ? new(
+                    $"Đã mời {missed} lần có giấy tờ chứng minh, cần {needed}",
+                    $"Invited {missed} times with proof, {needed} needed"
                 )
-            : outcome == Heard && !invited.Any(invitation => invitation.Holds(context.On)) ? invited.TakeLast(1)
-            : [];
+                : null;
+        return new Settled(outcome, words)
+        {
+            Record = Settled.Recorded(
+                new
+                {
+                    invited = missed,
+                    body = body.Name.Vi,
+                    person = NameOf(context),
+                }
+            ),
+        };
+    }
+
+    private void RefuseShortNotice(StepContext context, IEnumerable<Invitation> late, Errors errors)
+    {
         var notice = context.Rule(Notice).Short!;
         foreach (var invitation in late)
             errors.Add(
@@ -269,27 +295,6 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                     $"The invitation must arrive at least {notice.En} before the hearing."
                 )
             );
-        return !errors.IsEmpty
-            ? null
-            : new Settled(
-                outcome,
-                outcome == Absent
-                    ? new(
-                        $"Đã mời {missed} lần có giấy tờ chứng minh, cần {needed}",
-                        $"Invited {missed} times with proof, {needed} needed"
-                    )
-                    : null
-            )
-            {
-                Record = Settled.Recorded(
-                    new
-                    {
-                        invited = missed,
-                        body = body.Name.Vi,
-                        person = NameOf(context),
-                    }
-                ),
-            };
     }
 
     /// <summary>An invitation as it was typed.</summary>
@@ -366,18 +371,13 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         );
     }
 
-    private ImmutableArray<PersonId> HeardIn(StepContext context) =>
-        Person is { } path
-            ?
-            [
-                .. context
-                    .Standing.At(path)
-                    .Items.Select(item => item.Whole)
-                    .OfType<int>()
-                    .Select(person => new PersonId(person)),
-            ]
-        : context.Concerned is { } concerned ? [concerned]
-        : [];
+    private ImmutableArray<PersonId> HeardIn(StepContext context)
+    {
+        if (Person is not { } path)
+            return context.Concerned is { } concerned ? [concerned] : [];
+        var ids = context.Standing.At(path).Items.Select(item => item.Whole).OfType<int>();
+        return [.. ids.Select(id => new PersonId(id))];
+    }
 
     private string NameOf(StepContext context) =>
         HeardIn(context)

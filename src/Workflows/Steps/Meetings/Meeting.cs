@@ -295,13 +295,9 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>Returns the day that was last announced to the invited people, and the data of the invitation.</summary>
     private (DateOnly Day, JsonElement Said)? Invited(StepContext context)
     {
-        if (
-            (
-                context.Finished.LastOrDefault(part => part.Part == Convene)
-                ?? context.Voided.LastOrDefault(part => part.Part == Convene)
-            ) is
-            { } invited
-        )
+        var invited = context.Finished.LastOrDefault(part => part.Part == Convene)
+            ?? context.Voided.LastOrDefault(part => part.Part == Convene);
+        if (invited is not null)
             return Value.At(invited.Data, MeetingFields.PlannedOn).Day is { } day ? (day, invited.Data) : null;
         return
             context.Visit(Id) is { Outcome: Postpone, Data: var put }
@@ -312,17 +308,21 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     }
 
     /// <summary>Adds a note to the attendance sentence when the meeting was too short.</summary>
-    internal Text Measured(StepContext context, JsonElement data, Text words) =>
-        Value.At(data, MeetingFields.Length).Print() is var typed
-        && int.TryParse(typed, NumberStyles.None, CultureInfo.InvariantCulture, out var lasted)
-        && (Value.At(data, MeetingFields.Combined).YesNo == true ? MinutesCombined ?? Minutes : Minutes) is { } rule
-        && context.Rule(rule).Count is var least
-        && lasted < least
-            ? new(
-                $"{words.Vi} Họp {lasted} phút, dưới {least} phút.",
-                $"{words.En} It lasted {lasted} minutes, less than {least}."
-            )
-            : words;
+    internal Text Measured(StepContext context, JsonElement data, Text words)
+    {
+        var typed = Value.At(data, MeetingFields.Length).Print();
+        var isCombined = Value.At(data, MeetingFields.Combined).YesNo == true;
+        var rule = isCombined ? MinutesCombined ?? Minutes : Minutes;
+        if (rule is null || !int.TryParse(typed, NumberStyles.None, CultureInfo.InvariantCulture, out var lasted))
+            return words;
+        var least = context.Rule(rule).Count;
+        if (lasted >= least)
+            return words;
+        return new(
+            $"{words.Vi} Họp {lasted} phút, dưới {least} phút.",
+            $"{words.En} It lasted {lasted} minutes, less than {least}."
+        );
+    }
 
     private Settled? Count(StepContext context, JsonElement data, Errors errors)
     {

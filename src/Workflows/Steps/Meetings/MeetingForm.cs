@@ -275,14 +275,9 @@ internal static class MeetingForm
                 );
                 continue;
             }
-            if (
-                (
-                    Value.At(row, MeetingFields.State) is { IsEmpty: false } said
-                        ? said.Print()
-                        : RollStates.KnownOf(member)
-                )
-                is not { } state
-            )
+            var typedState = Value.At(row, MeetingFields.State);
+            var state = typedState.IsEmpty ? RollStates.KnownOf(member) : typedState.Print();
+            if (state is null)
                 continue;
             if (Contradicts(member, state))
                 Refuse(

@@ -53,9 +53,7 @@ internal static class MeetingPack
             member is { State: MemberStates.Official, Suspended: false, TemporaryHere: false }
         );
         var least =
-            most == 0 ? 1
-            : meeting.Quorum is { } quorum ? context.Rule(quorum).Threshold.Threshold.VotesNeeded(most)
-            : 1;
+            most > 0 && meeting.Quorum is { } quorum ? context.Rule(quorum).Threshold.Threshold.VotesNeeded(most) : 1;
         return Settled.Recorded(
             new
             {
