@@ -17,7 +17,7 @@ namespace Procedures.Api.Host.Access;
 /// <summary>Signing in: a cookie for pages, a bearer token for the API, an identity provider when the configuration names one.</summary>
 internal static class AccessRegistration
 {
-    private const string ByAddress = "by-address";
+    private const string SelectorScheme = "by-address";
     private const string TokenKeyName = "Access:TokenKey";
     private const string SessionCookie = "session";
 
@@ -40,19 +40,20 @@ internal static class AccessRegistration
         services.AddAntiforgery(options =>
         {
             options.Cookie.Name = "form";
-            // with Strict, a page opened from a mail would get a new cookie, which would invalidate the forms in all other tabs
+            // with Strict, a page opened from an email would get a new cookie, which would invalidate the forms in all
+            // other tabs
             options.Cookie.SameSite = SameSiteMode.Lax;
             options.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
         });
         services
             .AddAuthentication(options =>
             {
-                options.DefaultScheme = ByAddress;
+                options.DefaultScheme = SelectorScheme;
                 options.DefaultSignInScheme = CookieAuthenticationDefaults.AuthenticationScheme;
             })
             // A signed-in browser reads the API with its cookie.
-            // A call that changes data also needs our page's antiforgery token (CookieCalls).
-            .AddPolicyScheme(ByAddress, null, options => options.ForwardDefaultSelector = SchemeOf)
+            // A call that changes data also needs our page's antiforgery token.
+            .AddPolicyScheme(SelectorScheme, null, options => options.ForwardDefaultSelector = SchemeOf)
             .AddCookie(options =>
             {
                 options.Cookie.Name = SessionCookie;
@@ -66,8 +67,10 @@ internal static class AccessRegistration
                 options.AccessDeniedPath = "/no-right";
                 options.ReturnUrlParameter = "to";
                 // A page request is redirected to the sign-in page. An API call gets the status code.
-                options.Events.OnRedirectToLogin = context => Answer(context, StatusCodes.Status401Unauthorized);
-                options.Events.OnRedirectToAccessDenied = context => Answer(context, StatusCodes.Status403Forbidden);
+                options.Events.OnRedirectToLogin = context =>
+                    RedirectOrSetStatus(context, StatusCodes.Status401Unauthorized);
+                options.Events.OnRedirectToAccessDenied = context =>
+                    RedirectOrSetStatus(context, StatusCodes.Status403Forbidden);
             })
             .AddProceduresBearer(TokenKey)
             .AddScheme<AuthenticationSchemeOptions, ServiceTokenHandler>(Policies.Service, null)
@@ -117,11 +120,11 @@ internal static class AccessRegistration
         return Task.CompletedTask;
     }
 
-    private static Task Answer(RedirectContext<CookieAuthenticationOptions> context, int status)
+    private static Task RedirectOrSetStatus(RedirectContext<CookieAuthenticationOptions> context, int status)
     {
         if (context.HttpContext.IsCall())
             context.Response.StatusCode = status;
-        else if (status == StatusCodes.Status401Unauthorized && OpensDemo(context.HttpContext))
+        else if (status == StatusCodes.Status401Unauthorized && IsDemoHomePage(context.HttpContext))
             context.Response.Redirect(DemoForms.StartPage + context.Request.QueryString);
         else
             context.Response.Redirect(
@@ -132,7 +135,7 @@ internal static class AccessRegistration
         return Task.CompletedTask;
     }
 
-    private static bool OpensDemo(HttpContext http) =>
+    private static bool IsDemoHomePage(HttpContext http) =>
         http.Request.Path == "/" && http.RequestServices.GetRequiredService<DemoMode>().On;
 
     private static void CheckTokenKey(string? configured)

@@ -11,14 +11,14 @@ public sealed class AccessTokenKey
 {
     public const int LeastOctets = 32;
 
-    public AccessTokenKey(ReadOnlySpan<byte> octets)
+    public AccessTokenKey(ReadOnlySpan<byte> bytes)
     {
-        if (octets.Length < LeastOctets)
+        if (bytes.Length < LeastOctets)
             throw new ArgumentException(
-                $"A key of {octets.Length} octets is too short: {LeastOctets} at least.",
-                nameof(octets)
+                $"A key of {bytes.Length} octets is too short: {LeastOctets} at least.",
+                nameof(bytes)
             );
-        Signing = new SymmetricSecurityKey(octets.ToArray());
+        Signing = new SymmetricSecurityKey(bytes.ToArray());
     }
 
     internal SymmetricSecurityKey Signing { get; }
@@ -39,12 +39,13 @@ public sealed class AccessTokens
 
     private readonly AccessTokenKey _key;
     private readonly TimeProvider _clock;
-    private readonly TokenValidationParameters _checks;
+    private readonly TokenValidationParameters _validation;
 
     public AccessTokens(AccessTokenKey key, TimeProvider realClock)
     {
-        (_key, _clock) = (key, realClock);
-        _checks = new TokenValidationParameters
+        _key = key;
+        _clock = realClock;
+        _validation = new TokenValidationParameters
         {
             ValidIssuer = Issuer,
             ValidAudience = Audience,
@@ -81,5 +82,5 @@ public sealed class AccessTokens
         );
     }
 
-    internal Task<TokenValidationResult> CheckAsync(string token) => Handler.ValidateTokenAsync(token, _checks);
+    internal Task<TokenValidationResult> CheckAsync(string token) => Handler.ValidateTokenAsync(token, _validation);
 }

@@ -51,7 +51,7 @@ internal sealed class OpenIdConnectAnswers(
         var form = context.TokenEndpointRequest!.Parameters.Where(field =>
             field.Key is not ("client_id" or "client_secret")
         );
-        var pair =
+        var credentials =
             Uri.EscapeDataString(context.Options.ClientId!) + ":" + Uri.EscapeDataString(context.Options.ClientSecret!);
         using var request = new HttpRequestMessage(HttpMethod.Post, provider.TokenEndpoint)
         {
@@ -59,17 +59,17 @@ internal sealed class OpenIdConnectAnswers(
         };
         request.Headers.Authorization = new AuthenticationHeaderValue(
             "Basic",
-            Convert.ToBase64String(Encoding.UTF8.GetBytes(pair))
+            Convert.ToBase64String(Encoding.UTF8.GetBytes(credentials))
         );
         var cancel = context.HttpContext.RequestAborted;
-        using var answer = await context.Backchannel.SendAsync(request, cancel);
-        if (answer.IsSuccessStatusCode)
+        using var response = await context.Backchannel.SendAsync(request, cancel);
+        if (response.IsSuccessStatusCode)
         {
-            context.HandleCodeRedemption(new OpenIdConnectMessage(await answer.Content.ReadAsStringAsync(cancel)));
+            context.HandleCodeRedemption(new OpenIdConnectMessage(await response.Content.ReadAsStringAsync(cancel)));
             return;
         }
-        var cause = await ProviderRefusal.ReadAsync(answer.Content, cancel);
-        context.Fail($"The token endpoint answered {(int)answer.StatusCode}: {cause}");
+        var cause = await ProviderRefusal.ReadAsync(response.Content, cancel);
+        context.Fail($"The token endpoint answered {(int)response.StatusCode}: {cause}");
     }
 
     public override async Task TokenValidated(TokenValidatedContext context)
@@ -94,11 +94,11 @@ internal sealed class OpenIdConnectAnswers(
         var http = context.HttpContext;
         var idToken = context.TokenEndpointResponse!.IdToken;
 
-        // match only by issuer and subject, because an e-mail address can pass to another person
+        // match only by issuer and subject, because an email address can pass to another person
         var account = await accounts.FindAsync(token.Issuer, token.Subject, http.RequestAborted);
         if (account is null)
         {
-            await AskAsync(context, idToken);
+            await RedirectToLinkingAsync(context, idToken);
         }
         else if (account.Enabled)
         {
@@ -114,7 +114,7 @@ internal sealed class OpenIdConnectAnswers(
     }
 
     /// <summary>Asks an unknown user, once, which local account is theirs.</summary>
-    private async Task AskAsync(TokenValidatedContext context, string idToken)
+    private async Task RedirectToLinkingAsync(TokenValidatedContext context, string idToken)
     {
         var token = context.SecurityToken;
         var name = context.Principal!.FindFirstValue(configuration["OpenIdConnect:NameClaim"] ?? AccountClaims.Name);

@@ -12,7 +12,7 @@ namespace Procedures.Api.Host.Access;
 internal static class OpenIdConnectRegistration
 {
     /// <summary>How long a user may take to sign in at the provider, and to link a local account.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromHours(1);
+    private static readonly TimeSpan SignInTimeout = TimeSpan.FromHours(1);
 
     /// <summary>Never HS256, whose key would be the client's secret, and never "none".</summary>
     public static readonly string[] Asymmetric =
@@ -41,7 +41,7 @@ internal static class OpenIdConnectRegistration
         var secret = Required(configuration, "ClientSecret");
         builder.Services.AddScoped<OpenIdConnectAnswers>();
         builder.Services.AddSingleton<LogoutTokens>();
-        // The package would log the provider's own words, which may name a person. OpenIdConnectAnswers logs each failure.
+        // The package would log the provider's own words, which may name a person. Our events class logs each failure.
         builder.Services.AddLogging(logging => logging.AddFilter(typeof(OpenIdConnectHandler).FullName, LogLevel.None));
         return builder
             .AddCookie(ProviderSignIn.Linking, options =>
@@ -50,16 +50,14 @@ internal static class OpenIdConnectRegistration
                 options.Cookie.Path = "/sign-in";
                 options.Cookie.SameSite = SameSiteMode.Lax;
                 options.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
-                options.ExpireTimeSpan = Patience;
+                options.ExpireTimeSpan = SignInTimeout;
                 options.SlidingExpiration = false;
             })
             .AddOpenIdConnect(ProviderSignIn.Scheme, options =>
             {
-                (options.Authority, options.ClientId, options.ClientSecret) = (
-                    authority.OriginalString.TrimEnd('/'),
-                    client,
-                    secret
-                );
+                options.Authority = authority.OriginalString.TrimEnd('/');
+                options.ClientId = client;
+                options.ClientSecret = secret;
                 options.RequireHttpsMetadata = !authority.IsLoopback;
                 options.CallbackPath = "/sign-in/callback";
                 options.SignedOutCallbackPath = "/signed-out";
@@ -73,7 +71,7 @@ internal static class OpenIdConnectRegistration
                 options.CorrelationCookie.SameSite = options.NonceCookie.SameSite = SameSiteMode.Lax;
                 options.CorrelationCookie.SecurePolicy = options.NonceCookie.SecurePolicy =
                     CookieSecurePolicy.SameAsRequest;
-                options.RemoteAuthenticationTimeout = options.ProtocolValidator.NonceLifetime = Patience;
+                options.RemoteAuthenticationTimeout = options.ProtocolValidator.NonceLifetime = SignInTimeout;
                 options.PushedAuthorizationBehavior = PushedAuthorizationBehavior.Disable;
                 options.RefreshInterval = TimeSpan.FromSeconds(30);
                 options.TokenValidationParameters.ValidAlgorithms = Asymmetric;
@@ -86,14 +84,14 @@ internal static class OpenIdConnectRegistration
 
     private static Uri Authority(IConfiguration configuration)
     {
-        var written = configuration["OpenIdConnect:Authority"]!.Trim();
+        var configured = configuration["OpenIdConnect:Authority"]!.Trim();
         return
-            Uri.TryCreate(written, UriKind.Absolute, out var address)
+            Uri.TryCreate(configured, UriKind.Absolute, out var address)
             && (address.Scheme == Uri.UriSchemeHttps || address.Scheme == Uri.UriSchemeHttp && address.IsLoopback)
             ? address
             : throw new ConfigurationFaultException(
-                $"OpenIdConnect:Authority phải là địa chỉ https của hệ thống đăng nhập, không phải “{written}”.",
-                $"OpenIdConnect:Authority must be the identity provider's https address, not '{written}'."
+                $"OpenIdConnect:Authority phải là địa chỉ https của hệ thống đăng nhập, không phải “{configured}”.",
+                $"OpenIdConnect:Authority must be the identity provider's https address, not '{configured}'."
             );
     }
 

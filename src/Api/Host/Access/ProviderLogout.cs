@@ -2,7 +2,7 @@ using Microsoft.IdentityModel.JsonWebTokens;
 
 namespace Procedures.Api.Host.Access;
 
-/// <summary>The identity provider's word that one of its sessions has ended, or all sessions of one person.</summary>
+/// <summary>The identity provider's notice that one of its sessions has ended, or all sessions of one person.</summary>
 /// <param name="Session">the provider's own id of the session (sid)</param>
 internal sealed record ProviderLogout(string Issuer, string? Subject, string? Session, DateTime IssuedAt)
 {

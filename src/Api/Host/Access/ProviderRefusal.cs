@@ -3,7 +3,8 @@ using System.Text.RegularExpressions;
 namespace Procedures.Api.Host.Access;
 
 /// <summary>
-/// Words an identity provider's refusal for the log. Its description may name the person or repeat a secret, so only codes are kept.
+/// Describes an identity provider's refusal for the log. Its description may name the person or repeat a secret, so
+/// only codes are kept.
 /// </summary>
 internal static partial class ProviderRefusal
 {

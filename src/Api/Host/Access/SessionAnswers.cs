@@ -14,13 +14,13 @@ namespace Procedures.Api.Host.Access;
 /// </summary>
 internal sealed class SessionAnswers : IAuthorizationMiddlewareResultHandler
 {
-    private static readonly AuthorizationMiddlewareResultHandler Otherwise = new();
+    private static readonly AuthorizationMiddlewareResultHandler DefaultHandler = new();
     public static readonly Refusal ToChoose = new(
         "password-to-choose",
         "Đồng chí đang dùng mật khẩu một lần. Đề nghị đặt mật khẩu của mình trước.",
         "You came in with a one-time password. Choose your own first."
     );
-    private static readonly Refusal ToSetUp = new(
+    private static readonly Refusal SecondFactorRequired = new(
         "second-factor-to-set-up",
         "Chức danh của đồng chí bắt buộc có xác thực hai bước. Đề nghị đăng nhập bằng trình duyệt để cài.",
         "Your post requires a second factor. Sign in with a browser to set it up."
@@ -39,14 +39,14 @@ internal sealed class SessionAnswers : IAuthorizationMiddlewareResultHandler
         if (authorizeResult.Forbidden && viewer is null)
             await http.ChallengeAsync();
         else if (viewer is { OneTime: true })
-            await LeadAsync(http, "/account/password", ToChoose);
+            await RedirectOrRefuseAsync(http, "/account/password", ToChoose);
         else if (viewer is { LacksSecondFactor: true })
-            await LeadAsync(http, "/account/second-factor", ToSetUp);
+            await RedirectOrRefuseAsync(http, "/account/second-factor", SecondFactorRequired);
         else
-            await Otherwise.HandleAsync(next, http, policy, authorizeResult);
+            await DefaultHandler.HandleAsync(next, http, policy, authorizeResult);
     }
 
-    private static async Task LeadAsync(HttpContext http, string page, Refusal refusalOfApi)
+    private static async Task RedirectOrRefuseAsync(HttpContext http, string page, Refusal refusalOfApi)
     {
         if (http.IsApi())
             await Problems.Of(refusalOfApi, http).ExecuteAsync(http);

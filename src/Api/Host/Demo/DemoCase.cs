@@ -10,7 +10,8 @@ internal sealed record DemoTurn(string Step, string Outcome, string Reason);
 
 /// <summary>
 /// An admission case in the generated history of a demo.
-/// Working days are counted back from the demo's first day, so the same work is late, due or new whenever the demo starts.
+/// Working days are counted back from the demo's first day, so the same tasks are overdue, due or new whenever the demo
+/// starts.
 /// </summary>
 /// <param name="Number">the applicant's number: "Người xin vào Đảng 021"</param>
 /// <param name="Opened">how many working days before the first day it was opened</param>
@@ -57,13 +58,13 @@ internal sealed record DemoCase(
         if (Turn is not null)
             return step == Turn.Step && !@case.Visits.ContainsKey(step);
         var seen = new HashSet<string>();
-        var back = new Stack<string>([Waits]);
-        while (back.TryPop(out var to))
+        var pending = new Stack<string>([Waits]);
+        while (pending.TryPop(out var to))
             foreach (var from in definition.Lines.Where(line => line.To == to).Select(line => line.From))
                 if (from == step)
                     return true;
                 else if (definition[from] is not HumanStep && seen.Add(from))
-                    back.Push(from);
+                    pending.Push(from);
         return false;
     }
 
@@ -77,18 +78,20 @@ internal sealed record DemoCase(
         "nobody",
         "Chưa có đảng viên nhận giới thiệu. Chi bộ tiếp tục giúp đỡ, bồi dưỡng."
     );
-    private static readonly DemoTurn WriteAgain = new(
+    private static readonly DemoTurn UndatedApplication = new(
         "application",
         "return",
         "Đơn chưa ghi ngày tháng. Đề nghị viết lại."
     );
-    private static readonly DemoTurn CertifyAgain = new(
+    private static readonly DemoTurn IncompleteCv = new(
         "certify-cv",
         "return",
         "Lý lịch chưa ghi rõ nơi công tác trước năm 2020."
     );
 
-    /// <summary>The first cell's cases first; every post from the cell to the commune has something to do, some of it late.</summary>
+    /// <summary>
+    /// The first cell's cases first; every post from the cell to the commune has something to do, some of it overdue.
+    /// </summary>
     public static IReadOnlyList<DemoCase> All { get; } =
     [
         new(21, DemoProvince.MainCell, 51),
@@ -98,7 +101,7 @@ internal sealed record DemoCase(
         new(25, DemoProvince.MainCell, 20, "certify-cv", 10),
         new(26, DemoProvince.MainCell, 23, "cell-comment", 13),
         new(27, DemoProvince.MainCell, 11, "sponsor-statements", 5),
-        new(28, DemoProvince.MainCell, 9, "application", 1, WriteAgain),
+        new(28, DemoProvince.MainCell, 9, "application", 1, UndatedApplication),
         new(29, DemoProvince.MainCell, 45, Turn: NoSponsor),
         new(30, SisterCell, 50),
         new(31, SisterCell, 35, "decision", 2),
@@ -111,7 +114,7 @@ internal sealed record DemoCase(
         new(38, DemoProvince.OneAccountCell, 13, "plan-verification", 9),
         new(39, DemoProvince.SectionalCell, 21, "sectional-appraisal", 7),
         new(40, DemoProvince.SectionalCell, 37, "grassroots-vote", 5),
-        new(41, new(12), 25, "verification-results", 2, CertifyAgain),
+        new(41, new(12), 25, "verification-results", 2, IncompleteCv),
         new(42, new(13), 50),
         new(43, new(13), 42, "submit-to-body", 2),
         // it misses its statutory limit when a visitor first moves the clock

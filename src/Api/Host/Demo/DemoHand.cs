@@ -12,7 +12,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>Acts as an official of the demo. It uses the same commands as the pages and the API, and enters the drawing's example values.</summary>
+/// <summary>Acts as an official of the demo. It uses the same commands as the pages and the API, and enters the workflow's example values.</summary>
 internal sealed class DemoHand(
     CaseDryRun dryRuns,
     CaseCommands cases,
@@ -23,7 +23,7 @@ internal sealed class DemoHand(
     ILogger<DemoHand> log
 )
 {
-    private const string WhyLate = "Tháng 12 họp tổng kết năm, cuộc họp phải lùi lại.";
+    private const string OverdueReason = "Tháng 12 họp tổng kết năm, cuộc họp phải lùi lại.";
 
     public Viewer Viewer(PersonId person)
     {
@@ -44,7 +44,7 @@ internal sealed class DemoHand(
     {
         var organisation = new OrganisationId(request.Organisation!.Value);
         var opener = Holder(role, organisation);
-        // nobody opens a case about himself
+        // nobody opens a case about themselves
         if (opener.Person.Value == request.Subject?.Id)
             opener = Holder(Roles.OrganisationOfficer, organisation);
         var result = await cases.OpenAsync(opener, request);
@@ -52,26 +52,26 @@ internal sealed class DemoHand(
         return result.IsDone;
     }
 
-    /// <summary>Completes a work item as the assignee whom the drawing names first. If that is refused, tries the next assignee.</summary>
-    /// <param name="turn">the outcome to take instead of the usual one</param>
+    /// <summary>Completes a task as the assignee whom the workflow names first. If that is refused, tries the next assignee.</summary>
+    /// <param name="detour">the outcome to take instead of the usual one</param>
     /// <param name="answers">typed in place of the examples</param>
     /// <returns>whether it was done</returns>
-    public async Task<bool> DoAsync(CaseState @case, WorkItem item, DemoTurn? turn, JsonObject? answers = null)
+    public async Task<bool> DoAsync(CaseState @case, WorkItem item, DemoTurn? detour, JsonObject? answers = null)
     {
         var step = views.Definition(@case).Step(item.Step);
         var result = ActResult.No(Refusal.NotYours);
         foreach (
-            var assignee in item.Assignees.OrderBy(otherAssignee =>
-                step.Who.TakeWhile(who => who.Role != otherAssignee.Role).Count()
+            var assignee in item.Assignees.OrderBy(candidate =>
+                step.Who.TakeWhile(who => who.Role != candidate.Role).Count()
             )
         )
             if (!result.IsDone)
-                result = await DoAsync(@case, item, Viewer(assignee.Person), turn, answers ?? []);
+                result = await DoAsync(@case, item, Viewer(assignee.Person), detour, answers ?? []);
         Report(result.Refusal, $"{@case.Number} {item.Step}");
         return result.IsDone;
     }
 
-    /// <summary>A refusal means that the demo no longer fits a drawing.</summary>
+    /// <summary>A refusal means that the demo no longer fits a workflow.</summary>
     public void Report(Refusal? refusal, string what)
     {
         if (refusal is null)
@@ -84,7 +84,7 @@ internal sealed class DemoHand(
         CaseState @case,
         WorkItem item,
         Viewer viewer,
-        DemoTurn? turn,
+        DemoTurn? detour,
         JsonObject answers
     )
     {
@@ -93,14 +93,13 @@ internal sealed class DemoHand(
             item.Id,
             Actors.For(viewer, @case, item, views.Context(viewer, Language.Vietnamese))
         );
-        var outcome = turn is null
-            ? offer.FindsOutcome
-                ? null
-                : offer.Outcomes.FirstOrDefault()
-            : offer.Outcomes.FirstOrDefault(otherOutcome => otherOutcome.Outcome.Id == turn.Outcome);
-        var sheet = item.Pending is null;
+        var usualOutcome = offer.FindsOutcome ? null : offer.Outcomes.FirstOrDefault();
+        var outcome = detour is null
+            ? usualOutcome
+            : offer.Outcomes.FirstOrDefault(offered => offered.Outcome.Id == detour.Outcome);
+        var hasForm = item.Pending is null;
         var step = offer.Step ?? views.Definition(@case).Step(item.Step);
-        var dossier = sheet
+        var dossier = hasForm
             ? step.Dossier.ToDictionary(
                 line => line.Code,
                 _ => new DossierTickRequest(DossierState.Checked, clock.Today)
@@ -108,26 +107,26 @@ internal sealed class DemoHand(
             : [];
         var request = new CompleteRequest(
             outcome?.Outcome.Id,
-            sheet ? Finished(Typed(step, offer, @case, turn is not null)) : null,
+            hasForm ? WithAnswers(ExampleValues(step, offer, @case, detour is not null)) : null,
             dossier,
-            turn?.Reason,
+            detour?.Reason,
             outcome?.ReturnsTo.FirstOrDefault(),
             null
         );
         var result = await items.CompleteAsync(viewer, new WorkItemKey(@case.Id, item.Id), request);
         // an optional field that was left empty may be required after all, so retry with all example values
-        return result.IsDone || !sheet
+        return result.IsDone || !hasForm
             ? result
             : await items.CompleteAsync(
                 viewer,
                 new WorkItemKey(@case.Id, item.Id),
                 request with
                 {
-                    Data = Finished(JsonNode.Parse(offer.Examples.GetRawText())!.AsObject()),
+                    Data = WithAnswers(JsonNode.Parse(offer.Examples.GetRawText())!.AsObject()),
                 }
             );
 
-        JsonElement Finished(JsonObject data)
+        JsonElement WithAnswers(JsonObject data)
         {
             DemoBallots.Adjust(data, @case);
             if (item.Part == Meeting.Convene)
@@ -142,21 +141,17 @@ internal sealed class DemoHand(
     }
 
     /// <summary>Returns the example values that an official would enter. Most optional fields stay empty.</summary>
-    private static JsonObject Typed(HumanStep step, Offer offer, CaseState @case, bool turns)
+    private static JsonObject ExampleValues(HumanStep step, Offer offer, CaseState @case, bool isDetour)
     {
         var data = JsonNode.Parse(offer.Examples.GetRawText())!.AsObject();
         foreach (var field in step.Fields)
         {
-            if (
-                field.ReadOnly
-                || (!step.IsConfirmed || field.Type is FieldType.Text or FieldType.LongText)
-                    && !field.Required
-                    && field.Example is null
-                    && !(turns && field.RequiredWhen is not null)
-            )
+            var mayStayEmpty = !step.IsConfirmed || field.Type is FieldType.Text or FieldType.LongText;
+            var isNeeded = field.Required || field.Example is not null || (isDetour && field.RequiredWhen is not null);
+            if (field.ReadOnly || (mayStayEmpty && !isNeeded))
                 data.Remove(field.Id);
             if (field.Id == step.Deadline?.BreachReason && offer.Late is not null)
-                data[field.Id] = WhyLate;
+                data[field.Id] = OverdueReason;
             if (DemoWords.Of(field, @case) is { } words && (data.ContainsKey(field.Id) || field.Id == "workplace"))
                 data[field.Id] = words;
         }

@@ -15,12 +15,12 @@ internal sealed class DemoMeetings(
     CaseRunner runner,
     ReferenceDataCache referenceData,
     CaseClock clock,
-    DemoHand hand
+    DemoHand actor
 )
 {
     private const string Procedure = "cell-meeting";
     private const int MeetingDay = 3;
-    private const int Block = 250;
+    private const int BlockSize = 250;
 
     /// <summary>Each month adds about eight seconds to the first start.</summary>
     private const int EarlierMonths = 2;
@@ -32,16 +32,16 @@ internal sealed class DemoMeetings(
 
     public async Task HoldAsync(CancellationToken cancel)
     {
-        var first = clock.FirstDay;
-        var latest = new DateOnly(first.Year, first.Month, MeetingDay);
-        for (var day = latest.AddMonths(-EarlierMonths); day < first; day = day.AddMonths(1))
+        var firstDay = clock.FirstDay;
+        var latest = new DateOnly(firstDay.Year, firstDay.Month, MeetingDay);
+        for (var day = latest.AddMonths(-EarlierMonths); day < firstDay; day = day.AddMonths(1))
         {
             Console.WriteLine($"  Sinh hoạt chi bộ / cell meetings {day:MM/yyyy}");
             clock.LiveAt(Instant.StartOf(day) + DemoPast.Evening);
             var definition = referenceData.Current.Definitions.Latest(Procedure)!;
             await openings.RunAsync(definition, new FirstDay(day), clock.Now, cancel);
             var running = await cases.RunningAsync(Procedure, $"{day:yyyy-MM}");
-            foreach (var block in running.Chunk(Block))
+            foreach (var block in running.Chunk(BlockSize))
                 await RecordAsync(block, day, cancel);
         }
     }
@@ -53,16 +53,16 @@ internal sealed class DemoMeetings(
             from state in (await cases.StatesAsync(block, cancel)).Values
             where !HasNoMeeting(state.Organisation) && DemoLastYear.Meets(directory.Get(state.Organisation), day.Month)
             from item in state.WorkItems.Values
-            select (state.Id, (Command)Held(state, item, day));
+            select (state.Id, (Command)CompletionOf(state, item, day));
         var results = await runner.HandleManyAsync([.. commands], cancel);
-        hand.Report(results.OfType<RunResult.Refused>().FirstOrDefault()?.Refusal, $"A meeting of {day:MM/yyyy}");
+        actor.Report(results.OfType<RunResult.Refused>().FirstOrDefault()?.Refusal, $"A meeting of {day:MM/yyyy}");
     }
 
     /// <summary>The tiny cell has too few members. The main cell's last meeting is left for a visitor to record.</summary>
     private bool HasNoMeeting(OrganisationId cell) =>
         cell == DemoProvince.TinyCell || (cell == DemoProvince.MainCell && clock.Today.AddMonths(1) >= clock.FirstDay);
 
-    private CompleteWorkItem Held(CaseState state, WorkItem item, DateOnly day)
+    private CompleteWorkItem CompletionOf(CaseState state, WorkItem item, DateOnly day)
     {
         var secretary = item.Assignees[0];
         // a substitute from another cell types the minutes, but the cell's own officers lead its meeting

@@ -14,7 +14,7 @@ internal sealed class DemoOfficials(
     CaseClock clock,
     ReferenceDataCache referenceData,
     Views views,
-    DemoHand hand,
+    DemoHand actor,
     DemoStories stories,
     DemoEvents events,
     DemoMode demo
@@ -25,105 +25,111 @@ internal sealed class DemoOfficials(
     private const string CampaignProcedure = "dissemination";
 
     // the days that an official takes for a step; one in seven is slow
-    private static readonly int[] Pace = [1, 1, 2, 1, 3, 2, 6];
+    private static readonly int[] DaysPerStep = [1, 1, 2, 1, 3, 2, 6];
 
     // a recognition is prepared in the three months before its day
-    private const int Slowly = 4;
+    private const int RoutineSlowdown = 4;
 
     /// <summary>The year's quarters are already over when these cases open, so the officials do them without delay.</summary>
-    private const string CatchingUp = "leader-rating";
+    private const string UndelayedProcedure = "leader-rating";
 
-    private readonly HashSet<(CaseId, int)> refused = [];
-    private readonly Dictionary<CaseId, CaseState> stood = [];
+    private readonly HashSet<(CaseId, int)> refusedTasks = [];
+    private readonly Dictionary<CaseId, CaseState> cachedStates = [];
 
     public async Task WorkAsync(DateOnly day, CancellationToken cancel)
     {
-        var first = clock.FirstDay;
-        var before = referenceData.Current.Calendars.Province.WorkingDaysBetween(day, first);
-        await events.HappenAsync(before, first);
+        var firstDay = clock.FirstDay;
+        var daysLeft = referenceData.Current.Calendars.Province.WorkingDaysBetween(day, firstDay);
+        await events.HappenAsync(daysLeft, firstDay);
         var known = await cases.EveryAsync(cancel);
-        var open = await RoutineAsync(known, cancel);
+        var open = await RoutineCasesAsync(known, cancel);
         var names = known.Select(@case => @case.Name).ToHashSet();
         foreach (
-            var admission in DemoCase.All.Where(drawn => drawn.Opened >= before && !names.Contains(drawn.Applicant))
+            var admission in DemoCase.All.Where(planned =>
+                planned.Opened >= daysLeft && !names.Contains(planned.Applicant)
+            )
         )
-            await hand.OpenAsync(Roles.CellSecretary, admission.Request(first));
+            await actor.OpenAsync(Roles.CellSecretary, admission.Request(firstDay));
         // in the whole province this campaign would have 5,346 cases
-        if (before == CampaignOpened && !demo.Full && open.All(@case => @case.Procedure != CampaignProcedure))
-            await hand.OpenAsync(
+        if (daysLeft == CampaignOpened && !demo.Full && open.All(@case => @case.Procedure != CampaignProcedure))
+            await actor.OpenAsync(
                 Roles.PropagandaOfficer,
                 new(CampaignProcedure, DemoProvince.Province.Value, null, null)
             );
         foreach (var @case in open.OrderBy(@case => @case.Number, StringComparer.Ordinal))
         {
-            var story = DemoCase.All.FirstOrDefault(admission => admission.Applicant == @case.Subject.Name);
-            foreach (var item in @case.WorkItems.Values.Where(item => IsDone(@case, item, story, day, before)))
-                if (await DoAsync(@case, item, story, day))
+            var plan = DemoCase.All.FirstOrDefault(admission => admission.Applicant == @case.Subject.Name);
+            foreach (
+                var item in @case.WorkItems.Values.Where(item => IsCompletedToday(@case, item, plan, day, daysLeft))
+            )
+                if (await CompleteAsync(@case, item, plan, day))
                     break;
         }
-        await stories.PlayAsync(before, known, cancel);
+        await stories.PlayAsync(daysLeft, known, cancel);
     }
 
     /// <summary>Plays the stories on the first morning too, because a hearing and the vote that a story waits for belong to one meeting.</summary>
     public async Task BeginFirstDayAsync(CancellationToken cancel) =>
-        await stories.PlayAsync(before: 0, await cases.EveryAsync(cancel), cancel);
+        await stories.PlayAsync(daysLeft: 0, await cases.EveryAsync(cancel), cancel);
 
     /// <summary>Returns the running cases that belong to no story. Most are unchanged since the day before, and are not read again.</summary>
-    private async Task<CaseState[]> RoutineAsync(IEnumerable<KnownCase> known, CancellationToken cancel)
+    private async Task<CaseState[]> RoutineCasesAsync(IEnumerable<KnownCase> known, CancellationToken cancel)
     {
         var running = known
             .Where(@case =>
                 @case.RunningVersion is not null && DemoStory.Of(@case.Procedure, @case.Organisation) is null
             )
             .ToArray();
-        var moved = running.Where(@case => stood.GetValueOrDefault(@case.Id)?.Version != @case.RunningVersion);
-        foreach (var (id, state) in await cases.StatesAsync(moved.Select(@case => @case.Id), cancel))
-            stood[id] = state;
-        return [.. running.Select(@case => stood[@case.Id])];
+        var changed = running.Where(@case => cachedStates.GetValueOrDefault(@case.Id)?.Version != @case.RunningVersion);
+        foreach (var (id, state) in await cases.StatesAsync(changed.Select(@case => @case.Id), cancel))
+            cachedStates[id] = state;
+        return [.. running.Select(@case => cachedStates[@case.Id])];
     }
 
     /// <summary>Decides whether the item's assignee completes it on this day.</summary>
-    private bool IsDone(CaseState @case, WorkItem item, DemoCase? story, DateOnly day, int before)
+    private bool IsCompletedToday(CaseState @case, WorkItem item, DemoCase? plan, DateOnly day, int daysLeft)
     {
-        if (item.Assignees.IsEmpty || refused.Contains((@case.Id, item.Id)))
+        if (item.Assignees.IsEmpty || refusedTasks.Contains((@case.Id, item.Id)))
             return false;
         if (@case.Procedure == CampaignProcedure)
             return item.OpenedOn < day && views.Definition(@case)[item.Step].Campaign is null;
         // a step that ends automatically needs no official
-        if (@case.Deadlines.Values.Any(own => own.WorkItem == item.Id && own.Reminder == Deadline.ByItself))
+        if (@case.Deadlines.Values.Any(timer => timer.WorkItem == item.Id && timer.Reminder == Deadline.ByItself))
             return false;
         // nobody records a meeting before its day
         if (item.Deadline is { } deadline && @case.Deadlines[deadline].Start > day)
             return false;
-        var pace = Pace[
+        var pace = DaysPerStep[
             DemoTree.Mixed(
-                (31 * (story?.Number ?? @case.Subject.Person?.Value ?? @case.Organisation.Value))
+                (31 * (plan?.Number ?? @case.Subject.Person?.Value ?? @case.Organisation.Value))
                     + item.Step.Sum(letter => letter)
-            ) % Pace.Length
+            ) % DaysPerStep.Length
         ];
-        if (story is { IsBrisk: true })
+        if (plan is { IsBrisk: true })
             pace = 1;
-        var takesTime = story is null && @case.Procedure != CatchingUp;
-        if (day.DayNumber - item.OpenedOn.DayNumber < (takesTime ? Slowly * pace : pace))
+        var takesTime = plan is null && @case.Procedure != UndelayedProcedure;
+        if (day.DayNumber - item.OpenedOn.DayNumber < (takesTime ? RoutineSlowdown * pace : pace))
             return false;
-        if (story is null)
+        if (plan is null)
             return true;
-        if (story.WaitsAt(item.Step, @case))
+        if (plan.WaitsAt(item.Step, @case))
             return false;
-        return before <= story.Since || !story.LeadsThere(item.Step, @case, views.Definition(@case));
+        return daysLeft <= plan.Since || !plan.LeadsThere(item.Step, @case, views.Definition(@case));
     }
 
-    /// <returns>true if the case took an unusual outcome, which may have closed its other work items</returns>
-    private async Task<bool> DoAsync(CaseState @case, WorkItem item, DemoCase? story, DateOnly day)
+    /// <returns>true if the case took an unusual outcome, which may have closed its other tasks</returns>
+    private async Task<bool> CompleteAsync(CaseState @case, WorkItem item, DemoCase? plan, DateOnly day)
     {
         // work is spread over the day
         var later = clock.Now + TimeSpan.FromMinutes(7 + (DemoTree.Mixed(item.Id + @case.Version) % 16));
         if (later < Instant.StartOf(day) + DemoPast.Evening)
             clock.LiveAt(later);
-        var turn =
-            story?.Turn is { } drawn && drawn.Step == item.Step && !@case.Visits.ContainsKey(item.Step) ? drawn : null;
-        if (!await hand.DoAsync(@case, item, turn))
-            refused.Add((@case.Id, item.Id));
-        return turn is not null;
+        var detour =
+            plan?.Turn is { } planned && planned.Step == item.Step && !@case.Visits.ContainsKey(item.Step)
+                ? planned
+                : null;
+        if (!await actor.DoAsync(@case, item, detour))
+            refusedTasks.Add((@case.Id, item.Id));
+        return detour is not null;
     }
 }

@@ -6,7 +6,7 @@ using Procedures.Api.Storage.History;
 
 namespace Procedures.Api.Host.Demo;
 
-/// <summary>Sends mails in real time when the clock is movable, because Quartz is off then.</summary>
+/// <summary>Sends emails in real time when the clock is movable, because Quartz is off then.</summary>
 internal sealed class DemoOutbox(
     CaseClock clock,
     IClockAdvance advance,
@@ -23,7 +23,7 @@ internal sealed class DemoOutbox(
         var sendsMail = transport.IsConfigured || messages.IsConfigured;
         if (!clock.IsMovable || !(sendsMail || connections.ById.Count > 0))
             return;
-        // a moving clock sends each day's mails itself
+        // a moving clock sends each day's emails itself
         if (sendsMail && !advance.IsMoving)
             await sender.SendDueAsync(stopping);
         await messages.SendDueAsync(stopping);

@@ -9,7 +9,8 @@ namespace Procedures.Api.Host.Demo;
 
 /// <summary>
 /// Generates the months before a demo's first day. The case clock moves day by day: due jobs run, and officials open cases and do their
-/// steps. No row is written directly, so every history, deadline, reminder and mail is as it would be in a real office.
+/// steps. No row is written directly, so every history, deadline, reminder and email is as it would be in a real
+/// office.
 /// </summary>
 /// <remarks>A setting stores the day reached. Each day depends only on the state of the cases, so a stopped host can resume.</remarks>
 internal sealed class DemoPast(
@@ -19,7 +20,7 @@ internal sealed class DemoPast(
     ReferenceDataCache referenceData,
     DemoOfficials officials,
     DueWork due,
-    IEnumerable<IPassingDays> others,
+    IEnumerable<IPassingDays> dailyJobs,
     OutboxSender outbox
 )
 {
@@ -30,14 +31,14 @@ internal sealed class DemoPast(
     public static readonly TimeSpan Evening = TimeSpan.FromHours(17);
 
     private const string Setting = "demo-past";
-    private const string Whole = "whole";
+    private const string Finished = "whole";
 
     /// <summary>Notes that the database is to be filled, before anything is in it.</summary>
     public Task BeginAsync(CancellationToken cancel) => settings.SetAsync(Setting, "", cancel);
 
     /// <summary>Checks whether generating the past has started but has not reached the first day.</summary>
     public async Task<bool> IsUnfinishedAsync(CancellationToken cancel) =>
-        await settings.GetAsync(Setting, cancel) is { } reached && reached != Whole;
+        await settings.GetAsync(Setting, cancel) is { } reached && reached != Finished;
 
     /// <summary>The day on which the past begins; no earlier than the demo's organisations.</summary>
     public DateOnly From => clock.FirstDay.AddDays(-Days) is var day && day > DemoTree.Founded ? day : DemoTree.Founded;
@@ -47,8 +48,8 @@ internal sealed class DemoPast(
     /// <param name="withJobs">false: only the deadlines pass. The daily jobs of a whole province would take minutes</param>
     public async Task LiveAsync(Action<DateOnly> reached, bool withJobs, CancellationToken cancel)
     {
-        var first = clock.FirstDay;
-        var begun = DateOnly.TryParseExact(
+        var firstDay = clock.FirstDay;
+        var isResumed = DateOnly.TryParseExact(
             await settings.GetAsync(Setting, cancel),
             "yyyy-MM-dd",
             CultureInfo.InvariantCulture,
@@ -56,11 +57,11 @@ internal sealed class DemoPast(
             out var last
         );
         database.Hurry(true);
-        for (var day = begun ? last : From; day < first; day = day.AddDays(1))
+        for (var day = isResumed ? last : From; day < firstDay; day = day.AddDays(1))
         {
             reached(day);
             // an interrupted day is repeated from its evening, so that new entries come after those already written
-            clock.LiveAt(Instant.StartOf(day) + (begun && day == last ? Evening : Morning));
+            clock.LiveAt(Instant.StartOf(day) + (isResumed && day == last ? Evening : Morning));
             await settings.SetAsync(Setting, day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), cancel);
             await (withJobs ? RunJobsAsync(cancel) : due.PassDeadlinesAsync(clock.Now, cancel));
             if (referenceData.Current.Calendars.Province.IsWorkingDay(day))
@@ -78,13 +79,13 @@ internal sealed class DemoPast(
         await due.RunDueAsync(clock.Now, cancel);
         await outbox.SendDueAsync(cancel);
         database.Hurry(false);
-        await settings.SetAsync(Setting, Whole, cancel);
+        await settings.SetAsync(Setting, Finished, cancel);
     }
 
     private async Task RunJobsAsync(CancellationToken cancel)
     {
         await due.RunDueAsync(clock.Now, clock.FirstDay, cancel);
-        foreach (var other in others)
-            await other.RunDueAsync(clock.Now, cancel);
+        foreach (var job in dailyJobs)
+            await job.RunDueAsync(clock.Now, cancel);
     }
 }

@@ -51,37 +51,39 @@ internal static class DemoPeople
         for (var i = 0; i < cell.Members; i++)
         {
             var record =
-                i < cell.Official ? Official(cell, cell.FirstPerson + i) : Probationer(cell, i - cell.Official);
+                i < cell.Official
+                    ? FullMember(cell, cell.FirstPerson + i)
+                    : ProbationaryMember(cell, i - cell.Official);
             var from = record.JoinDate > RegisterFrom ? record.JoinDate.Value : RegisterFrom;
             yield return new MemberRow(record, from, null, Instant.StartOf(from), "import");
         }
     }
 
-    private static MemberRecord Official(DemoCell cell, int person)
+    private static MemberRecord FullMember(DemoCell cell, int person)
     {
         var birth = new DateOnly(1956, 1, 1).AddDays(DemoTree.Mixed(person * 5) % 15_000);
-        var join = birth.AddYears(20 + DemoTree.Mixed(person * 7) % 16).AddDays(DemoTree.Mixed(person * 11) % 300);
+        var joinDate = birth.AddYears(20 + DemoTree.Mixed(person * 7) % 16).AddDays(DemoTree.Mixed(person * 11) % 300);
         var latest = new DateOnly(2022, 1, 15).AddDays(DemoTree.Mixed(person * 13) % 700);
-        if (join > latest)
-            join = latest;
-        var official = join.AddYears(1);
+        if (joinDate > latest)
+            joinDate = latest;
+        var fullMemberFrom = joinDate.AddYears(1);
         return Person(cell, person, birth) with
         {
             State = MemberStates.Official,
-            DecisionDate = join.AddDays(-20),
-            JoinDate = join,
-            ProbationEnd = official,
-            OfficialDate = official,
-            VotingFrom = official.AddDays(25),
+            DecisionDate = joinDate.AddDays(-20),
+            JoinDate = joinDate,
+            ProbationEnd = fullMemberFrom,
+            OfficialDate = fullMemberFrom,
+            VotingFrom = fullMemberFrom.AddDays(25),
             TemporaryElsewhere = cell.Id == DemoProvince.CellOfNine && person == cell.FirstPerson + cell.Official - 1,
         };
     }
 
-    private static MemberRecord Probationer(DemoCell cell, int index)
+    private static MemberRecord ProbationaryMember(DemoCell cell, int index)
     {
         var person = cell.FirstPerson + cell.Official + index;
         // Ceremonies of the year before the demo: some probations have just ended, some end within weeks, the last at the turn of the next year.
-        var join =
+        var joinDate =
             cell.Id == DemoProvince.MainCell
                 ? JoinDatesOfTheMainScene[index]
                 : new DateOnly(2024, 12, 20).AddDays(DemoTree.Mixed(person * 17) % 377);
@@ -89,9 +91,9 @@ internal static class DemoPeople
         return Person(cell, person, new DateOnly(1985, 1, 1).AddDays(DemoTree.Mixed(person * 5) % 7_300)) with
         {
             State = MemberStates.Probationary,
-            DecisionDate = join.AddDays(-20),
-            JoinDate = join,
-            ProbationEnd = join.AddYears(1),
+            DecisionDate = joinDate.AddDays(-20),
+            JoinDate = joinDate,
+            ProbationEnd = joinDate.AddYears(1),
             Helper = new PersonId(helper),
         };
     }

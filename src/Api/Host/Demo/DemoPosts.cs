@@ -4,7 +4,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Host.Demo;
 
 /// <summary>
-/// The posts, seats and accounts of the demo province. Every holder is an official member of a cell below the organisation and holds only
+/// The posts, seats and accounts of the demo province. Every holder is an full member of a cell below the organisation and holds only
 /// one post. So the person who enters a vote is never the person who confirms it.
 /// </summary>
 internal sealed class DemoPosts
@@ -101,15 +101,15 @@ internal sealed class DemoPosts
     public static DemoPosts Of(DemoTree tree)
     {
         var posts = new DemoPosts();
-        var below = CellsBelow(tree);
+        var cellsBelow = CellsBelow(tree);
         foreach (var organisation in BottomUp(tree))
-            posts.Fill(organisation, below[organisation.Id]);
+            posts.Fill(organisation, cellsBelow[organisation.Id]);
         posts.Absences =
         [
             new(
                 posts
-                    .positions.Single(p =>
-                        p.Organisation == DemoProvince.AbsentSecretaryCell && p.Role == Roles.CellSecretary
+                    .positions.Single(post =>
+                        post.Organisation == DemoProvince.AbsentSecretaryCell && post.Role == Roles.CellSecretary
                     )
                     .Person,
                 new DateOnly(2025, 12, 15),
@@ -120,23 +120,25 @@ internal sealed class DemoPosts
         return posts;
     }
 
-    private void Fill(Organisation organisation, List<DemoCell> below)
+    private void Fill(Organisation organisation, List<DemoCell> cellsBelow)
     {
         switch (organisation.Types[0].Value)
         {
             case OrganisationTypes.Cell or OrganisationTypes.GrassrootsCell:
-                FillCell(below[0]);
+                FillCell(cellsBelow[0]);
                 break;
             case OrganisationTypes.Province:
                 // Officers of the province are members of its agencies' cells, which lie below its second committee.
-                FillCommittee(organisation, ProvincialPosts, below, full: 45, standing: 15, permanent: 9);
+                FillCommittee(organisation, ProvincialPosts, cellsBelow, full: 45, standing: 15, permanent: 9);
                 break;
             case OrganisationTypes.DirectSuperior:
-                var standing = organisation.Flags.Any(f => f.Value == OrganisationFlags.NoStandingCommittee) ? 0 : 9;
+                var standing = organisation.Flags.Any(flag => flag.Value == OrganisationFlags.NoStandingCommittee)
+                    ? 0
+                    : 9;
                 FillCommittee(
                     organisation,
                     CommitteePosts,
-                    below,
+                    cellsBelow,
                     full: standing == 0 ? 8 : 27,
                     standing,
                     permanent: 0
@@ -146,49 +148,49 @@ internal sealed class DemoPosts
                 FillCommittee(
                     organisation,
                     [Roles.CommitteeSecretary, Roles.StandingDeputySecretary],
-                    below,
+                    cellsBelow,
                     full: 5,
                     standing: 0,
                     permanent: 0
                 );
                 break;
             default:
-                FillCommittee(organisation, CommitteePosts, below, full: 15, standing: 0, permanent: 0);
+                FillCommittee(organisation, CommitteePosts, cellsBelow, full: 15, standing: 0, permanent: 0);
                 break;
         }
     }
 
     private void FillCell(DemoCell cell)
     {
-        string[] here =
+        string[] roles =
             cell.Id == DemoProvince.OneAccountCell
                 ? [Roles.CellSecretary]
                 : [Roles.CellSecretary, Roles.CellDeputy, Roles.Teller];
-        for (var i = 0; i < Math.Min(here.Length, cell.Official); i++)
-            Hold(cell.FirstPerson + i, here[i], cell.Id);
+        for (var i = 0; i < Math.Min(roles.Length, cell.Official); i++)
+            AssignPost(cell.FirstPerson + i, roles[i], cell.Id);
         if (cell.Id == DemoProvince.MainCell)
             AddAccount(cell.FirstPerson + HelperIndex, Roles.Helper, cell.Id);
     }
 
     private void FillCommittee(
         Organisation committee,
-        string[] here,
-        List<DemoCell> below,
+        string[] roles,
+        List<DemoCell> cellsBelow,
         int full,
         int standing,
         int permanent
     )
     {
-        var next = Draw(below).GetEnumerator();
-        int One() =>
+        var next = FreeMembers(cellsBelow).GetEnumerator();
+        int NextMember() =>
             next.MoveNext()
                 ? next.Current
                 : throw new InvalidOperationException($"{committee.Name} has too few members for its committee.");
         var seats = new List<int>();
-        foreach (var role in here)
+        foreach (var role in roles)
         {
-            var person = One();
-            Hold(person, role, committee.Id);
+            var person = NextMember();
+            AssignPost(person, role, committee.Id);
             if (
                 role
                 is Roles.CommitteeSecretary
@@ -198,27 +200,27 @@ internal sealed class DemoPosts
             )
                 seats.Add(person);
         }
-        var free = seats.Count;
+        var officerSeats = seats.Count;
         while (seats.Count < full)
-            seats.Add(One());
+            seats.Add(NextMember());
         // An inspection commission is made up of members of the committee; a sectional one has none.
-        if (here.Contains(Roles.Clerk))
-            foreach (var (role, person) in SeatedPosts.Zip(seats.Skip(free)))
-                Hold(person, role, committee.Id);
-        Seat(committee.Id, Bodies.FullCommittee, seats);
-        Seat(committee.Id, Bodies.StandingCommittee, seats.Take(standing));
-        Seat(committee.Id, Bodies.PermanentMembers, seats.Take(permanent));
-        if (here.Contains(Roles.Clerk))
-            Seat(committee.Id, Bodies.InspectionCommission, seats.Skip(free).Take(5));
+        if (roles.Contains(Roles.Clerk))
+            foreach (var (role, person) in SeatedPosts.Zip(seats.Skip(officerSeats)))
+                AssignPost(person, role, committee.Id);
+        AddSeats(committee.Id, Bodies.FullCommittee, seats);
+        AddSeats(committee.Id, Bodies.StandingCommittee, seats.Take(standing));
+        AddSeats(committee.Id, Bodies.PermanentMembers, seats.Take(permanent));
+        if (roles.Contains(Roles.Clerk))
+            AddSeats(committee.Id, Bodies.InspectionCommission, seats.Skip(officerSeats).Take(5));
     }
 
-    // Takes one official member from each cell in turn, nobody twice. Skips the cell with one account and the cell of two.
-    private IEnumerable<int> Draw(List<DemoCell> below)
+    // Takes one full member from each cell in turn, nobody twice. Skips the cell with one account and the cell of two.
+    private IEnumerable<int> FreeMembers(List<DemoCell> cellsBelow)
     {
         for (var found = true; found; )
         {
             found = false;
-            foreach (var cell in below)
+            foreach (var cell in cellsBelow)
             {
                 var free = firstFree.GetValueOrDefault(cell.Id, FirstFree);
                 if (free >= cell.Official || cell.Id == DemoProvince.OneAccountCell)
@@ -230,7 +232,7 @@ internal sealed class DemoPosts
         }
     }
 
-    private void Hold(int person, string role, OrganisationId organisation)
+    private void AssignPost(int person, string role, OrganisationId organisation)
     {
         positions.Add(
             new Position(positions.Count + 1, new PersonId(person), DemoPeople.NameOf(person), organisation, role, From)
@@ -245,18 +247,24 @@ internal sealed class DemoPosts
         accounts.Add(new DemoAccount(userName, new PersonId(person), DemoPeople.NameOf(person), role, organisation));
     }
 
-    private void Seat(OrganisationId organisation, string body, IEnumerable<int> persons) =>
+    private void AddSeats(OrganisationId organisation, string body, IEnumerable<int> persons) =>
         bodyMembers.AddRange(
-            persons.Select(p => new BodyMember(organisation, body, new PersonId(p), DemoPeople.NameOf(p), From))
+            persons.Select(person => new BodyMember(
+                organisation,
+                body,
+                new PersonId(person),
+                DemoPeople.NameOf(person),
+                From
+            ))
         );
 
     private void OrderAccounts()
     {
-        int Place(DemoAccount account) =>
+        int RankOf(DemoAccount account) =>
             !SeatedPosts.Contains(account.Role) && Array.IndexOf(SceneOrder, account.Organisation) is >= 0 and var at
                 ? at
                 : SceneOrder.Length;
-        var ordered = accounts.OrderBy(Place).ToList(); // stable: within a place the posts keep the order in which they were filled
+        var ordered = accounts.OrderBy(RankOf).ToList(); // stable: within a place the posts keep the order in which they were filled
         accounts.Clear();
         accounts.AddRange(ordered);
     }
@@ -266,26 +274,37 @@ internal sealed class DemoPosts
     // This keeps the small province a prefix of the full one.
     private static IEnumerable<Organisation> BottomUp(DemoTree tree)
     {
-        var branches = tree.Organisations.Skip(1).GroupBy(o => o.Code.Split('.')[1]).Select(g => g.Reverse()).ToList();
+        var branches = tree
+            .Organisations.Skip(1)
+            .GroupBy(organisation => organisation.Code.Split('.')[1])
+            .Select(branch => branch.Reverse())
+            .ToList();
         return branches
             .Take(2)
-            .SelectMany(b => b)
+            .SelectMany(branch => branch)
             .Append(tree.Organisations[0])
-            .Concat(branches.Skip(2).SelectMany(b => b));
+            .Concat(branches.Skip(2).SelectMany(branch => branch));
     }
 
     private static Dictionary<OrganisationId, List<DemoCell>> CellsBelow(DemoTree tree)
     {
-        var parents = tree.Organisations.ToDictionary(o => o.Id, o => o.Parents[0].Value);
-        var below = tree.Organisations.ToDictionary(o => o.Id, _ => new List<DemoCell>());
+        var parents = tree.Organisations.ToDictionary(
+            organisation => organisation.Id,
+            organisation => organisation.Parents[0].Value
+        );
+        var cellsBelow = tree.Organisations.ToDictionary(organisation => organisation.Id, _ => new List<DemoCell>());
         var agencies = tree
-            .Cells.Single(c => c.Id == DemoProvince.ProvincialOfficesCell)
+            .Cells.Single(candidate => candidate.Id == DemoProvince.ProvincialOfficesCell)
             .Organisation.Parents[0]
             .Value!.Value;
         foreach (var cell in tree.Cells)
-            for (OrganisationId? at = cell.Id; at is { } a && a != DemoProvince.Province; at = parents[a])
-                below[a].Add(cell);
-        below[DemoProvince.Province] = below[agencies];
-        return below;
+            for (
+                OrganisationId? at = cell.Id;
+                at is { } ancestor && ancestor != DemoProvince.Province;
+                at = parents[ancestor]
+            )
+                cellsBelow[ancestor].Add(cell);
+        cellsBelow[DemoProvince.Province] = cellsBelow[agencies];
+        return cellsBelow;
     }
 }

@@ -27,7 +27,7 @@ internal sealed class DemoProvince
     /// <summary>22 members: 20 official, 2 probationary. The main scene.</summary>
     public static readonly OrganisationId MainCell = DemoScene.MainCell;
 
-    /// <summary>2 official members and 1 probationer: too few for a meeting.</summary>
+    /// <summary>2 full members and 1 probationer: too few for a meeting.</summary>
     public static readonly OrganisationId TinyCell = new(5);
 
     /// <summary>Only its secretary has an account; it has no deputy.</summary>
@@ -54,10 +54,10 @@ internal sealed class DemoProvince
     /// <summary>A commune whose committee elects no standing committee.</summary>
     public static readonly OrganisationId CommuneWithoutStandingCommittee = new(32);
 
-    /// <summary>8 official members: its congress elects no committee.</summary>
+    /// <summary>8 full members: its congress elects no committee.</summary>
     public static readonly OrganisationId CellOfEight = new(33);
 
-    /// <summary>9 official members, one of them in temporary activity elsewhere: it elects a committee all the same.</summary>
+    /// <summary>9 full members, one of them in temporary activity elsewhere: it elects a committee all the same.</summary>
     public static readonly OrganisationId CellOfNine = new(34);
 
     private readonly DemoTree tree;

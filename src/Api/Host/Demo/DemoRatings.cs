@@ -6,7 +6,7 @@ namespace Procedures.Api.Host.Demo;
 internal static class DemoRatings
 {
     private const int Years = 5,
-        Steady = 41;
+        OneAlwaysExcellentIn = 41;
     private static readonly (int Below, string Grade)[] Shares =
     [
         (16, "excellent"),
@@ -30,9 +30,11 @@ internal static class DemoRatings
     private static RegisterRecord Rating(int person, int year)
     {
         var decided = new DateOnly(year, 12, 20);
-        var lot = DemoTree.Mixed((person * 31) + year) % 100;
+        var percentile = DemoTree.Mixed((person * 31) + year) % 100;
         var grade =
-            DemoTree.Mixed(person) % Steady == 0 ? Shares[0].Grade : Shares.First(share => lot < share.Below).Grade;
+            DemoTree.Mixed(person) % OneAlwaysExcellentIn == 0
+                ? Shares[0].Grade
+                : Shares.First(share => percentile < share.Below).Grade;
         return new(
             0,
             RecordKinds.Rating,

@@ -34,7 +34,7 @@ internal static class DemoRegister
         {
             Records = province
                 .Congresses()
-                .Where(held => !(demo.LivedIn && DemoStory.HoldsCongress(held.Organisation))),
+                .Where(congress => !(demo.LivedIn && DemoStory.HoldsCongress(congress.Organisation))),
             MemberRecords = Ratings(demo, province),
         };
     }

@@ -45,13 +45,13 @@ internal static class DemoSeeding
         {
             return;
         }
-        var lives = await past.IsUnfinishedAsync(cancel);
+        var needsPast = await past.IsUnfinishedAsync(cancel);
         var procedures = services.GetRequiredService<DefinitionStore>().Published.Select(procedure => procedure.Id);
-        var firstDay = lives && !demo.Full ? past.From : clock.FirstDay;
+        var firstDay = needsPast && !demo.Full ? past.From : clock.FirstDay;
         await services.GetRequiredService<FirstDayStore>().SetAsync(procedures, firstDay, cancel);
-        if (lives || demo.Full)
+        if (needsPast || demo.Full)
             await services.GetRequiredService<DemoTargets>().SetAsync(cancel);
-        if (lives)
+        if (needsPast)
         {
             Console.WriteLine("Đang dựng hồ sơ của những tháng trước … / Creating the cases of past months …");
             var progress = services.GetRequiredService<DemoProgress>();

@@ -17,25 +17,29 @@ internal sealed class DemoStories(
     ReferenceDataCache referenceData,
     CaseClock clock,
     Views views,
-    DemoHand hand,
+    DemoHand actor,
     SwitchCommands switches,
     SittingQueries sittings
 )
 {
     private const string SwitchOrder = "12-QĐ/TU";
 
-    /// <param name="before">working days until the demo's first day</param>
-    public async Task PlayAsync(int before, IReadOnlyList<KnownCase> known, CancellationToken cancel)
+    /// <param name="daysLeft">working days until the demo's first day</param>
+    public async Task PlayAsync(int daysLeft, IReadOnlyList<KnownCase> known, CancellationToken cancel)
     {
-        foreach (var story in DemoStory.All.Where(story => story.Opened >= before))
+        foreach (var story in DemoStory.All.Where(story => story.Opened >= daysLeft))
         {
-            var own = known.Where(@case => DemoStory.Of(@case.Procedure, @case.Organisation) == story).ToArray();
-            if (own.Length > 0 && story.Opened > before && own.All(@case => @case.RunningVersion is null))
+            var storyCases = known.Where(@case => DemoStory.Of(@case.Procedure, @case.Organisation) == story).ToArray();
+            if (
+                storyCases.Length > 0
+                && story.Opened > daysLeft
+                && storyCases.All(@case => @case.RunningVersion is null)
+            )
                 continue;
-            if (story.Opened == before || own.Length == 0)
-                await OpenAsync(story, own);
+            if (story.Opened == daysLeft || storyCases.Length == 0)
+                await OpenAsync(story, storyCases);
             foreach (var id in await cases.RunningAtAsync(story.Procedure, story.Organisation))
-                await CarryAsync(story, id, before, cancel);
+                await ProcessAsync(story, id, daysLeft, cancel);
         }
     }
 
@@ -43,15 +47,15 @@ internal sealed class DemoStories(
     {
         if (referenceData.Current.Definitions.Latest(story.Procedure) is null)
         {
-            var administrator = ActingUser.Of(hand.Holder(Roles.Administrator, DemoProvince.Province));
-            hand.Report(
+            var administrator = ActingUser.Of(actor.Holder(Roles.Administrator, DemoProvince.Province));
+            actor.Report(
                 await switches.SwitchOnAsync(administrator, [story.Procedure], SwitchOrder, clock.Today),
                 story.Procedure
             );
         }
         // a host that was stopped on this day may have opened some of the cases already
         foreach (var subject in SubjectsOf(story).Skip(opened.Length))
-            await hand.OpenAsync(story.Opener, new(story.Procedure, story.Organisation.Value, subject, null));
+            await actor.OpenAsync(story.Opener, new(story.Procedure, story.Organisation.Value, subject, null));
     }
 
     private static IEnumerable<SubjectRequest?> SubjectsOf(DemoStory story)
@@ -65,26 +69,26 @@ internal sealed class DemoStories(
         return story.About == DemoAbout.OneMember ? members.TakeLast(1) : members;
     }
 
-    private async Task CarryAsync(DemoStory story, CaseId id, int before, CancellationToken cancel)
+    private async Task ProcessAsync(DemoStory story, CaseId id, int daysLeft, CancellationToken cancel)
     {
         while (true)
         {
             var state = (await cases.StatesAsync([id], cancel))[id];
-            if (state.WorkItems.Values.FirstOrDefault(item => IsDue(story, state, item, before)) is not { } due)
+            if (state.WorkItems.Values.FirstOrDefault(item => IsDue(story, state, item, daysLeft)) is not { } due)
                 return;
-            if (!await hand.DoAsync(state, due, turn: null, await AnswersAsync(story, state, due)))
+            if (!await actor.DoAsync(state, due, detour: null, await AnswersAsync(story, state, due)))
                 return;
         }
     }
 
     /// <summary>A step takes a day. The first step, a confirmation and a ballot follow at once.</summary>
-    private bool IsDue(DemoStory story, CaseState state, WorkItem item, int before)
+    private bool IsDue(DemoStory story, CaseState state, WorkItem item, int daysLeft)
     {
         if (story.Waits == (item.Step, item.Part))
             return false;
         var step = views.Definition(state).Step(item.Step);
         var isHeld = step.IsHeldIn(item.Part);
-        if (isHeld && before > story.Meets)
+        if (isHeld && daysLeft > story.Meets)
             return false;
         return item.OpenedOn < clock.Today
             || state.Visits.IsEmpty
@@ -106,8 +110,8 @@ internal sealed class DemoStories(
         if (story is not { About: DemoAbout.Organisation, Meets: { } meets } || !state.Visits.IsEmpty)
             return answers;
         answers["plannedOn"] = $"{referenceData.Current.Calendars.Province.AddWorkingDays(clock.FirstDay, -meets):O}";
-        var keeper = hand.Viewer(item.Assignees[0].Person);
-        if (await sittings.WaitingAsync(keeper, state.Id, Language.Vietnamese) is { } waiting)
+        var organiser = actor.Viewer(item.Assignees[0].Person);
+        if (await sittings.WaitingAsync(organiser, state.Id, Language.Vietnamese) is { } waiting)
             answers[SittingFields.Items] = new JsonArray([
                 .. waiting.Items.Select(vote => new JsonObject { [SittingFields.Item] = $"{vote.Id}" }),
             ]);

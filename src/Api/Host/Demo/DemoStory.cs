@@ -9,12 +9,12 @@ internal enum DemoAbout
     Organisation,
     EveryMember,
 
-    /// <summary>The last official member of the cell. He holds no post.</summary>
+    /// <summary>The last full member of the cell, who holds no post.</summary>
     OneMember,
 }
 
 /// <summary>
-/// A congress, rating, discipline case or sitting in the generated history of a demo.
+/// A congress, rating, discipline case or sitting in the demo's generated past.
 /// None is in the main cell, so visitors can start their own there. Days are working days before the demo's first day.
 /// </summary>
 /// <param name="Opener">the post that opens its cases</param>

@@ -20,7 +20,7 @@ internal sealed class DemoTree
     private const int Members = 147_994;
 
     internal static readonly DateOnly Founded = new(2025, 7, 1);
-    private static readonly DateOnly LastDayOfOldLadder = new(2026, 7, 25);
+    private static readonly DateOnly LastDayOfOldHierarchy = new(2026, 7, 25);
     private static readonly string[] OfficesOfTheProvince =
     [
         "Đảng bộ Ủy ban nhân dân tỉnh Mẫu",
@@ -31,11 +31,11 @@ internal sealed class DemoTree
     private readonly List<Organisation> organisations = [];
     private readonly List<DemoCell> cells = [];
     private readonly List<(Organisation Cell, int Weight)> unsized = [];
-    private int persons;
+    private int memberCount;
 
     public IReadOnlyList<Organisation> Organisations => organisations;
     public IReadOnlyList<DemoCell> Cells => cells;
-    public int MemberCount => persons;
+    public int MemberCount => memberCount;
 
     public static DemoTree Small()
     {
@@ -138,10 +138,15 @@ internal sealed class DemoTree
     private void AddTheRest(int times)
     {
         var province = organisations[0];
-        var direct = times * DirectCommittees - organisations.Count(o => Is(o, OrganisationTypes.DirectSuperior));
+        var direct =
+            times * DirectCommittees
+            - organisations.Count(organisation => HasType(organisation, OrganisationTypes.DirectSuperior));
         var committees =
-            times * GrassrootsCommittees - organisations.Count(o => Is(o, OrganisationTypes.GrassrootsCommittee));
-        var ownCells = times * GrassrootsCells - organisations.Count(o => Is(o, OrganisationTypes.GrassrootsCell));
+            times * GrassrootsCommittees
+            - organisations.Count(organisation => HasType(organisation, OrganisationTypes.GrassrootsCommittee));
+        var ownCells =
+            times * GrassrootsCells
+            - organisations.Count(organisation => HasType(organisation, OrganisationTypes.GrassrootsCell));
         for (var i = 0; i < direct; i++)
         {
             var number = i + 3; // communes go on after the two of the small province, and three are the other offices of the province
@@ -154,23 +159,33 @@ internal sealed class DemoTree
                     "urban"
                 )
                 : AddCommune(province, number);
-            var below = 0;
-            for (var c = Share(committees, i, direct); c > 0; c--)
+            var childNumber = 0;
+            for (var remaining = Share(committees, i, direct); remaining > 0; remaining--)
             {
                 var committee = AddCommittee(
                     parent,
-                    ++below,
-                    $"Đảng bộ cơ sở {below:00} {Short(parent)}",
-                    $"Grassroots Party Organisation {below:00} of {parent.NameEn}"
+                    ++childNumber,
+                    $"Đảng bộ cơ sở {childNumber:00} {ShortName(parent)}",
+                    $"Grassroots Party Organisation {childNumber:00} of {parent.NameEn}"
                 );
-                for (var k = 1; k <= 6 + Mixed(committee.Id.Value) % 13; k++)
-                    unsized.Add((AddUnsized(committee, k, $"Chi bộ thôn {k}", $"Hamlet {k} Cell"), Weight()));
+                for (var hamlet = 1; hamlet <= 6 + Mixed(committee.Id.Value) % 13; hamlet++)
+                    unsized.Add(
+                        (AddUnsized(committee, hamlet, $"Chi bộ thôn {hamlet}", $"Hamlet {hamlet} Cell"), Weight())
+                    );
             }
-            for (var c = Share(ownCells, i, direct); c > 0; c--)
+            for (var remaining = Share(ownCells, i, direct); remaining > 0; remaining--)
             {
-                ++below;
+                ++childNumber;
                 unsized.Add(
-                    (AddGrassrootsCell(parent, below, $"Chi bộ thôn {below}", $"Hamlet {below} Cell"), Weight())
+                    (
+                        AddGrassrootsCell(
+                            parent,
+                            childNumber,
+                            $"Chi bộ thôn {childNumber}",
+                            $"Hamlet {childNumber} Cell"
+                        ),
+                        Weight()
+                    )
                 );
             }
         }
@@ -178,7 +193,8 @@ internal sealed class DemoTree
 
     private Organisation AddCommune(Organisation province, int number)
     {
-        var ward = number > 110;
+        var isWard = number > 110;
+        var countryArea = number % 3 == 0 ? "mountain" : "rural";
         var flags = new List<string>();
         if (number % 3 == 0)
             flags.Add(OrganisationFlags.EthnicMinority);
@@ -187,11 +203,9 @@ internal sealed class DemoTree
         return AddDirect(
             province,
             number + 1,
-            $"Đảng bộ {(ward ? "phường" : "xã")} Mẫu {number:00}",
-            $"Party Organisation of Mẫu {number:00} {(ward ? "Ward" : "Commune")}",
-            ward ? "urban"
-                : number % 3 == 0 ? "mountain"
-                : "rural",
+            $"Đảng bộ {(isWard ? "phường" : "xã")} Mẫu {number:00}",
+            $"Party Organisation of Mẫu {number:00} {(isWard ? "Ward" : "Commune")}",
+            isWard ? "urban" : countryArea,
             [.. flags]
         );
     }
@@ -199,17 +213,15 @@ internal sealed class DemoTree
     // The members that are left, shared out by weight; the running sum makes the total exact.
     private void ShareOutMembers(int members)
     {
-        long rest = members - persons,
-            weights = unsized.Sum(u => (long)u.Weight),
+        long rest = members - memberCount,
+            weights = unsized.Sum(entry => (long)entry.Weight),
             sum = 0;
         foreach (var (organisation, weight) in unsized)
         {
             var size = (int)((sum + weight) * rest / weights - sum * rest / weights);
             sum += weight;
-            var probationary =
-                Mixed(organisation.Id.Value * 3) % 3 == 0 ? 0
-                : size > 35 ? 2
-                : 1;
+            var usualProbationary = size > 35 ? 2 : 1;
+            var probationary = Mixed(organisation.Id.Value * 3) % 3 == 0 ? 0 : usualProbationary;
             AddCell(organisation, size - probationary, probationary);
         }
     }
@@ -268,7 +280,7 @@ internal sealed class DemoTree
     private Organisation AddUnsized(Organisation parent, int number, string name, string nameEn) =>
         Add(
             parent,
-            Is(parent, OrganisationTypes.SectionalCommittee)
+            HasType(parent, OrganisationTypes.SectionalCommittee)
                 ? $"{parent.Code}.{number:000}"
                 : $"{parent.Code}.000.{number:000}",
             name,
@@ -283,8 +295,8 @@ internal sealed class DemoTree
 
     private void AddCell(Organisation organisation, int official, int probationary)
     {
-        cells.Add(new DemoCell(organisation, persons + 1, official, probationary));
-        persons += official + probationary;
+        cells.Add(new DemoCell(organisation, memberCount + 1, official, probationary));
+        memberCount += official + probationary;
     }
 
     private Organisation Add(
@@ -293,7 +305,7 @@ internal sealed class DemoTree
         string name,
         string nameEn,
         string type,
-        string? typeFromNewLadder = null,
+        string? typeInNewHierarchy = null,
         string? area = null,
         params string[] flags
     )
@@ -304,18 +316,19 @@ internal sealed class DemoTree
             name,
             nameEn,
             Dated.Since<OrganisationId?>(parent?.Id, Founded),
-            typeFromNewLadder is null
+            typeInNewHierarchy is null
                 ? Dated.Since(type, Founded)
-                : [new(type, Founded, LastDayOfOldLadder), new(typeFromNewLadder, LastDayOfOldLadder.AddDays(1))],
-            [.. flags.Select(f => new Dated<string>(f, Founded))],
+                :
+                [
+                    new(type, Founded, LastDayOfOldHierarchy),
+                    new(typeInNewHierarchy, LastDayOfOldHierarchy.AddDays(1)),
+                ],
+            [.. flags.Select(flag => new Dated<string>(flag, Founded))],
             area ?? parent?.Area,
             Founded
         )
         {
-            Kind =
-                name.Contains(" xã ", StringComparison.Ordinal) ? OrganisationKinds.Commune
-                : name.Contains(" phường ", StringComparison.Ordinal) ? OrganisationKinds.Ward
-                : parent?.Kind,
+            Kind = KindOf(name) ?? parent?.Kind,
             Term = type is OrganisationTypes.Cell or OrganisationTypes.GrassrootsCell ? null : Term,
         };
         organisations.Add(organisation);
@@ -324,9 +337,17 @@ internal sealed class DemoTree
 
     private static readonly CommitteeTerm Term = new(Founded, "2025–2030");
 
-    private static bool Is(Organisation organisation, string type) => organisation.Types[0].Value == type;
+    private static string? KindOf(string name)
+    {
+        if (name.Contains(" xã ", StringComparison.Ordinal))
+            return OrganisationKinds.Commune;
+        return name.Contains(" phường ", StringComparison.Ordinal) ? OrganisationKinds.Ward : null;
+    }
 
-    private static string Short(Organisation parent) => parent.Name.Replace("Đảng bộ ", "", StringComparison.Ordinal);
+    private static bool HasType(Organisation organisation, string type) => organisation.Types[0].Value == type;
+
+    private static string ShortName(Organisation parent) =>
+        parent.Name.Replace("Đảng bộ ", "", StringComparison.Ordinal);
 
     private static int Share(int total, int i, int parts) => (i + 1) * total / parts - i * total / parts;
 

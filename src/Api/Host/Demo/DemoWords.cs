@@ -4,7 +4,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Host.Demo;
 
 /// <summary>
-/// Realistic texts for demo fields that have no example in the drawing.
+/// Realistic texts for demo fields that have no example in the workflow.
 /// A decision page shows what others wrote, and that should read like the writing of a real office.
 /// </summary>
 internal static class DemoWords
@@ -52,13 +52,13 @@ internal static class DemoWords
             : field.Id switch
             {
                 "residence" => $"Thôn {1 + (DemoTree.Mixed(@case.Organisation.Value) % 14)}, xã Mẫu 01",
-                "workplace" => One(Workplaces, @case),
+                "workplace" => Pick(Workplaces, @case),
                 "place" when @case.Organisation != DemoProvince.Commune => Hall,
                 "certificateNo" => $"{10 + (DemoTree.Mixed(@case.Subject.Name[^1]) % 80)}/GCN",
-                "topic" => One(Topics, @case),
+                "topic" => Pick(Topics, @case),
                 "conclusion" when @case.Subject.Kind == Subject.OrganisationKind => Conclusion(@case),
                 "conclusion" => "Lý lịch rõ ràng; các nơi thẩm tra đều xác nhận đúng như đã khai.",
-                "cellComment" or "comment" => One(Comments, @case),
+                "cellComment" or "comment" => Pick(Comments, @case),
                 "report" => "Hồ sơ đủ, đúng trình tự; đề nghị xét kết nạp.",
                 "direction" => "Chi bộ tiếp tục giúp đỡ, họp xét lại khi đủ điều kiện.",
                 "time" => "8 giờ",
@@ -71,8 +71,8 @@ internal static class DemoWords
                 _ => null,
             };
 
-    public static string Conclusion(CaseState meeting) => One(Conclusions, meeting);
+    public static string Conclusion(CaseState meeting) => Pick(Conclusions, meeting);
 
-    private static string One(string[] words, CaseState @case) =>
+    private static string Pick(string[] words, CaseState @case) =>
         words[DemoTree.Mixed(@case.Subject.Name.Sum(letter => letter)) % words.Length];
 }

@@ -78,8 +78,8 @@ internal sealed class StartingPage : IHttpApplication<HttpContext>, IAsyncDispos
 
     public async ValueTask DisposeAsync()
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(1));
-        await server.StopAsync(patience.Token);
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(1));
+        await server.StopAsync(timeout.Token);
         server.Dispose();
     }
 

@@ -4,43 +4,41 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Host.Elsa;
 
-/// <summary>Builds the responses of Elsa's API for a version: the saved drawing, its stored metadata and the allowed actions.</summary>
+/// <summary>Builds the responses of Elsa's API for a version: the saved workflow, its stored metadata and the allowed actions.</summary>
 internal static class DefinitionAnswers
 {
     private const string Schema = "https://elsaworkflows.io/schemas/workflow-definition/v3.0.0/schema.json";
 
     /// <summary>
-    /// Returns the whole drawing. <paramref name="writable"/> says whether the viewer may change it.
+    /// Returns the whole workflow. <paramref name="writable"/> says whether the viewer may change it.
     /// Without the link "publish", Studio opens it read-only.
     /// </summary>
     public static JsonObject Of(DefinitionVersion version, string json, bool writable)
     {
-        var drawing = Stamped(version, json);
-        var root = (JsonObject)drawing["root"]!;
+        var workflow = WithVersion(version, json);
+        var root = (JsonObject)workflow["root"]!;
         NodeIds.Put(root);
         Placeholders.Put(root);
         PortLists.Put(root);
-        drawing["links"] = Links(version, writable && version.IsLatest);
-        (drawing["revision"], drawing["state"], drawing["savedAt"], drawing["savedBy"]) = (
-            version.Revision,
-            version.State,
-            version.SavedAt.ToString(),
-            version.AuthorName
-        );
-        return drawing;
+        workflow["links"] = Links(version, writable && version.IsLatest);
+        workflow["revision"] = version.Revision;
+        workflow["state"] = version.State;
+        workflow["savedAt"] = version.SavedAt.ToString();
+        workflow["savedBy"] = version.AuthorName;
+        return workflow;
     }
 
     /// <summary>A file that another installation or Elsa reads.</summary>
     public static JsonObject Export(DefinitionVersion version, string json)
     {
-        var drawing = Stamped(version, json);
-        drawing["$schema"] = Schema;
-        return drawing;
+        var workflow = WithVersion(version, json);
+        workflow["$schema"] = Schema;
+        return workflow;
     }
 
     public static JsonObject Summary(DefinitionVersion version, string json, bool writable)
     {
-        using var drawing = JsonDocument.Parse(json);
+        using var workflow = JsonDocument.Parse(json);
         return new()
         {
             ["id"] = version.Id,
@@ -48,7 +46,7 @@ internal static class DefinitionAnswers
             ["tenantId"] = null,
             ["name"] = version.Name,
             ["description"] =
-                drawing.RootElement.TryGetProperty("description", out var text)
+                workflow.RootElement.TryGetProperty("description", out var text)
                 && text.ValueKind == JsonValueKind.String
                     ? text.GetString()
                     : "",
@@ -66,9 +64,9 @@ internal static class DefinitionAnswers
             ["state"] = version.State,
             ["savedAt"] = version.SavedAt.ToString(),
             ["savedBy"] = version.AuthorName,
-            ["topic"] = Topic.Of(Value.At(drawing.RootElement, "customProperties.procedure.topic").Print()).Id,
-            ["nameEn"] = Value.At(drawing.RootElement, "customProperties.procedure.en.name").Print(),
-            ["descriptionEn"] = Value.At(drawing.RootElement, "customProperties.procedure.en.description").Print(),
+            ["topic"] = Topic.Of(Value.At(workflow.RootElement, "customProperties.procedure.topic").Print()).Id,
+            ["nameEn"] = Value.At(workflow.RootElement, "customProperties.procedure.en.name").Print(),
+            ["descriptionEn"] = Value.At(workflow.RootElement, "customProperties.procedure.en.description").Print(),
         };
     }
 
@@ -91,51 +89,45 @@ internal static class DefinitionAnswers
             ),
         };
 
-    private static JsonObject Stamped(DefinitionVersion version, string json)
+    private static JsonObject WithVersion(DefinitionVersion version, string json)
     {
-        var drawing = WorkflowDocument.Parse(json).Json;
-        (
-            drawing["id"],
-            drawing["definitionId"],
-            drawing["version"],
-            drawing["isLatest"],
-            drawing["isPublished"],
-            drawing["createdAt"]
-        ) = (
-            version.Id,
-            version.Procedure,
-            version.Version,
-            version.IsLatest,
-            version.Published,
-            version.CreatedAt.ToString()
-        );
-        drawing["toolVersion"] ??= ElsaFormat.ToolVersion;
-        return drawing;
+        var workflow = WorkflowDocument.Parse(json).Json;
+        workflow["id"] = version.Id;
+        workflow["definitionId"] = version.Procedure;
+        workflow["version"] = version.Version;
+        workflow["isLatest"] = version.IsLatest;
+        workflow["isPublished"] = version.Published;
+        workflow["createdAt"] = version.CreatedAt.ToString();
+        workflow["toolVersion"] ??= ElsaFormat.ToolVersion;
+        return workflow;
     }
 
     private static JsonArray Links(DefinitionVersion version, bool writable)
     {
-        (string, string, string)[] open =
+        (string, string, string)[] readLinks =
         [
             ("self", "", "GET"),
             ("versions", "/versions", "GET"),
             ("export", "/export", "GET"),
         ];
-        (string, string, string)[] changing =
+        (string, string, string)[] writeLinks =
         [
             ("publish", "/publish", "POST"),
             ("retract", "/retract", "POST"),
             ("delete", "", "DELETE"),
             ("import", "/import", "PUT"),
         ];
-        return Links($"/workflow-definitions/{version.Procedure}", writable ? [.. open, .. changing] : open);
+        return Links(
+            $"/workflow-definitions/{version.Procedure}",
+            writable ? [.. readLinks, .. writeLinks] : readLinks
+        );
     }
 
-    private static JsonArray Links(string of, params (string Rel, string Path, string Method)[] links) =>
+    private static JsonArray Links(string basePath, params (string Rel, string Path, string Method)[] links) =>
         new([
             .. links.Select(link => new JsonObject
             {
-                ["href"] = of + link.Path,
+                ["href"] = basePath + link.Path,
                 ["rel"] = link.Rel,
                 ["method"] = link.Method,
             }),

@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Text;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Net.Http.Headers;
 using Procedures.Api.Application.Designing;
@@ -15,11 +14,11 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Elsa;
 
-/// <summary>The drawings over Elsa's design-time API: what the designer and the unmodified Elsa Studio read and write.</summary>
+/// <summary>The workflows over Elsa's design-time API: what the designer and the unmodified Elsa Studio read and write.</summary>
 internal static class DefinitionEndpoints
 {
-    public const string FromStudio = "Công bố từ Elsa Studio",
-        StoppedInStudio = "Thôi dùng từ Elsa Studio";
+    public const string PublishReason = "Công bố từ Elsa Studio",
+        RetractReason = "Thôi dùng từ Elsa Studio";
 
     public static void MapDefinitions(this RouteGroupBuilder elsa)
     {
@@ -30,17 +29,20 @@ internal static class DefinitionEndpoints
         definitions.MapGet(
             "by-definition-id/{definitionId}",
             async (string definitionId, string? versionOptions, DefinitionWork work, HttpContext http) =>
-                One(await work.FindAsync(definitionId, VersionOptions.Parse(versionOptions ?? "Latest")), http)
+                ResultOrNotFound(
+                    await work.FindAsync(definitionId, VersionOptions.Parse(versionOptions ?? "Latest")),
+                    http
+                )
         );
         definitions.MapGet("by-id/{id}", async (string id, DefinitionWork work, HttpContext http) =>
-            One(await work.ByIdAsync(id), http)
+            ResultOrNotFound(await work.ByIdAsync(id), http)
         );
         definitions.MapGet("many-by-id", async ([FromQuery] string[] ids, DefinitionWork work) =>
             Json(
                 new JsonObject
                 {
                     ["items"] = new JsonArray([
-                        .. (await work.ManyAsync(version => ids.Contains(version.Id))).Select(Whole),
+                        .. (await work.ManyAsync(version => ids.Contains(version.Id))).Select(Details),
                     ]),
                 }
             )
@@ -61,21 +63,37 @@ internal static class DefinitionEndpoints
                 TypedResults.Ok<object>(new { isUnique = await versions.IsNameFreeAsync(name, definitionId) })
         );
         definitions.MapGet("{definitionId}/export", Export);
+        MapCommands(definitions);
+        definitions.MapGet("subgraph/{id}", GetRoot);
+        definitions.MapGet("subgraph/segments/{id}", (string id) => TypedResults.Ok(Array.Empty<object>()));
+        elsa.MapDelete("workflow-definition-versions/{id}", async (string id, DefinitionWork work, HttpContext http) =>
+            NoContentOrProblem(await work.DeleteVersionAsync(id), http)
+        );
+        elsa.MapBulk();
+    }
+
+    private static async Task<IResult> GetRoot(string id, DefinitionWork work, HttpContext http) =>
+        await work.ByIdAsync(id) is { } found
+            ? Json(Details(found)["root"]!.DeepClone())
+            : Problems.Of(Refusals.NotFound, http);
+
+    private static void MapCommands(RouteGroupBuilder definitions)
+    {
         definitions.MapPost("import", Import).WithMetadata(new NoServerLimit());
         definitions.MapPut("{definitionId}/import", Import).WithMetadata(new NoServerLimit());
         definitions.MapPost("import-files", ImportFiles).WithMetadata(new NoServerLimit()).DisableAntiforgery();
-        definitions.MapPost("{definitionId}/publish", async (string definitionId, Asking asking, DefinitionWork work) =>
-            Result(await work.PublishAsync(definitionId, FromStudio, asking.Viewer), asking.Http)
+        definitions.MapPost("{definitionId}/publish", async (string definitionId, Asking caller, DefinitionWork work) =>
+            Result(await work.PublishAsync(definitionId, PublishReason, caller.Viewer), caller.Http)
         );
-        definitions.MapPost("{definitionId}/retract", async (string definitionId, Asking asking, DefinitionWork work) =>
-            Result(await work.RetractAsync(definitionId, StoppedInStudio, asking.Viewer), asking.Http)
+        definitions.MapPost("{definitionId}/retract", async (string definitionId, Asking caller, DefinitionWork work) =>
+            Result(await work.RetractAsync(definitionId, RetractReason, caller.Viewer), caller.Http)
         );
         definitions.MapPost(
             "{definitionId}/revert/{version:int}",
-            async (string definitionId, int version, Asking asking, DefinitionWork work) =>
+            async (string definitionId, int version, Asking caller, DefinitionWork work) =>
                 Result(
-                    await work.RevertAsync(definitionId, each => each.Version == version, asking.Viewer),
-                    asking.Http,
+                    await work.RevertAsync(definitionId, candidate => candidate.Version == version, caller.Viewer),
+                    caller.Http,
                     Summary
                 )
         );
@@ -85,19 +103,9 @@ internal static class DefinitionEndpoints
         definitions.MapPost("{definitionId}/dispatch", (string definitionId, HttpContext http) =>
             ElsaProblems.Of(DefinitionRefusals.OpenedElsewhere, http)
         );
-        definitions.MapDelete("{definitionId}", async (string definitionId, Asking asking, DefinitionWork work) =>
-            Gone(await work.DeleteAsync(definitionId, asking.Viewer), asking.Http)
+        definitions.MapDelete("{definitionId}", async (string definitionId, Asking caller, DefinitionWork work) =>
+            NoContentOrProblem(await work.DeleteAsync(definitionId, caller.Viewer), caller.Http)
         );
-        definitions.MapGet("subgraph/{id}", async (string id, DefinitionWork work, HttpContext http) =>
-            await work.ByIdAsync(id) is { } found
-                ? (IResult)Json(Whole(found)["root"]!.DeepClone())
-                : Problems.Of(Refusals.NotFound, http)
-        );
-        definitions.MapGet("subgraph/segments/{id}", (string id) => TypedResults.Ok(Array.Empty<object>()));
-        elsa.MapDelete("workflow-definition-versions/{id}", async (string id, DefinitionWork work, HttpContext http) =>
-            Gone(await work.DeleteVersionAsync(id), http)
-        );
-        elsa.MapBulk();
     }
 
     private static void MapBulk(this RouteGroupBuilder elsa)
@@ -105,19 +113,19 @@ internal static class DefinitionEndpoints
         var bulk = elsa.MapGroup("bulk-actions").Confirmed();
         bulk.MapPost(
             "publish/workflow-definitions/by-definition-ids",
-            async (BulkRequest request, Asking asking, DefinitionWork work) =>
+            async (BulkRequest request, Asking caller, DefinitionWork work) =>
             {
-                var sorted = await SortAsync(request.DefinitionIds, id =>
-                    work.PublishAsync(id, FromStudio, asking.Viewer)
+                var results = await ApplyToAllAsync(request.DefinitionIds, id =>
+                    work.PublishAsync(id, PublishReason, caller.Viewer)
                 );
-                return sorted.Refusal is { } refusal
-                    ? ElsaProblems.Of(refusal, asking.Http)
+                return results.Refusal is { } refusal
+                    ? ElsaProblems.Of(refusal, caller.Http)
                     : Results.Json(
                         new
                         {
-                            published = sorted.Done,
-                            alreadyPublished = sorted.Already,
-                            notFound = sorted.NotFound,
+                            published = results.Done,
+                            alreadyPublished = results.Already,
+                            notFound = results.NotFound,
                             updatedConsumers = Array.Empty<string>(),
                         }
                     );
@@ -125,25 +133,25 @@ internal static class DefinitionEndpoints
         );
         bulk.MapPost(
             "retract/workflow-definitions/by-definition-ids",
-            async (BulkRequest request, Asking asking, DefinitionWork work) =>
+            async (BulkRequest request, Asking caller, DefinitionWork work) =>
             {
-                var sorted = await SortAsync(request.DefinitionIds, id =>
-                    work.RetractAsync(id, StoppedInStudio, asking.Viewer)
+                var results = await ApplyToAllAsync(request.DefinitionIds, id =>
+                    work.RetractAsync(id, RetractReason, caller.Viewer)
                 );
                 return Results.Json(
                     new
                     {
-                        retracted = sorted.Done,
-                        alreadyRetracted = sorted.Already,
-                        notFound = sorted.NotFound,
+                        retracted = results.Done,
+                        alreadyRetracted = results.Already,
+                        notFound = results.NotFound,
                     }
                 );
             }
         );
         bulk.MapPost(
             "delete/workflow-definitions/by-definition-id",
-            (BulkRequest request, Asking asking, DefinitionWork work) =>
-                DeleteAllAsync(request.DefinitionIds, id => work.DeleteAsync(id, asking.Viewer), asking.Http)
+            (BulkRequest request, Asking caller, DefinitionWork work) =>
+                DeleteAllAsync(request.DefinitionIds, id => work.DeleteAsync(id, caller.Viewer), caller.Http)
         );
         bulk.MapPost(
             "delete/workflow-definitions/by-id",
@@ -170,7 +178,7 @@ internal static class DefinitionEndpoints
         List<string> Already,
         List<string> NotFound,
         Refusal? Refusal
-    )> SortAsync(string[]? ids, Func<string, Task<DefinitionResult>> act)
+    )> ApplyToAllAsync(string[]? ids, Func<string, Task<DefinitionResult>> act)
     {
         var done = new List<string>();
         var already = new List<string>();
@@ -219,14 +227,14 @@ internal static class DefinitionEndpoints
             (definitionIds is not { Length: > 0 } || definitionIds.Contains(version.Procedure))
             && (ids is not { Length: > 0 } || ids.Contains(version.Id))
         );
-        var down = string.Equals(orderDirection, "Descending", StringComparison.OrdinalIgnoreCase);
+        var isDescending = string.Equals(orderDirection, "Descending", StringComparison.OrdinalIgnoreCase);
         DefinitionVersion[] all =
         [
             .. (orderBy?.ToUpperInvariant()) switch
             {
-                "VERSION" => Ordered(found, version => version.Version, down),
-                "CREATED" or "CREATEDAT" => Ordered(found, version => version.CreatedAt.Milliseconds, down),
-                _ => Ordered(found, version => Folded.Of(version.Name), down),
+                "VERSION" => Ordered(found, version => version.Version, isDescending),
+                "CREATED" or "CREATEDAT" => Ordered(found, version => version.CreatedAt.Milliseconds, isDescending),
+                _ => Ordered(found, version => Folded.Of(version.Name), isDescending),
             },
         ];
         var size = pageSize is > 0 and <= 1000 ? pageSize.Value : all.Length;
@@ -237,9 +245,9 @@ internal static class DefinitionEndpoints
     private static IEnumerable<DefinitionVersion> Ordered<TKey>(
         IEnumerable<DefinitionVersion> versions,
         Func<DefinitionVersion, TKey> key,
-        bool down
+        bool isDescending
     ) =>
-        down
+        isDescending
             ? versions.OrderByDescending(key).ThenByDescending(version => version.Version)
             : versions.OrderBy(key).ThenBy(version => version.Version);
 
@@ -279,33 +287,33 @@ internal static class DefinitionEndpoints
     /// Imports a file as the draft.
     /// An existing draft is overwritten only after confirmation: overwrite=true, or If-Match with its revision.
     /// </summary>
-    private static async Task<IResult> Import(Asking asking, DefinitionWork work, bool overwrite = false)
+    private static async Task<IResult> Import(Asking caller, DefinitionWork work, bool overwrite = false)
     {
         if (
             await IncomingDefinition.ReadBodyAsync(
-                asking.Http.Request.Body,
-                asking.Http.Request.ContentLength,
-                asking.Aborted
+                caller.Http.Request.Body,
+                caller.Http.Request.ContentLength,
+                caller.Aborted
             )
             is not { } body
         )
-            return ElsaProblems.Of(DefinitionRefusals.TooLarge, asking.Http);
+            return ElsaProblems.Of(DefinitionRefusals.TooLarge, caller.Http);
         if (!IncomingDefinition.TryRead(body, imported: true, out var incoming, out var refusal))
-            return ElsaProblems.Of(refusal, asking.Http);
+            return ElsaProblems.Of(refusal, caller.Http);
         var notes = incoming.Notes();
-        var asked = incoming.DefinitionId;
-        var result = await work.ImportAsync(incoming, SeenRevision(asking.Http), overwrite, asking.Viewer);
-        return Result(result, asking.Http, stored =>
+        var idInFile = incoming.DefinitionId;
+        var result = await work.ImportAsync(incoming, SeenRevision(caller.Http), overwrite, caller.Viewer);
+        return Result(result, caller.Http, stored =>
         {
-            var answer = Whole(stored);
-            if (asked is { Length: > 0 } && asked != stored.Version.Procedure)
+            var answer = Details(stored);
+            if (idInFile is { Length: > 0 } && idInFile != stored.Version.Procedure)
                 notes = notes.Insert(
                     0,
                     (
                         null,
                         new(
-                            $"Mã “{asked}” do Elsa đặt được thay bằng “{stored.Version.Procedure}”, lấy từ tên quy trình.",
-                            $"The id “{asked}”, made up by Elsa, gave way to “{stored.Version.Procedure}”, made from the procedure's name."
+                            $"Mã “{idInFile}” do Elsa đặt được thay bằng “{stored.Version.Procedure}”, lấy từ tên quy trình.",
+                            $"The id “{idInFile}”, made up by Elsa, gave way to “{stored.Version.Procedure}”, made from the procedure's name."
                         )
                     )
                 );
@@ -320,33 +328,33 @@ internal static class DefinitionEndpoints
         });
     }
 
-    private static async Task<IResult> ImportFiles(Asking asking, DefinitionWork work, bool overwrite = false)
+    private static async Task<IResult> ImportFiles(Asking caller, DefinitionWork work, bool overwrite = false)
     {
-        if (asking.Http.Request.ContentLength > IncomingDefinition.MostBytes)
-            return ElsaProblems.Of(DefinitionRefusals.TooLarge, asking.Http);
-        if (!asking.Http.Request.HasFormContentType)
-            return ElsaProblems.Of(DefinitionRefusals.NotJson, asking.Http);
-        var form = await asking.Http.Request.ReadFormAsync(
+        if (caller.Http.Request.ContentLength > IncomingDefinition.MostBytes)
+            return ElsaProblems.Of(DefinitionRefusals.TooLarge, caller.Http);
+        if (!caller.Http.Request.HasFormContentType)
+            return ElsaProblems.Of(DefinitionRefusals.NotJson, caller.Http);
+        var form = await caller.Http.Request.ReadFormAsync(
             new FormOptions { MultipartBodyLengthLimit = IncomingDefinition.MostBytes },
-            asking.Aborted
+            caller.Aborted
         );
-        var read = new List<IncomingDefinition>();
+        var definitions = new List<IncomingDefinition>();
         foreach (var file in form.Files)
         {
             await using var content = file.OpenReadStream();
-            if (await IncomingDefinition.ReadBodyAsync(content, file.Length, asking.Aborted) is not { } json)
-                return ElsaProblems.Of(DefinitionRefusals.TooLarge, asking.Http);
+            if (await IncomingDefinition.ReadBodyAsync(content, file.Length, caller.Aborted) is not { } json)
+                return ElsaProblems.Of(DefinitionRefusals.TooLarge, caller.Http);
             if (!IncomingDefinition.TryRead(json, imported: true, out var incoming, out var refusal))
-                return ElsaProblems.Of(refusal, asking.Http);
-            read.Add(incoming);
+                return ElsaProblems.Of(refusal, caller.Http);
+            definitions.Add(incoming);
         }
-        foreach (var incoming in read)
-            if ((await work.ImportAsync(incoming, null, overwrite, asking.Viewer)).Refusal is { } refusal)
-                return ElsaProblems.Of(refusal, asking.Http);
-        return TypedResults.Ok<object>(new { count = read.Count });
+        foreach (var incoming in definitions)
+            if ((await work.ImportAsync(incoming, null, overwrite, caller.Viewer)).Refusal is { } refusal)
+                return ElsaProblems.Of(refusal, caller.Http);
+        return TypedResults.Ok<object>(new { count = definitions.Count });
     }
 
-    private static JsonObject Whole(StoredDefinition stored) =>
+    private static JsonObject Details(StoredDefinition stored) =>
         DefinitionAnswers.Of(stored.Version, stored.Json, writable: true);
 
     private static JsonObject Summary(StoredDefinition stored) =>
@@ -360,13 +368,13 @@ internal static class DefinitionEndpoints
     {
         if (result.Stored is not { } stored)
             return ElsaProblems.Of(result.Refusal!, http);
-        http.Response.Headers.ETag = Revision(stored);
-        return Json((shape ?? Whole)(stored));
+        http.Response.Headers.ETag = ETagOf(stored);
+        return Json((shape ?? Details)(stored));
     }
 
-    private static string Revision(StoredDefinition stored) => $"\"{stored.Version.Revision}\"";
+    private static string ETagOf(StoredDefinition stored) => $"\"{stored.Version.Revision}\"";
 
-    private static IResult Gone(Refusal? refusal, HttpContext http) =>
+    private static IResult NoContentOrProblem(Refusal? refusal, HttpContext http) =>
         refusal is null ? TypedResults.NoContent() : ElsaProblems.Of(refusal, http);
 
     private static IResult Activities(HttpContext http)
@@ -378,29 +386,29 @@ internal static class DefinitionEndpoints
         return TypedResults.Bytes(Descriptors.Activities, "application/json; charset=utf-8");
     }
 
-    private static IResult One(StoredDefinition? found, HttpContext http) =>
+    private static IResult ResultOrNotFound(StoredDefinition? found, HttpContext http) =>
         found is null ? Problems.Of(Refusals.NotFound, http) : Result(new(found, null), http);
 
     internal static ContentHttpResult Json(JsonNode json) =>
         TypedResults.Text(ElsaFormat.Compact(json), "application/json; charset=utf-8");
 
-    /// <summary>Saves the drawing, and publishes it if asked to. Studio's save, autosave and publish all call this route.</summary>
-    private static async Task<IResult> Save(Asking asking, DefinitionWork work)
+    /// <summary>Saves the workflow, and publishes it if asked to. Studio's save, autosave and publish all call this route.</summary>
+    private static async Task<IResult> Save(Asking caller, DefinitionWork work)
     {
-        var (model, publish, refusal) = await ReadAsync(asking.Http);
+        var (model, publish, refusal) = await ReadAsync(caller.Http);
         if (refusal is not null || !IncomingDefinition.TryRead(model, imported: false, out var incoming, out refusal))
-            return ElsaProblems.Of(refusal!, asking.Http);
-        var saved = await work.SaveAsync(incoming, SeenRevision(asking.Http), asking.Viewer);
+            return ElsaProblems.Of(refusal!, caller.Http);
+        var saved = await work.SaveAsync(incoming, SeenRevision(caller.Http), caller.Viewer);
         if (saved.Stored is { } draft && publish)
         {
-            saved = await work.PublishAsync(draft.Version.Procedure, FromStudio, asking.Viewer);
+            saved = await work.PublishAsync(draft.Version.Procedure, PublishReason, caller.Viewer);
             // publishing failed but the draft was saved, so give the editor the new revision
             if (saved.Stored is null)
-                asking.Http.Response.Headers.ETag = Revision(draft);
+                caller.Http.Response.Headers.ETag = ETagOf(draft);
         }
-        return Result(saved, asking.Http, stored => new JsonObject
+        return Result(saved, caller.Http, stored => new JsonObject
         {
-            ["workflowDefinition"] = Whole(stored),
+            ["workflowDefinition"] = Details(stored),
             ["alreadyPublished"] = publish && saved.Already,
             ["consumingWorkflowCount"] = 0,
             ["validationErrors"] = new JsonArray(),
@@ -442,9 +450,4 @@ internal static class DefinitionEndpoints
         && int.TryParse(tag.Tag.AsSpan().Trim('"'), out var revision)
             ? revision
             : null;
-
-    internal sealed class NoServerLimit : IRequestSizeLimitMetadata
-    {
-        public long? MaxRequestBodySize => null;
-    }
 }

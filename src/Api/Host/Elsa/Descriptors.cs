@@ -16,8 +16,8 @@ internal static class Descriptors
         JsonObject[] all =
         [
             .. StepKinds.All.Select(Of),
-            Bare(ElsaFormat.Flowchart, "Sơ đồ", isContainer: true),
-            Bare(ElsaFormat.NotFound, "Loại bước không có", isContainer: false),
+            BaseDescriptor(ElsaFormat.Flowchart, "Sơ đồ", isContainer: true),
+            BaseDescriptor(ElsaFormat.NotFound, "Loại bước không có", isContainer: false),
         ];
         return Encoding.UTF8.GetBytes(
             ElsaFormat.Compact(new JsonObject { ["items"] = new JsonArray([.. all]), ["count"] = all.Length })
@@ -26,7 +26,7 @@ internal static class Descriptors
 
     private static JsonObject Of(StepKind kind)
     {
-        var descriptor = Bare(kind.TypeName, kind.Name.Vi, isContainer: false);
+        var descriptor = BaseDescriptor(kind.TypeName, kind.Name.Vi, isContainer: false);
         descriptor["category"] = kind.Category;
         descriptor["description"] = kind.Description.Vi;
         descriptor["isBrowsable"] = true;
@@ -49,23 +49,23 @@ internal static class Descriptors
                 ["en"] = new JsonObject { ["displayName"] = kind.Name.En, ["description"] = kind.Description.En },
                 ["icon"] = kind.Icon,
                 ["isHuman"] = kind.IsHuman,
-                ["parts"] = new JsonArray([.. kind.Parts.Select(part => Named(part.Id, part.Label))]),
+                ["parts"] = new JsonArray([.. kind.Parts.Select(part => IdAndLabel(part.Id, part.Label))]),
                 ["drawsOutcomes"] = kind.DrawsOutcomes,
                 ["outcomes"] = new JsonArray([.. kind.Outcomes.Select(OutcomeOf)]),
-                ["ports"] = new JsonArray([.. kind.Ports.Select(port => Named(port.Id, port.Label))]),
+                ["ports"] = new JsonArray([.. kind.Ports.Select(port => IdAndLabel(port.Id, port.Label))]),
             },
         };
-        var ours = descriptor["customProperties"]!["procedures"]!.AsObject();
+        var extensions = descriptor["customProperties"]!["procedures"]!.AsObject();
         if (!kind.Paths.IsEmpty)
-            ours["paths"] = new JsonArray([.. kind.Paths.Select(PathOf)]);
+            extensions["paths"] = new JsonArray([.. kind.Paths.Select(PathOf)]);
         if (kind.Fresh is { } fresh)
-            ours["fresh"] = JsonNode.Parse(fresh);
-        if (kind.Unattended is { } alone)
-            ours["unattended"] = Both(alone);
+            extensions["fresh"] = JsonNode.Parse(fresh);
+        if (kind.Unattended is { } unattended)
+            extensions["unattended"] = Bilingual(unattended);
         return descriptor;
     }
 
-    private static JsonObject Bare(string typeName, string name, bool isContainer) =>
+    private static JsonObject BaseDescriptor(string typeName, string name, bool isContainer) =>
         new()
         {
             ["typeName"] = typeName,
@@ -144,7 +144,7 @@ internal static class Descriptors
         {
             ["path"] = path.Path,
             ["type"] = path.Type,
-            ["label"] = Both(path.Label),
+            ["label"] = Bilingual(path.Label),
         };
         if (path.EachOf is { } list)
             json["eachOf"] = list;
@@ -160,16 +160,16 @@ internal static class Descriptors
         var editor = new JsonObject
         {
             ["editor"] = JsonNamingPolicy.CamelCase.ConvertName(input.Editor.ToString()),
-            ["label"] = Both(input.Label),
-            ["help"] = Both(input.Description),
-            ["options"] = new JsonArray([.. input.Options.Select(option => Named(option.Id, option.Label))]),
+            ["label"] = Bilingual(input.Label),
+            ["help"] = Bilingual(input.Description),
+            ["options"] = new JsonArray([.. input.Options.Select(option => IdAndLabel(option.Id, option.Label))]),
         };
         if (input.Known is { } known)
             editor["known"] = known;
         if (input.IsNamed)
             editor["isNamed"] = true;
-        if (kind.Asks.TryGetValue(path, out var asked))
-            editor["asks"] = JsonNamingPolicy.CamelCase.ConvertName(asked.ToString());
+        if (kind.Asks.TryGetValue(path, out var asks))
+            editor["asks"] = JsonNamingPolicy.CamelCase.ConvertName(asks.ToString());
         if (!input.Fields.IsEmpty)
             editor["fields"] = new JsonArray([
                 .. input.Fields.Select(field =>
@@ -184,21 +184,21 @@ internal static class Descriptors
 
     private static JsonObject OutcomeOf(Outcome outcome)
     {
-        var named = Named(outcome.Id, outcome.Label);
+        var json = IdAndLabel(outcome.Id, outcome.Label);
         if (outcome.ReturnsToItself)
-            named["returnsToItself"] = true;
+            json["returnsToItself"] = true;
         if (outcome.GoesBack)
-            named["goesBack"] = true;
+            json["goesBack"] = true;
         if (outcome.CommentRequired)
-            named["commentRequired"] = true;
+            json["commentRequired"] = true;
         if (outcome.Supplement)
-            named["supplement"] = true;
+            json["supplement"] = true;
         if (outcome.Optional)
-            named["optional"] = true;
-        return named;
+            json["optional"] = true;
+        return json;
     }
 
-    private static JsonObject Named(string id, Text label) => new() { ["id"] = id, ["label"] = Both(label) };
+    private static JsonObject IdAndLabel(string id, Text label) => new() { ["id"] = id, ["label"] = Bilingual(label) };
 
-    private static JsonObject Both(Text text) => new() { ["vi"] = text.Vi, ["en"] = text.En };
+    private static JsonObject Bilingual(Text text) => new() { ["vi"] = text.Vi, ["en"] = text.En };
 }

@@ -13,7 +13,7 @@ namespace Procedures.Api.Host.Elsa;
 /// <summary>Read-only access to running cases for Studio. Cases are opened, moved and withdrawn on the officials' pages, with a reason.</summary>
 internal static class InstanceEndpoints
 {
-    private static readonly Refusal OnlyWatched = new(
+    private static readonly Refusal ReadOnlyRefusal = new(
         "only-watched",
         "Hồ sơ không xóa và không hủy từ đây. Muốn dừng hồ sơ, đề nghị mở trang hồ sơ và chọn Rút hồ sơ, có ghi lý do.",
         "Cases are neither deleted nor cancelled here. To stop one, open its page and withdraw it with a reason."
@@ -25,57 +25,63 @@ internal static class InstanceEndpoints
         elsa.MapGet(
             "workflow-instances",
             (
-                Asking asking,
-                InstanceQueries reads,
+                Asking caller,
+                InstanceQueries queries,
                 InstanceFinder finder,
                 ReferenceDataCache referenceData,
                 int? page,
                 int? pageSize,
                 string? searchTerm,
                 string? definitionId
-            ) => List(new ListRequest(page, pageSize, searchTerm, definitionId), asking, reads, finder, referenceData)
+            ) => List(new ListRequest(page, pageSize, searchTerm, definitionId), caller, queries, finder, referenceData)
         );
-        elsa.MapGet("workflow-instances/{id}", (string id, InstanceFinder finder, Asking asking) =>
-            With(finder, asking, id, instance => instance.Whole())
+        elsa.MapGet("workflow-instances/{id}", (string id, InstanceFinder finder, Asking caller) =>
+            RespondAsync(finder, caller, id, instance => instance.Whole())
         );
-        elsa.MapGet("workflow-instances/{id}/export", (string id, InstanceFinder finder, Asking asking) =>
-            With(finder, asking, id, instance => instance.Whole())
+        elsa.MapGet("workflow-instances/{id}/export", (string id, InstanceFinder finder, Asking caller) =>
+            RespondAsync(finder, caller, id, instance => instance.Whole())
         );
-        elsa.MapGet("workflow-instances/{id}/variables", (string id, InstanceFinder finder, Asking asking) =>
-            With(finder, asking, id, _ => new JsonObject { ["items"] = new JsonArray(), ["count"] = 0 })
+        elsa.MapGet("workflow-instances/{id}/variables", (string id, InstanceFinder finder, Asking caller) =>
+            RespondAsync(finder, caller, id, _ => new JsonObject { ["items"] = new JsonArray(), ["count"] = 0 })
         );
-        elsa.MapGet("workflow-instances/{id}/execution-state", (string id, InstanceFinder finder, Asking asking) =>
-            With(finder, asking, id, instance => instance.ExecutionState())
+        elsa.MapGet("workflow-instances/{id}/execution-state", (string id, InstanceFinder finder, Asking caller) =>
+            RespondAsync(finder, caller, id, instance => instance.ExecutionState())
         );
         elsa.MapPost(
             "workflow-instances/{id}/journal",
-            (string id, int? skip, int? take, JournalRequest? request, InstanceFinder finder, Asking asking) =>
-                With(finder, asking, id, instance => Journal(instance, request?.Filter, skip ?? 0, take ?? 100))
+            (string id, int? skip, int? take, JournalRequest? request, InstanceFinder finder, Asking caller) =>
+                RespondAsync(finder, caller, id, instance => Journal(instance, request?.Filter, skip ?? 0, take ?? 100))
         );
         elsa.MapGet(
             "workflow-instances/{id}/journal",
-            (string id, int? skip, int? take, InstanceFinder finder, Asking asking) =>
-                With(finder, asking, id, instance => Journal(instance, null, skip ?? 0, take ?? 100))
+            (string id, int? skip, int? take, InstanceFinder finder, Asking caller) =>
+                RespondAsync(finder, caller, id, instance => Journal(instance, null, skip ?? 0, take ?? 100))
         );
+        MapExecutions(elsa);
+        MapRefusedCommands(elsa);
+    }
+
+    private static void MapExecutions(RouteGroupBuilder elsa)
+    {
         elsa.MapGet(
             "activity-executions/list",
-            (string? workflowInstanceId, string? activityNodeId, InstanceFinder finder, Asking asking) =>
-                With(finder, asking, workflowInstanceId, instance =>
+            (string? workflowInstanceId, string? activityNodeId, InstanceFinder finder, Asking caller) =>
+                RespondAsync(finder, caller, workflowInstanceId, instance =>
                     Items(instance.Records(activityNodeId, whole: true))
                 )
         );
         elsa.MapGet(
             "activity-execution-summaries/list",
-            (string? workflowInstanceId, string? activityNodeId, InstanceFinder finder, Asking asking) =>
-                With(finder, asking, workflowInstanceId, instance =>
+            (string? workflowInstanceId, string? activityNodeId, InstanceFinder finder, Asking caller) =>
+                RespondAsync(finder, caller, workflowInstanceId, instance =>
                     Items(instance.Records(activityNodeId, whole: false))
                 )
         );
-        elsa.MapGet("activity-executions/by-id", (string? id, InstanceFinder finder, Asking asking) =>
-            Execution(id, finder, asking)
+        elsa.MapGet("activity-executions/by-id", (string? id, InstanceFinder finder, Asking caller) =>
+            Execution(id, finder, caller)
         );
-        elsa.MapGet("activity-executions/{id}", (string? id, InstanceFinder finder, Asking asking) =>
-            Execution(id, finder, asking)
+        elsa.MapGet("activity-executions/{id}", (string? id, InstanceFinder finder, Asking caller) =>
+            Execution(id, finder, caller)
         );
         elsa.MapGet("activity-executions/{id}/call-stack", (string id) => TypedResults.Ok<object>(
                 new
@@ -85,14 +91,18 @@ internal static class InstanceEndpoints
                     totalCount = 0,
                 }
             ));
-        elsa.MapPost("activity-executions/report", (ReportRequest request, InstanceFinder finder, Asking asking) =>
-            With(finder, asking, request.WorkflowInstanceId, instance => new JsonObject
+        elsa.MapPost("activity-executions/report", (ReportRequest request, InstanceFinder finder, Asking caller) =>
+            RespondAsync(finder, caller, request.WorkflowInstanceId, instance => new JsonObject
             {
                 ["stats"] = new JsonArray([.. instance.Stats(request.ActivityNodeIds)]),
             })
         );
+    }
+
+    private static void MapRefusedCommands(RouteGroupBuilder elsa)
+    {
         foreach (
-            var act in new[]
+            var route in new[]
             {
                 "cancel/workflow-instances/{id}",
                 "bulk-actions/cancel/workflow-instances",
@@ -100,8 +110,10 @@ internal static class InstanceEndpoints
                 "bulk-actions/delete/workflow-instances",
             }
         )
-            elsa.MapPost(act, (HttpContext http) => ElsaProblems.Of(OnlyWatched, http));
-        elsa.MapDelete("workflow-instances/{id}", (string id, HttpContext http) => ElsaProblems.Of(OnlyWatched, http));
+            elsa.MapPost(route, (HttpContext http) => ElsaProblems.Of(ReadOnlyRefusal, http));
+        elsa.MapDelete("workflow-instances/{id}", (string id, HttpContext http) =>
+            ElsaProblems.Of(ReadOnlyRefusal, http)
+        );
     }
 
     public sealed record ListRequest(
@@ -132,38 +144,31 @@ internal static class InstanceEndpoints
 
     private static async Task<IResult> List(
         ListRequest request,
-        Asking asking,
-        InstanceQueries reads,
+        Asking caller,
+        InstanceQueries queries,
         InstanceFinder finder,
         ReferenceDataCache referenceData
     )
     {
-        string[] procedures =
-        [
-            .. request.DefinitionIds ?? [],
-            .. request.DefinitionId is { Length: > 0 } single ? [single] : Array.Empty<string>(),
-        ];
-        var statuses = Given(request.Statuses, request.Status);
-        var sub = Given(request.SubStatuses, request.SubStatus);
-        var asked = Enum.GetValues<CaseStatus>()
-            .Where(status =>
-                Instance.Words(status) is var (word, inner)
-                && (statuses.Length == 0 || statuses.Contains(word))
-                && (sub.Length == 0 || sub.Contains(inner))
-            )
+        var procedures = Combine(request.DefinitionIds, request.DefinitionId);
+        var statuses = Combine(request.Statuses, request.Status);
+        var subStatuses = Combine(request.SubStatuses, request.SubStatus);
+        var wantedStatuses = Enum.GetValues<CaseStatus>()
+            .Where(status => Matches(statuses, Instance.Words(status).Status))
+            .Where(status => Matches(subStatuses, Instance.Words(status).SubStatus))
             .ToArray();
         var size = Math.Clamp(request.PageSize ?? 10, 1, 200);
         var (rows, total) =
-            asked.Length == 0
+            wantedStatuses.Length == 0
                 ? ([], 0)
-                : await reads.ListAsync(
-                    asking.Viewer.ForReads(),
+                : await queries.ListAsync(
+                    caller.Viewer.ForReads(),
                     new InstanceFilter(
                         [.. procedures],
                         request.SearchTerm,
                         request.Version,
                         null,
-                        [.. asked],
+                        [.. wantedStatuses],
                         request.HasIncidents == true,
                         Math.Max(0, request.Page ?? 0) * size,
                         size,
@@ -171,13 +176,13 @@ internal static class InstanceEndpoints
                     )
                 );
         // in a case with secret steps, the viewer may not be allowed to know of the last entry
-        for (var at = 0; at < rows.Length; at++)
+        for (var index = 0; index < rows.Length; index++)
             if (
-                referenceData.Current.Definitions.Find(rows[at].DefinitionVersion) is { } drawn
-                && drawn.ForOutsiders() != drawn
-                && await finder.FindAsync(rows[at].Id.ToString(), asking.Viewer.ForReads()) is { } seen
+                referenceData.Current.Definitions.Find(rows[index].DefinitionVersion) is { } definition
+                && definition.ForOutsiders() != definition
+                && await finder.FindAsync(rows[index].Id.ToString(), caller.Viewer.ForReads()) is { } visible
             )
-                rows = rows.SetItem(at, rows[at] with { UpdatedAt = seen.UpdatedAt });
+                rows = rows.SetItem(index, rows[index] with { UpdatedAt = visible.UpdatedAt });
         return DefinitionEndpoints.Json(
             new JsonObject
             {
@@ -203,24 +208,24 @@ internal static class InstanceEndpoints
         );
     }
 
-    private static string[] Given(string[]? several, string? single) =>
+    private static string[] Combine(string[]? several, string? single) =>
         [.. several ?? [], .. single is { Length: > 0 } ? [single] : Array.Empty<string>()];
 
-    private static async Task<IResult> With(
+    private static async Task<IResult> RespondAsync(
         InstanceFinder finder,
-        Asking asking,
+        Asking caller,
         string? id,
-        Func<Instance, JsonObject> answer
+        Func<Instance, JsonObject> toJson
     ) =>
-        await finder.FindAsync(id, asking.Viewer.ForReads()) is { } instance
-            ? DefinitionEndpoints.Json(answer(instance))
-            : asking.Refuse(Refusals.NotFound);
+        await finder.FindAsync(id, caller.Viewer.ForReads()) is { } instance
+            ? DefinitionEndpoints.Json(toJson(instance))
+            : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<IResult> Execution(string? id, InstanceFinder finder, Asking asking) =>
-        await finder.FindAsync(id?.Split('.')[0], asking.Viewer.ForReads()) is { } instance
+    private static async Task<IResult> Execution(string? id, InstanceFinder finder, Asking caller) =>
+        await finder.FindAsync(id?.Split('.')[0], caller.Viewer.ForReads()) is { } instance
         && instance.Record(id!) is { } record
             ? DefinitionEndpoints.Json(record)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     private static JsonObject Items(IEnumerable<JsonObject> records)
     {
@@ -232,9 +237,9 @@ internal static class InstanceEndpoints
     {
         var records = instance
             .Journal.Where(record =>
-                Fits(filter?.ActivityIds, record["activityId"])
-                && Fits(filter?.ActivityNodeIds, record["nodeId"])
-                && Fits(filter?.EventNames, record["eventName"])
+                Matches(filter?.ActivityIds, record["activityId"])
+                && Matches(filter?.ActivityNodeIds, record["nodeId"])
+                && Matches(filter?.EventNames, record["eventName"])
                 && filter?.ExcludedActivityTypes?.Contains((string?)record["activityType"]) != true
             )
             .ToArray();
@@ -244,18 +249,22 @@ internal static class InstanceEndpoints
             ["totalCount"] = records.Length,
             ["links"] = new JsonArray(),
         };
-
-        static bool Fits(string[]? allowed, JsonNode? value) =>
-            allowed is not { Length: > 0 } || allowed.Contains((string?)value);
     }
+
+    /// <summary>An empty filter matches every value.</summary>
+    private static bool Matches(string[]? allowed, JsonNode? value) =>
+        allowed is not { Length: > 0 } || allowed.Contains((string?)value);
 }
 
 /// <summary>Finds a case to show in Studio.</summary>
-internal sealed class InstanceFinder(InstanceQueries reads)
+internal sealed class InstanceFinder(InstanceQueries queries)
 {
     public async Task<Instance?> FindAsync(string? id, ReadScope scope)
     {
-        if (!Guid.TryParse(id, out var guid) || await reads.FindAsync(scope, new CaseId(guid)) is not var (found, json))
+        if (
+            !Guid.TryParse(id, out var guid)
+            || await queries.FindAsync(scope, new CaseId(guid)) is not var (found, json)
+        )
             return null;
         var root = json is null ? null : JsonNode.Parse(json)?["root"] as JsonObject;
         return new Instance(found, root is null ? "Workflow1:root" : NodeIds.Root(root));

@@ -38,7 +38,7 @@ internal sealed class InstanceHub(InstanceWatch watch, InstanceFinder finder, Cu
 /// Any host can commit a step, so each host polls the case's version once a second while somebody watches.
 /// </summary>
 internal sealed class InstanceWatch(
-    InstanceQueries reads,
+    InstanceQueries queries,
     InstanceFinder finder,
     ReferenceDataCache referenceData,
     CaseClock clock,
@@ -46,13 +46,16 @@ internal sealed class InstanceWatch(
     ILogger<InstanceWatch> log
 ) : WorkBeside
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>The scope of a person outside every circle. Notifications go to all watchers, so they must show no secret step.</summary>
+    /// <summary>
+    /// The scope of a person without access to restricted cases. Notifications go to all watchers, so they must show no
+    /// secret step.
+    /// </summary>
     private static readonly ReadScope Outsider = new(default, ["/"], Administrator: false);
 
-    private readonly ConcurrentDictionary<string, (PersonId Person, CaseId Case)> watching = [];
-    private readonly ConcurrentDictionary<CaseId, int> seen = [];
+    private readonly ConcurrentDictionary<string, (PersonId Person, CaseId Case)> watchers = [];
+    private readonly ConcurrentDictionary<CaseId, int> knownVersions = [];
 
     /// <summary>How many entries of each case the watchers were notified of. Entries that an outsider cannot see do not count.</summary>
     private readonly ConcurrentDictionary<CaseId, int> notified = [];
@@ -60,24 +63,27 @@ internal sealed class InstanceWatch(
     /// <summary>Adds a watcher and notifies it once, because a step may be committed between the page's read and its connection.</summary>
     public void Add(string connection, PersonId person, CaseId @case)
     {
-        watching[connection] = (person, @case);
+        watchers[connection] = (person, @case);
         notified[@case] = 0;
-        seen[@case] = 0;
+        knownVersions[@case] = 0;
     }
 
     public void Remove(string connection)
     {
-        if (!watching.TryRemove(connection, out var left) || watching.Values.Any(watcher => watcher.Case == left.Case))
+        if (
+            !watchers.TryRemove(connection, out var removed)
+            || watchers.Values.Any(watcher => watcher.Case == removed.Case)
+        )
             return;
-        seen.TryRemove(left.Case, out _);
-        notified.TryRemove(left.Case, out _);
+        knownVersions.TryRemove(removed.Case, out _);
+        notified.TryRemove(removed.Case, out _);
     }
 
     protected override async Task WorkAsync(CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(Pause);
+        using var timer = new PeriodicTimer(PollInterval);
         while (await timer.WaitForNextTickAsync(stopping))
-            if (!watching.IsEmpty)
+            if (!watchers.IsEmpty)
                 await PollAsync(stopping);
     }
 
@@ -85,11 +91,15 @@ internal sealed class InstanceWatch(
     {
         try
         {
-            foreach (var (id, version) in await reads.VersionsAsync(seen.Keys, cancel))
-                if (seen.TryGetValue(id, out var before) && before != version && seen.TryUpdate(id, version, before))
+            foreach (var (id, version) in await queries.VersionsAsync(knownVersions.Keys, cancel))
+                if (
+                    knownVersions.TryGetValue(id, out var before)
+                    && before != version
+                    && knownVersions.TryUpdate(id, version, before)
+                )
                     await NotifyAsync(id, cancel);
         }
-        catch (Exception away) when (DatabaseFaults.IsAway(away))
+        catch (Exception outage) when (DatabaseFaults.IsAway(outage))
         {
             log.LogWarning("The database is away; watched cases are looked at again in a moment.");
         }
@@ -105,7 +115,7 @@ internal sealed class InstanceWatch(
         notified[id] = instance.Entries;
         // remove the watchers whose administrator post has ended
         var directory = (await referenceData.RefreshAsync(cancel)).Directory;
-        foreach (var (connection, entry) in watching)
+        foreach (var (connection, entry) in watchers)
             if (
                 entry.Case == id
                 && !directory.PostsOf(entry.Person, clock.Today).Any(post => post.Role == Roles.Administrator)

@@ -6,7 +6,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Host.Elsa;
 
-/// <summary>One stay of a token at a node: what Elsa calls an activity execution.</summary>
+/// <summary>One visit of a token to a node: what Elsa calls an activity execution.</summary>
 internal sealed record Execution(
     string Id,
     int Token,
@@ -37,11 +37,13 @@ internal sealed class Instance
 
     public Instance(FoundCase found, string root)
     {
-        (state, definition, this.root) = (found.State, found.Drawing, root);
+        state = found.State;
+        definition = found.Drawing;
+        this.root = root;
         Entries = found.Entries.Length;
         UpdatedAt = found.Entries.IsEmpty ? found.State.OpenedAt : found.Entries[^1].At;
         foreach (var entry in found.Entries)
-            Follow(entry);
+            Replay(entry);
         for (var i = 0; i < executions.Count; i++)
             if (
                 executions[i].Status == Execution.Running
@@ -81,15 +83,15 @@ internal sealed class Instance
         Instant? closedAt
     )
     {
-        var (word, sub) = Words(status);
+        var (elsaStatus, subStatus) = Words(status);
         return new()
         {
             ["id"] = id.ToString(),
             ["definitionId"] = procedure,
             ["definitionVersionId"] = versionId,
             ["version"] = version,
-            ["status"] = word,
-            ["subStatus"] = sub,
+            ["status"] = elsaStatus,
+            ["subStatus"] = subStatus,
             ["correlationId"] = number,
             ["name"] = number,
             ["incidentCount"] = faults,
@@ -113,12 +115,10 @@ internal sealed class Instance
             UpdatedAt,
             state.ClosedAt
         );
-        (whole["parentWorkflowInstanceId"], whole["isExecuting"], whole["isSystem"], whole["workflowState"]) = (
-            null,
-            false,
-            false,
-            State()
-        );
+        whole["parentWorkflowInstanceId"] = null;
+        whole["isExecuting"] = false;
+        whole["isSystem"] = false;
+        whole["workflowState"] = State();
         return whole;
     }
 
@@ -134,13 +134,13 @@ internal sealed class Instance
     /// <summary>Returns the executions of one node, or of all nodes. The flowchart itself also counts as a node.</summary>
     public IEnumerable<JsonObject> Records(string? nodeId, bool whole) =>
         nodeId == root
-            ? [RecordOf(Own, whole)]
+            ? [RecordOf(RootExecution, whole)]
             : executions
                 .Where(execution => nodeId is null || NodeOf(execution.Node) == nodeId)
                 .Select(execution => RecordOf(execution, whole));
 
     public JsonObject? Record(string id) =>
-        executions.Append(Own).FirstOrDefault(execution => execution.Id == id) is { } found
+        executions.Append(RootExecution).FirstOrDefault(execution => execution.Id == id) is { } found
             ? RecordOf(found, whole: true)
             : null;
 
@@ -162,7 +162,7 @@ internal sealed class Instance
                 ["metadata"] = new JsonObject(),
             });
 
-    private Execution Own =>
+    private Execution RootExecution =>
         new(
             $"{Id}.root",
             0,
@@ -182,15 +182,15 @@ internal sealed class Instance
 
     private string NameOf(string step) => definition.Nodes.GetValueOrDefault(step)?.Label.Vi ?? step;
 
-    private void Follow(CaseEntry entry)
+    private void Replay(CaseEntry entry)
     {
         ImmutableArray<string> outcomes = [.. entry.Events.OfType<WorkItemCompleted>().Select(done => done.Outcome)];
         for (var i = 0; i < entry.Events.Length; i++)
             switch (entry.Events[i])
             {
                 case TokenPlaced { Token: var token }:
-                    Leave(token.Id, entry, Outcome(token.Via), Execution.Completed);
-                    var stay = new Execution(
+                    EndExecution(token.Id, entry, OutcomesOf(token.Via), Execution.Completed);
+                    var visit = new Execution(
                         $"{Id}.{entry.Number}.{i}",
                         token.Id,
                         token.Node,
@@ -199,34 +199,20 @@ internal sealed class Instance
                         Execution.Running,
                         []
                     );
-                    executions.Add(stay);
-                    Note(stay, entry.At, "Started");
+                    executions.Add(visit);
+                    AddToJournal(visit, entry.At, "Started");
                     if (definition.Nodes.GetValueOrDefault(token.Node) is { Holds: true })
-                        Note(stay, entry.At, "Suspended");
+                        AddToJournal(visit, entry.At, "Suspended");
                     break;
                 case TokenConsumed consumed:
-                    Leave(consumed.Token, entry, [], Execution.Completed);
+                    EndExecution(consumed.Token, entry, [], Execution.Completed);
                     break;
-                case TokenFaulted { Token: var parked }
-                    when executions.FindLast(execution => execution.Token == parked) is { } last:
-                    Note(last, entry.At, "Faulted");
+                case TokenFaulted { Token: var faultedToken }
+                    when executions.FindLast(execution => execution.Token == faultedToken) is { } last:
+                    AddToJournal(last, entry.At, "Faulted");
                     break;
                 case CaseFinished:
-                    foreach (
-                        var open in executions
-                            .Where(execution => execution.CompletedAt is null)
-                            .Select(execution => execution.Token)
-                            .ToArray()
-                    )
-                        Leave(
-                            open,
-                            entry,
-                            [],
-                            executions.FindLast(execution => execution.Token == open)!.Node is var node
-                            && definition.Nodes.GetValueOrDefault(node) is FinishNode
-                                ? Execution.Completed
-                                : Execution.Canceled
-                        );
+                    EndOpenExecutions(entry);
                     break;
                 case CaseRewound rewound:
                     Restore(rewound.Before, entry);
@@ -236,32 +222,39 @@ internal sealed class Instance
                     break;
             }
 
-        ImmutableArray<string> Outcome(string? node) =>
-            entry
-                .Events.OfType<RouteTaken>()
-                .Where(route => route.Node == node)
-                .Select(route => route.Port)
-                .ToImmutableArray()
-                is { IsEmpty: false } ports
-                ? ports
-            : definition.Nodes.GetValueOrDefault(node ?? "") is HumanStep ? outcomes
-            : ["Done"];
+        ImmutableArray<string> OutcomesOf(string? node)
+        {
+            var routes = entry.Events.OfType<RouteTaken>().Where(route => route.Node == node).ToArray();
+            if (routes.Length > 0)
+                return [.. routes.Select(route => route.Port)];
+            return definition.Nodes.GetValueOrDefault(node ?? "") is HumanStep ? outcomes : ["Done"];
+        }
     }
 
-    private void Leave(int token, CaseEntry entry, ImmutableArray<string> outcomes, string status)
+    private void EndOpenExecutions(CaseEntry entry)
+    {
+        foreach (var open in executions.FindAll(execution => execution.CompletedAt is null))
+        {
+            var node = executions.FindLast(execution => execution.Token == open.Token)!.Node;
+            var isAtFinish = definition.Nodes.GetValueOrDefault(node) is FinishNode;
+            EndExecution(open.Token, entry, [], isAtFinish ? Execution.Completed : Execution.Canceled);
+        }
+    }
+
+    private void EndExecution(int token, CaseEntry entry, ImmutableArray<string> outcomes, string status)
     {
         var at = executions.FindLastIndex(execution => execution.Token == token && execution.CompletedAt is null);
         if (at < 0)
             return;
         executions[at] = executions[at] with { CompletedAt = entry.At, Status = status, Outcomes = outcomes };
-        Note(executions[at], entry.At, status);
+        AddToJournal(executions[at], entry.At, status);
     }
 
-    /// <summary>Puts the tokens back where they were before an act that was taken back.</summary>
+    /// <summary>Puts the tokens back where they were before an act that was undone.</summary>
     private void Restore(CaseState before, CaseEntry entry)
     {
         foreach (
-            var gone in executions
+            var tokenId in executions
                 .Where(execution =>
                     execution.CompletedAt is null
                     && before.Tokens.GetValueOrDefault(execution.Token)?.Node != execution.Node
@@ -269,7 +262,7 @@ internal sealed class Instance
                 .Select(execution => execution.Token)
                 .ToArray()
         )
-            Leave(gone, entry, [], Execution.Canceled);
+            EndExecution(tokenId, entry, [], Execution.Canceled);
         foreach (
             var token in before.Tokens.Values.Where(token =>
                 !executions.Any(execution => execution.Token == token.Id && execution.CompletedAt is null)
@@ -282,69 +275,66 @@ internal sealed class Instance
             )
             {
                 executions[at] = executions[at] with { CompletedAt = null, Status = Execution.Running, Outcomes = [] };
-                Note(executions[at], entry.At, "Resumed");
+                AddToJournal(executions[at], entry.At, "Resumed");
             }
     }
 
-    private void Note(Execution stay, Instant at, string eventName) =>
+    private void AddToJournal(Execution visit, Instant at, string eventName) =>
         journal.Add(
             new JsonObject
             {
                 ["id"] = $"{Id}.{journal.Count}",
-                ["activityInstanceId"] = stay.Id,
+                ["activityInstanceId"] = visit.Id,
                 ["parentActivityInstanceId"] = $"{Id}.root",
-                ["activityId"] = stay.Node,
-                ["activityType"] = TypeOf(stay.Node),
+                ["activityId"] = visit.Node,
+                ["activityType"] = TypeOf(visit.Node),
                 ["activityTypeVersion"] = 1,
-                ["activityName"] = NameOf(stay.Node),
-                ["nodeId"] = NodeOf(stay.Node),
+                ["activityName"] = NameOf(visit.Node),
+                ["nodeId"] = NodeOf(visit.Node),
                 ["timestamp"] = at.ToString(),
                 ["sequence"] = journal.Count,
                 ["eventName"] = eventName,
                 ["message"] = null,
                 ["source"] = null,
                 ["activityState"] = new JsonObject(),
-                ["payload"] = stay.Outcomes.IsEmpty
-                    ? new JsonObject()
-                    : new JsonObject { ["Outcomes"] = new JsonArray([.. stay.Outcomes]) },
+                ["payload"] = PayloadOf(visit),
             }
         );
 
-    private JsonObject RecordOf(Execution stay, bool whole)
+    private JsonObject RecordOf(Execution visit, bool whole)
     {
         var record = new JsonObject
         {
-            ["id"] = stay.Id,
+            ["id"] = visit.Id,
             ["workflowInstanceId"] = Id,
-            ["activityId"] = stay.Node.Length == 0 ? NodeIds.StepOf(root) : stay.Node,
-            ["activityNodeId"] = NodeOf(stay.Node),
-            ["activityType"] = TypeOf(stay.Node),
+            ["activityId"] = visit.Node.Length == 0 ? NodeIds.StepOf(root) : visit.Node,
+            ["activityNodeId"] = NodeOf(visit.Node),
+            ["activityType"] = TypeOf(visit.Node),
             ["activityTypeVersion"] = 1,
-            ["activityName"] = NameOf(stay.Node),
-            ["startedAt"] = stay.StartedAt.ToString(),
-            ["completedAt"] = stay.CompletedAt?.ToString(),
-            ["hasBookmarks"] = stay.Status == Execution.Running,
-            ["status"] = stay.Status,
-            ["aggregateFaultCount"] = stay.Status == Execution.Faulted ? 1 : 0,
+            ["activityName"] = NameOf(visit.Node),
+            ["startedAt"] = visit.StartedAt.ToString(),
+            ["completedAt"] = visit.CompletedAt?.ToString(),
+            ["hasBookmarks"] = visit.Status == Execution.Running,
+            ["status"] = visit.Status,
+            ["aggregateFaultCount"] = visit.Status == Execution.Faulted ? 1 : 0,
             ["schedulingActivityExecutionId"] = null,
             ["schedulingActivityId"] = null,
             ["schedulingWorkflowInstanceId"] = null,
             ["callStackDepth"] = 0,
             ["metadata"] = new JsonObject(),
         };
-        if (whole)
-            (record["activityState"], record["payload"], record["outputs"], record["properties"], record["exception"]) =
-                (
-                    new JsonObject(),
-                    stay.Outcomes.IsEmpty
-                        ? new JsonObject()
-                        : new JsonObject { ["Outcomes"] = new JsonArray([.. stay.Outcomes]) },
-                    new JsonObject(),
-                    new JsonObject(),
-                    null
-                );
+        if (!whole)
+            return record;
+        record["activityState"] = new JsonObject();
+        record["payload"] = PayloadOf(visit);
+        record["outputs"] = new JsonObject();
+        record["properties"] = new JsonObject();
+        record["exception"] = null;
         return record;
     }
+
+    private static JsonObject PayloadOf(Execution execution) =>
+        execution.Outcomes.IsEmpty ? [] : new() { ["Outcomes"] = new JsonArray([.. execution.Outcomes]) };
 
     /// <summary>Returns the state that Studio prints unchanged. It has positions and states, but nothing that people wrote.</summary>
     private JsonObject State() =>
@@ -397,7 +387,7 @@ internal sealed class Instance
             ["activityExecutionContexts"] = new JsonArray([
                 .. executions
                     .Where(execution => execution.CompletedAt is null)
-                    .Prepend(Own)
+                    .Prepend(RootExecution)
                     .Select(execution => new JsonObject
                     {
                         ["id"] = execution.Id,

@@ -10,7 +10,7 @@ namespace Procedures.Api.Host.Elsa;
 /// </summary>
 internal sealed partial class StudioPackage
 {
-    private static readonly (string Coding, string Ending)[] Packed = [("br", ".br"), ("gzip", ".gz"), ("", "")];
+    private static readonly (string Coding, string Ending)[] Compressions = [("br", ".br"), ("gzip", ".gz"), ("", "")];
     private static readonly FileExtensionContentTypeProvider Types = new();
 
     private readonly string folder;
@@ -28,8 +28,8 @@ internal sealed partial class StudioPackage
         ];
         // its sample page loads from external hosts, so our own page replaces it
         files.Remove("index.html");
-        using var described = JsonDocument.Parse(File.ReadAllBytes(Path.Combine(folder, "package.json")));
-        version = described.RootElement.GetProperty("version").GetString()!;
+        using var manifest = JsonDocument.Parse(File.ReadAllBytes(Path.Combine(folder, "package.json")));
+        version = manifest.RootElement.GetProperty("version").GetString()!;
     }
 
     /// <summary>null: it was not installed.</summary>
@@ -56,11 +56,11 @@ internal sealed partial class StudioPackage
         if (!files.Contains(path))
             return TypedResults.NotFound();
         var accepted = http.Request.GetTypedHeaders().AcceptEncoding;
-        var (coding, ending) = Packed.First(each =>
-            each.Ending.Length == 0
+        var (coding, ending) = Compressions.First(compression =>
+            compression.Ending.Length == 0
             || (
-                files.Contains(path + each.Ending)
-                && accepted.Any(taken => taken.Value == each.Coding && taken.Quality is not 0)
+                files.Contains(path + compression.Ending)
+                && accepted.Any(encoding => encoding.Value == compression.Coding && encoding.Quality is not 0)
             )
         );
         var headers = http.Response.Headers;

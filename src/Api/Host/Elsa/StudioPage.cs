@@ -44,11 +44,11 @@ internal static class StudioPage
                     $"""<elsa-workflow-definition-editor definition-id="{Encoded(id)}"></elsa-workflow-definition-editor>"""
                 )
         );
-        studio.MapGet("workflows/instances/{id}/view", async (string id, InstanceFinder finder, Asking asking) =>
-            await finder.FindAsync(id, asking.Viewer.ForReads()) is null
+        studio.MapGet("workflows/instances/{id}/view", async (string id, InstanceFinder finder, Asking caller) =>
+            await finder.FindAsync(id, caller.Viewer.ForReads()) is null
                 ? TypedResults.NotFound()
                 : Page(
-                    asking.Http,
+                    caller.Http,
                     $"""<elsa-workflow-instance-viewer instance-id="{Encoded(id)}"></elsa-workflow-instance-viewer>"""
                 )
         );
@@ -58,7 +58,8 @@ internal static class StudioPage
             )
             .AllowAnonymous();
 
-        IResult Page(HttpContext http, string element) => package is null ? Missing(http) : Shown(http, element);
+        IResult Page(HttpContext http, string element) =>
+            package is null ? NotInstalledPage(http) : Render(http, element);
     }
 
     private static string Encoded(string text) => HtmlEncoder.Default.Encode(text);
@@ -74,15 +75,15 @@ internal static class StudioPage
             """;
     }
 
-    private static ContentHttpResult Shown(HttpContext http, string element)
+    private static ContentHttpResult Render(HttpContext http, string element)
     {
         var language = http.Language();
         string T(string vi, string en) => language == Language.English ? en : vi;
         http.Response.Headers.ContentSecurityPolicy = Policy;
         http.Response.Headers.CacheControl = "no-store";
         var token = http.RequestServices.GetRequiredService<IAntiforgery>().GetAndStoreTokens(http).RequestToken!;
-        string Way(string to, string words) =>
-            $"""<a href="{to}"{(http.Request.Path == to ? " aria-current=\"page\"" : "")}>{words}</a>""";
+        string Link(string to, string label) =>
+            $"""<a href="{to}"{(http.Request.Path == to ? " aria-current=\"page\"" : "")}>{label}</a>""";
         return TypedResults.Content(
             $"""
             <!doctype html>
@@ -104,10 +105,10 @@ internal static class StudioPage
               <script type="module" src="/studio-fit.js"></script>
             </head>
             <body>
-              <nav class="ways" aria-label="{T("Chính", "Main")}">{Way(
+              <nav class="ways" aria-label="{T("Chính", "Main")}">{Link(
                 "/designer",
                 T("← Trang Quy trình", "← Procedures")
-            )}<strong>Elsa Studio</strong>{Way(Definitions, T("Quy trình", "Definitions"))}{Way(
+            )}<strong>Elsa Studio</strong>{Link(Definitions, T("Quy trình", "Definitions"))}{Link(
                 Instances,
                 T("Hồ sơ", "Cases")
             )}{LanguageSwitch(http)}</nav>
@@ -144,7 +145,7 @@ internal static class StudioPage
         );
     }
 
-    private static ContentHttpResult Missing(HttpContext http)
+    private static ContentHttpResult NotInstalledPage(HttpContext http)
     {
         var language = http.Language();
         string T(string vi, string en) => language == Language.English ? en : vi;

@@ -16,7 +16,7 @@ internal static class CookieCalls
             {
                 if (
                     http.IsApi()
-                    && ByCookie(http)
+                    && IsSignedInByCookie(http)
                     && !IsSafe(http.Request.Method)
                     && !await http.RequestServices.GetRequiredService<IAntiforgery>().IsRequestValidAsync(http)
                 )
@@ -28,7 +28,7 @@ internal static class CookieCalls
         return app;
     }
 
-    private static bool ByCookie(HttpContext http) =>
+    private static bool IsSignedInByCookie(HttpContext http) =>
         http.User.Identity?.IsAuthenticated == true && http.Request.Headers.Authorization.Count == 0;
 
     private static bool IsSafe(string method) =>

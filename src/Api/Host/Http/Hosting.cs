@@ -19,7 +19,7 @@ namespace Procedures.Api.Host.Http;
 internal static class Hosting
 {
     /// <summary>An ordinary body is small; files have a limit of their own.</summary>
-    private const long MostBody = 2 * 1024 * 1024;
+    private const long MaxBodyBytes = 2 * 1024 * 1024;
 
     public static void AddHost(this WebApplicationBuilder builder)
     {
@@ -32,7 +32,7 @@ internal static class Hosting
             builder.Logging.AddFilter(typeof(DailyAnchor).FullName, LogLevel.Warning);
         // URLs can contain search terms, including people's names. So requests are not logged, only failures.
         builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
-        // Faults already logs each failure
+        // our exception handler already logs each failure
         builder.Logging.AddFilter("Microsoft.AspNetCore.Diagnostics.ExceptionHandlerMiddleware", LogLevel.None);
         builder.Logging.AddFilter("Quartz", LogLevel.Warning);
         // The keys are in the database, encrypted if Database:Key is set. This hides the framework's warning that they have no certificate.
@@ -41,7 +41,7 @@ internal static class Hosting
         builder.WebHost.ConfigureKestrel(options =>
         {
             options.AddServerHeader = false;
-            options.Limits.MaxRequestBodySize = MostBody;
+            options.Limits.MaxRequestBodySize = MaxBodyBytes;
         });
         builder.Services.AddDataProtection().SetApplicationName("procedures").AddKeysFromStorage();
         builder.Services.AddSystemd();

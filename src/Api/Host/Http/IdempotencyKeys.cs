@@ -37,9 +37,9 @@ internal static class IdempotencyKeys
     }
 
     /// <summary>The key of this request, if it has one; the route and the case are part of it.</summary>
-    public static Idempotency? Idempotency(this Asking asking) =>
-        asking.Http.Request.Headers[Header].ToString() is { Length: > 0 and <= LongestKey } key
-        && asking.Http.Items.TryGetValue(typeof(Idempotency), out var hash)
-            ? new Idempotency(asking.Viewer.Person, asking.Http.Request.Path.Value ?? "", key, (string)hash!)
+    public static Idempotency? Idempotency(this Asking caller) =>
+        caller.Http.Request.Headers[Header].ToString() is { Length: > 0 and <= LongestKey } key
+        && caller.Http.Items.TryGetValue(typeof(Idempotency), out var hash)
+            ? new Idempotency(caller.Viewer.Person, caller.Http.Request.Path.Value ?? "", key, (string)hash!)
             : null;
 }

@@ -6,18 +6,18 @@ namespace Procedures.Api.Host.Http;
 /// </summary>
 internal static class JsonTurns
 {
-    private const int Large = 64 * 1024,
-        Largest = 512 * 1024,
-        AtATime = 2;
+    private const int LargeBytes = 64 * 1024,
+        LargestBytes = 512 * 1024,
+        MaxConcurrent = 2;
 
     public static WebApplication UseJsonTurns(this WebApplication app)
     {
-        var some = new SemaphoreSlim(AtATime);
-        var single = new SemaphoreSlim(1);
+        var largeSlots = new SemaphoreSlim(MaxConcurrent);
+        var largestSlot = new SemaphoreSlim(1);
         app.Use(
             async (http, next) =>
             {
-                if (!http.Request.HasJsonContentType() || http.Request.ContentLength <= Large)
+                if (!http.Request.HasJsonContentType() || http.Request.ContentLength <= LargeBytes)
                 {
                     await next(http);
                     return;
@@ -25,15 +25,15 @@ internal static class JsonTurns
                 http.Request.EnableBuffering();
                 await http.Request.Body.CopyToAsync(Stream.Null, http.RequestAborted);
                 http.Request.Body.Position = 0;
-                var turns = http.Request.Body.Length > Largest ? single : some;
-                await turns.WaitAsync(http.RequestAborted);
+                var slots = http.Request.Body.Length > LargestBytes ? largestSlot : largeSlots;
+                await slots.WaitAsync(http.RequestAborted);
                 try
                 {
-                    await (turns == single ? ReadOnOwnThreadAsync(http, next) : next(http));
+                    await (slots == largestSlot ? ReadOnOwnThreadAsync(http, next) : next(http));
                 }
                 finally
                 {
-                    turns.Release();
+                    slots.Release();
                 }
             }
         );

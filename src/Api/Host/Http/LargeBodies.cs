@@ -10,7 +10,7 @@ namespace Procedures.Api.Host.Http;
 internal static class LargeBodies
 {
     /// <summary>Nobody sends more than this by mistake. Such a sender gets the browser's own error page.</summary>
-    private const long MostThrownAway = 512L * 1024 * 1024;
+    private const long MaxDiscardedBytes = 512L * 1024 * 1024;
 
     public static WebApplication UseLargeBodies(this WebApplication app)
     {
@@ -19,17 +19,17 @@ internal static class LargeBodies
             {
                 if (
                     http.Features.Get<IHttpMaxRequestBodySizeFeature>()
-                        is not { IsReadOnly: false, MaxRequestBodySize: { } most } limit
+                        is not { IsReadOnly: false, MaxRequestBodySize: { } maxBytes } limit
                     || http.Request.ContentLength is not { } length
-                    || length <= most
+                    || length <= maxBytes
                 )
                 {
                     await next(http);
                     return;
                 }
-                if (length <= MostThrownAway && http.User.Identity?.IsAuthenticated == true)
+                if (length <= MaxDiscardedBytes && http.User.Identity?.IsAuthenticated == true)
                 {
-                    http.Features.Set(new BodyLimit(most));
+                    http.Features.Set(new BodyLimit(maxBytes));
                     limit.MaxRequestBodySize = null;
                     await http.Request.Body.CopyToAsync(Stream.Null, http.RequestAborted);
                 }

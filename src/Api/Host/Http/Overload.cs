@@ -7,13 +7,13 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Host.Http;
 
 /// <summary>
-/// A host works on a few requests at a time, and the others wait for a place. A request that has waited too long
+/// A host works on a few requests at a time, and the others wait for a slot. A request that has waited too long
 /// is refused before it has done anything. So the queue stays short, and the host recovers as soon as the load falls.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "A timer may give a place back after the host has stopped.")]
 internal sealed class Overload
 {
-    private const string PlacesSetting = "Load:AtOnce";
+    private const string SlotsSetting = "Load:AtOnce";
     private const int SpareThreads = 8;
 
     private static readonly TimeSpan WaitToRead = TimeSpan.FromSeconds(1);
@@ -21,15 +21,15 @@ internal sealed class Overload
     /// <summary>A write carries what somebody has typed, so it may wait longer. Reads are refused first.</summary>
     private static readonly TimeSpan WaitToWrite = TimeSpan.FromSeconds(5);
 
-    /// <summary>After this time a slow upload or a long export gives up its place and continues.</summary>
-    private static readonly TimeSpan LongestStay = TimeSpan.FromSeconds(1);
+    /// <summary>After this time a slow upload or a long export gives up its slot and continues.</summary>
+    private static readonly TimeSpan MaxSlotTime = TimeSpan.FromSeconds(1);
 
-    private readonly SemaphoreSlim places;
+    private readonly SemaphoreSlim slots;
 
     public Overload(IConfiguration configuration)
     {
-        var count = PlacesOf(configuration[PlacesSetting]);
-        places = new(count);
+        var count = SlotCountOf(configuration[SlotsSetting]);
+        slots = new(count);
 
         if (string.IsNullOrEmpty(configuration["Database:Postgres"]))
             KeepThreadsFor(count);
@@ -37,33 +37,33 @@ internal sealed class Overload
 
     public async Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
-        if (NeedsNoPlace(context))
+        if (IsExempt(context))
         {
             await next(context);
             return;
         }
         var longestWait = HttpMethods.IsGet(context.Request.Method) ? WaitToRead : WaitToWrite;
-        if (!await places.WaitAsync(longestWait, context.RequestAborted))
+        if (!await slots.WaitAsync(longestWait, context.RequestAborted))
         {
             Refuse(context.Response);
             return;
         }
 
-        var hasPlace = true;
-        using var stay = new Timer(_ => Leave(), state: null, LongestStay, Timeout.InfiniteTimeSpan);
+        var hasSlot = true;
+        using var timer = new Timer(_ => ReleaseSlot(), state: null, MaxSlotTime, Timeout.InfiniteTimeSpan);
         try
         {
             await next(context);
         }
         finally
         {
-            Leave();
+            ReleaseSlot();
         }
 
-        void Leave()
+        void ReleaseSlot()
         {
-            if (Interlocked.Exchange(ref hasPlace, false))
-                places.Release();
+            if (Interlocked.Exchange(ref hasSlot, false))
+                slots.Release();
         }
     }
 
@@ -74,20 +74,20 @@ internal sealed class Overload
         ThreadPool.SetMinThreads(Math.Max(workers, requests + SpareThreads), ports);
     }
 
-    private static int PlacesOf(string? setting)
+    private static int SlotCountOf(string? setting)
     {
-        // one person never fills all places
+        // one person never fills all slots
         if (string.IsNullOrEmpty(setting))
             return Math.Max(2 * Allowances.MostAtOnce, 4 * Environment.ProcessorCount);
         return int.TryParse(setting, CultureInfo.InvariantCulture, out var count) && count is >= 1 and <= 1_000
             ? count
             : throw new ConfigurationFaultException(
-                $"{PlacesSetting}: đề nghị ghi một số từ 1 đến 1000, hoặc bỏ trống.",
-                $"{PlacesSetting}: write a number from 1 to 1000, or leave it out."
+                $"{SlotsSetting}: đề nghị ghi một số từ 1 đến 1000, hoặc bỏ trống.",
+                $"{SlotsSetting}: write a number from 1 to 1000, or leave it out."
             );
     }
 
-    private static bool NeedsNoPlace(HttpContext http) =>
+    private static bool IsExempt(HttpContext http) =>
         Allowances.IsUncounted(http)
         || http.Request.Path.StartsWithSegments("/metrics", StringComparison.Ordinal)
         || http.Features.Get<IExceptionHandlerFeature>() is not null

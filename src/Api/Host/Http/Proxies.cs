@@ -25,11 +25,15 @@ internal static class Proxies
         });
     }
 
-    private static System.Net.IPNetwork Read(string text) =>
-        System.Net.IPNetwork.TryParse(text, out var network) ? network
-        : System.Net.IPAddress.TryParse(text, out var address) ? new(address, address.GetAddressBytes().Length * 8)
-        : throw new ConfigurationFaultException(
+    private static System.Net.IPNetwork Read(string text)
+    {
+        if (System.Net.IPNetwork.TryParse(text, out var network))
+            return network;
+        if (System.Net.IPAddress.TryParse(text, out var address))
+            return new(address, address.GetAddressBytes().Length * 8);
+        throw new ConfigurationFaultException(
             $"{Addresses}: “{text}” không phải địa chỉ; đề nghị ghi như 10.0.0.5, 10.0.1.0/24.",
             $"{Addresses}: '{text}' is no address; write it as 10.0.0.5, 10.0.1.0/24."
         );
+    }
 }

@@ -5,7 +5,7 @@ using Procedures.Api.Portal.Access;
 namespace Procedures.Api.Host.Http;
 
 /// <summary>
-/// Logs requests that were refused for a missing right, for too many tries, or for a forged form.
+/// Logs requests that were refused for a missing permission, for too many tries, or for a forged form.
 /// A line has the pattern of the route and the number of the sign-in in the audit log, so it names no person and no case.
 /// </summary>
 internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : IMiddleware
@@ -13,7 +13,7 @@ internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : 
     /// <summary>Nobody can fill the disk with refused requests.</summary>
     public const int MostInMinute = 60;
 
-    private readonly Lock counting = new();
+    private readonly Lock gate = new();
     private long minute;
     private int refusals;
 
@@ -58,7 +58,7 @@ internal sealed class RefusalLog(TimeProvider clock, ILogger<RefusalLog> log) : 
     private int Count()
     {
         var now = clock.GetUtcNow().UtcTicks / TimeSpan.TicksPerMinute;
-        lock (counting)
+        lock (gate)
         {
             if (now != minute)
                 (minute, refusals) = (now, 0);

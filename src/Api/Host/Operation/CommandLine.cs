@@ -28,7 +28,7 @@ internal sealed record CommandLine : IDisposable
     public string? Argument =>
         parsed
             .CommandResult.Children.OfType<ArgumentResult>()
-            .SelectMany(given => given.Tokens)
+            .SelectMany(result => result.Tokens)
             .FirstOrDefault()
             ?.Value;
 
@@ -45,15 +45,17 @@ internal sealed record CommandLine : IDisposable
         new()
         {
             Args = Settings,
-            ContentRootPath = IsDemo && Directory.Exists(Path.Combine(Home, "wwwroot")) ? Home : null,
-            WebRootPath = Directory.Exists(Path.Combine(Home, "wwwroot")) ? Path.Combine(Home, "wwwroot") : null,
+            ContentRootPath = IsDemo && Directory.Exists(Path.Combine(ProgramFolder, "wwwroot")) ? ProgramFolder : null,
+            WebRootPath = Directory.Exists(Path.Combine(ProgramFolder, "wwwroot"))
+                ? Path.Combine(ProgramFolder, "wwwroot")
+                : null,
         };
 
     /// <summary>The program's folder. With it a demo reads no settings of an installation, and pages are found from any working folder.</summary>
-    private static string Home => AppContext.BaseDirectory;
+    private static string ProgramFolder => AppContext.BaseDirectory;
 
     /// <summary>The temporary folder into which a backup is unpacked for viewing. It is deleted when the program ends.</summary>
-    private string? Aside { get; init; }
+    private string? UnpackFolder { get; init; }
 
     /// <exception cref="ConfigurationFaultException">The command or one of its options is unknown or incomplete.</exception>
     public static CommandLine Read(string[] args)
@@ -82,14 +84,14 @@ internal sealed record CommandLine : IDisposable
 
     public void Dispose()
     {
-        if (Directory.Exists(Aside))
-            Directory.Delete(Aside, recursive: true);
+        if (Directory.Exists(UnpackFolder))
+            Directory.Delete(UnpackFolder, recursive: true);
     }
 
     private OptionResult? ResultOf(string option) =>
         parsed
             .CommandResult.Children.OfType<OptionResult>()
-            .FirstOrDefault(given => given.Option.Name == option && !given.Implicit);
+            .FirstOrDefault(result => result.Option.Name == option && !result.Implicit);
 
     private string? TypedValueOf(string option) => ResultOf(option)?.Tokens is [.., var last] ? last.Value : null;
 
@@ -137,12 +139,12 @@ internal sealed record CommandLine : IDisposable
 
     private CommandLine OnUnpackedBackup()
     {
-        var aside = Path.Combine(Path.GetTempPath(), $"procedures-{Path.GetRandomFileName()}");
+        var folder = Path.Combine(Path.GetTempPath(), $"procedures-{Path.GetRandomFileName()}");
         return this with
         {
-            Settings = [.. Settings, "--Database:Postgres=", $"--Database:Sqlite={FileIn(aside)}"],
+            Settings = [.. Settings, "--Database:Postgres=", $"--Database:Sqlite={FileIn(folder)}"],
             LiveSettings = Settings,
-            Aside = aside,
+            UnpackFolder = folder,
         };
     }
 

@@ -74,43 +74,43 @@ internal static class CommandList
                     "DAY",
                     "The day of the rules and of the rehearsal, such as 2027-03-01. The default is today"
                 ),
-            }.Taking("PATH", "A procedure's file or folder, a scenario, or a folder of procedures"),
+            }.WithArgument("PATH", "A procedure's file or folder, a scenario, or a folder of procedures"),
             OnDatabase(Doctor, "Say what the installation needs. The exit code is 1 if something is urgent"),
-            OnDatabase(Backup, "Write a backup, while the host works").Taking("FILE", "The backup to write"),
+            OnDatabase(Backup, "Write a backup, while the host works").WithArgument("FILE", "The backup to write"),
             OnDatabase(TestCopy, "Write a backup without restricted cases, keys and passwords, for a test machine")
-                .Taking("FILE", "The copy to write"),
+                .WithArgument("FILE", "The copy to write"),
             OnDatabase(Restore, "Restore a backup into a new database, and verify it")
-                .Taking("FILE", "The backup to read"),
+                .WithArgument("FILE", "The backup to read"),
             OnDatabase(Verify, "Replay every case, and compare the result with what is stored")
-                .Taking("FILE", "A backup to verify instead of the database", ArgumentArity.ZeroOrOne),
+                .WithArgument("FILE", "A backup to verify instead of the database", ArgumentArity.ZeroOrOne),
             OnDatabase(SetAside, "Move the database out of the way of a restore. Nothing is deleted"),
             OnDatabase(Changes, "List what is new since an earlier version", Value(Format, "N", "Its data format"))
-                .Taking("FOLDER", "The folder of the earlier program"),
+                .WithArgument("FOLDER", "The folder of the earlier program"),
             OnDatabase(Reindex, "Let the host rebuild the search index"),
             OnDatabase(ReplaceKeys, "Replace the keys of tokens and cookies. Everybody must sign in again"),
             OnDatabase(ChangeDatabaseKey, "Encrypt with Database:Key. Put an earlier key into Database:OldKey"),
             OnDatabase(
                 CreateAdministrator,
                 "Create the first administrator, and print a one-time password",
-                Answer(UserName, "NAME", "The name to sign in with"),
-                Answer(Name, "FULL NAME", "The person's name")
+                SelfCheckedValue(UserName, "NAME", "The name to sign in with"),
+                SelfCheckedValue(Name, "FULL NAME", "The person's name")
             ),
             OnDatabase(
                 ResetAdministrator,
                 "Print a new one-time password for an administrator",
-                Answer(UserName, "NAME", "Which administrator, if there are several")
+                SelfCheckedValue(UserName, "NAME", "Which administrator, if there are several")
             ),
             OnDatabase(
                 ApproveRequest,
                 "Approve a request when no second person is left",
-                Answer(Number, "N", "The number of the request"),
-                Answer(Reason, "TEXT", "The reason, for the audit log")
+                SelfCheckedValue(Number, "N", "The number of the request"),
+                SelfCheckedValue(Reason, "TEXT", "The reason, for the audit log")
             ),
             OnDatabase(
                 ConfirmAccount,
                 "Confirm an account when no further person is left",
-                Answer(UserName, "NAME", "The account"),
-                Answer(Code, "CODE", "The code that its owner sees")
+                SelfCheckedValue(UserName, "NAME", "The account"),
+                SelfCheckedValue(Code, "CODE", "The code that its owner sees")
             ),
         ];
 
@@ -124,7 +124,12 @@ internal static class CommandList
         return command;
     }
 
-    private static Command Taking(this Command command, string name, string description, ArgumentArity? arity = null)
+    private static Command WithArgument(
+        this Command command,
+        string name,
+        string description,
+        ArgumentArity? arity = null
+    )
     {
         command.Add(
             new Argument<string>(name) { Description = description, Arity = arity ?? ArgumentArity.ExactlyOne }
@@ -147,7 +152,7 @@ internal static class CommandList
         };
 
     /// <summary>An option whose missing value the command reports itself, in both languages and with exit code 2.</summary>
-    private static Option<string> Answer(string name, string value, string description)
+    private static Option<string> SelfCheckedValue(string name, string value, string description)
     {
         var option = Value(name, value, description);
         option.Arity = ArgumentArity.ZeroOrOne;

@@ -23,54 +23,29 @@ internal static class Commands
     public static async Task<int> RunAsync(
         this IServiceProvider services,
         CommandLine line,
-        TextWriter said,
-        TextWriter wrong
+        TextWriter output,
+        TextWriter errors
     )
     {
         await using var progress = ProgressLines.Start(
             services.GetRequiredService<CommandProgress>(),
-            wrong,
+            errors,
             TimeProvider.System,
             pause: TimeSpan.FromSeconds(10)
         );
         switch (line.Command)
         {
             case CommandList.Backup or CommandList.TestCopy:
-                var key = await services
-                    .GetRequiredService<Backups>()
-                    .WriteAsync(line.File!, forTests: line.Command == CommandList.TestCopy);
-                if (line.Command == CommandList.Backup)
-                    await services.NoteBackupAsync(wrong);
-                await said.WriteLineAsync(
-                    line.Command == CommandList.Backup
-                        ? StartFaults.Both(
-                            $"Đã sao lưu vào {line.File}. {key.Vi}",
-                            $"Backed up to {line.File}. {key.En}"
-                        )
-                        : StartFaults.Both(
-                            $"Đã ghi bản để chạy thử, không có hồ sơ hạn chế, vào {line.File}. {key.Vi}",
-                            $"A copy for tests, without restricted cases, is in {line.File}. {key.En}"
-                        )
-                );
-                if (line.Command == CommandList.TestCopy)
-                    await said.WriteLineAsync(HowToSignIn(Path.GetFileName(line.File!)));
-                else if (services.GetRequiredService<DatabaseKey>().IsSet)
-                    await said.WriteLineAsync(
-                        StartFaults.Both(
-                            "Khi khôi phục cần cả Database:Key hiện nay.",
-                            "Restoring it also needs the present Database:Key."
-                        )
-                    );
-                return 0;
+                return await BackUpAsync(services, line, output, errors);
             case CommandList.ReplaceKeys:
-                return await ReplaceKeysAsync(services, said);
+                return await ReplaceKeysAsync(services, output);
             case CommandList.Reindex:
-                return await ReindexAsync(services, said);
+                return await ReindexAsync(services, output);
             case CommandList.ChangeDatabaseKey:
-                return await ChangeDatabaseKeyAsync(services, said);
+                return await ChangeDatabaseKeyAsync(services, output);
             case CommandList.Restore:
                 await services.GetRequiredService<Backups>().RestoreAsync(line.File!);
-                await said.WriteLineAsync(
+                await output.WriteLineAsync(
                     StartFaults.Both(
                         "Đã khôi phục; đang kiểm tra từng hồ sơ …",
                         "Restored; every case is being verified …"
@@ -79,36 +54,71 @@ internal static class Commands
                 await services.PrepareStorageAsync();
                 if (services.GetRequiredService<DatabaseEncryption>() is { IsPending: true } encryption)
                     await encryption.ChangeKeyAsync();
-                return await services.VerifyAsync(said);
+                return await services.VerifyAsync(output);
             case CommandList.Verify:
                 if (line.File is { } backup)
                     await services.GetRequiredService<Backups>().RestoreAsync(backup);
                 await services.RequireStorageAsync();
                 await services.PrepareStorageAsync();
-                var exitCode = await services.VerifyAsync(said);
+                var exitCode = await services.VerifyAsync(output);
                 if (exitCode == 0)
-                    await line.NoteVerifiedBackupAsync(wrong);
+                    await line.NoteVerifiedBackupAsync(errors);
                 return exitCode;
             case CommandList.ApproveRequest:
                 await services.RequireStorageAsync();
                 await services.PrepareStorageAsync();
-                return await services.ApproveRequestAsync(line, said, wrong);
+                return await services.ApproveRequestAsync(line, output, errors);
             case CommandList.ConfirmAccount:
                 await services.RequireStorageAsync();
                 await services.PrepareStorageAsync();
-                return await services.ConfirmAccountAsync(line, said, wrong);
+                return await services.ConfirmAccountAsync(line, output, errors);
             case CommandList.Doctor:
                 await services.RequireStorageAsync();
                 await services.PrepareStorageAsync();
-                return await services.PrintChecksAsync(said);
+                return await services.PrintChecksAsync(output);
             case CommandList.CreateAdministrator:
                 await services.PrepareStorageAsync();
-                return await services.CreateAdministratorAsync(line, said, wrong);
+                return await services.CreateAdministratorAsync(line, output, errors);
             default:
                 await services.RequireStorageAsync();
                 await services.PrepareStorageAsync();
-                return await services.ResetAdministratorAsync(line, said, wrong);
+                return await services.ResetAdministratorAsync(line, output, errors);
         }
+    }
+
+    private static async Task<int> BackUpAsync(
+        IServiceProvider services,
+        CommandLine line,
+        TextWriter output,
+        TextWriter errors
+    )
+    {
+        var isTestCopy = line.Command == CommandList.TestCopy;
+        var key = await services.GetRequiredService<Backups>().WriteAsync(line.File!, forTests: isTestCopy);
+        if (isTestCopy)
+        {
+            await output.WriteLineAsync(
+                StartFaults.Both(
+                    $"Đã ghi bản để chạy thử, không có hồ sơ hạn chế, vào {line.File}. {key.Vi}",
+                    $"A copy for tests, without restricted cases, is in {line.File}. {key.En}"
+                )
+            );
+            await output.WriteLineAsync(HowToSignIn(Path.GetFileName(line.File!)));
+            return 0;
+        }
+
+        await services.NoteBackupAsync(errors);
+        await output.WriteLineAsync(
+            StartFaults.Both($"Đã sao lưu vào {line.File}. {key.Vi}", $"Backed up to {line.File}. {key.En}")
+        );
+        if (services.GetRequiredService<DatabaseKey>().IsSet)
+            await output.WriteLineAsync(
+                StartFaults.Both(
+                    "Khi khôi phục cần cả Database:Key hiện nay.",
+                    "Restoring it also needs the present Database:Key."
+                )
+            );
+        return 0;
     }
 
     private static string HowToSignIn(string copy) =>
@@ -121,13 +131,13 @@ internal static class Commands
               procedures {CommandList.ResetAdministrator}
             """;
 
-    private static async Task<int> ChangeDatabaseKeyAsync(IServiceProvider services, TextWriter said)
+    private static async Task<int> ChangeDatabaseKeyAsync(IServiceProvider services, TextWriter output)
     {
         await services.RequireStorageAsync();
         await services.OwnStorageAsync();
         services.GetRequiredService<CommandProgress>().Begin("Đang mã hóa", "Encrypting");
         await services.GetRequiredService<DatabaseEncryption>().ChangeKeyAsync();
-        await said.WriteLineAsync(
+        await output.WriteLineAsync(
             StartFaults.Both(
                 "Đã mã hóa bằng Database:Key. Mất khóa là mất mọi hồ sơ: đề nghị cất khóa ở nơi khác máy chủ này. Bản sao lưu cũ vẫn cần khóa của ngày sao lưu.",
                 "The database is encrypted with Database:Key. Without the key every case is lost: keep it on another machine, too. Earlier backups still need the key of their day."
@@ -136,12 +146,12 @@ internal static class Commands
         return 0;
     }
 
-    private static async Task<int> ReindexAsync(IServiceProvider services, TextWriter said)
+    private static async Task<int> ReindexAsync(IServiceProvider services, TextWriter output)
     {
         await services.RequireStorageAsync();
         await services.PrepareStorageAsync();
         await services.GetRequiredService<SearchIndexer>().ClearAsync();
-        await said.WriteLineAsync(
+        await output.WriteLineAsync(
             StartFaults.Both(
                 "Máy chủ sẽ tự lập lại chỉ mục tìm kiếm.",
                 "The host builds the search index again by itself."
@@ -150,14 +160,14 @@ internal static class Commands
         return 0;
     }
 
-    private static async Task<int> ReplaceKeysAsync(IServiceProvider services, TextWriter said)
+    private static async Task<int> ReplaceKeysAsync(IServiceProvider services, TextWriter output)
     {
         await services.RequireStorageAsync();
         // a running host would keep using the keys that it has already read
         await services.OwnStorageAsync();
         await services.PrepareStorageAsync();
         await SignInKeys.ReplaceAsync(services.GetRequiredService<IDatabase>());
-        await said.WriteLineAsync(
+        await output.WriteLineAsync(
             StartFaults.Both(
                 "Đã thay khóa; mọi người phải đăng nhập lại. Đề nghị khởi động lại mọi máy chủ. Nếu cấu hình có Access:TokenKey, đề nghị đổi cả khóa đó.",
                 "The keys are replaced; everybody signs in again. Restart every host. If the settings have an Access:TokenKey, change that too."
@@ -166,8 +176,8 @@ internal static class Commands
         return 0;
     }
 
-    /// <summary>The backup is whole, also if the database has no room for this note.</summary>
-    private static async Task NoteBackupAsync(this IServiceProvider services, TextWriter wrong)
+    /// <summary>Records the time of the backup. The backup is valid even if this fails.</summary>
+    private static async Task NoteBackupAsync(this IServiceProvider services, TextWriter errors)
     {
         try
         {
@@ -175,7 +185,7 @@ internal static class Commands
         }
         catch (Exception fault) when (DatabaseFaults.IsAway(fault))
         {
-            await wrong.WriteLineAsync(
+            await errors.WriteLineAsync(
                 StartFaults.Both(
                     $"Bản sao lưu đã xong, nhưng không ghi được giờ sao lưu vào cơ sở dữ liệu. Đề nghị xem đĩa có đầy không. {fault.Message}",
                     $"The backup is complete, but its time cannot be noted in the database. Check whether the disk is full. {fault.Message}"

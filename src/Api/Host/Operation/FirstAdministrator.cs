@@ -10,39 +10,41 @@ internal static class FirstAdministrator
 {
     private const string Usage = "create-administrator --user-name TÊN --name \"HỌ VÀ TÊN\"";
 
-    /// <summary>Writes the one-time password to <paramref name="said"/>, once. The exit code says whether it was done.</summary>
+    /// <summary>
+    /// Writes the one-time password to <paramref name="output"/>, once. The exit code says whether it was done.
+    /// </summary>
     public static async Task<int> CreateAdministratorAsync(
         this IServiceProvider services,
         CommandLine line,
-        TextWriter said,
-        TextWriter wrong
+        TextWriter output,
+        TextWriter errors
     )
     {
         var userName = line.ValueOf(CommandList.UserName);
         var name = line.ValueOf(CommandList.Name);
         if (userName is null || name is null)
         {
-            await wrong.WriteLineAsync($"Cách dùng / usage: {Usage}");
+            await errors.WriteLineAsync($"Cách dùng / usage: {Usage}");
             return 2;
         }
         var result = await services.GetRequiredService<UserCommands>().CreateFirstAdministratorAsync(userName, name);
         if (result.Refusal is { } refusal)
         {
-            await wrong.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
+            await errors.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
             return 1;
         }
-        await said.WriteLineAsync(
+        await output.WriteLineAsync(
             $"Đã tạo người quản trị {result.Account!.UserName}. Mật khẩu dùng một lần / one-time password: {result.OneTimePassword}"
         );
         return 0;
     }
 
-    /// <summary>Writes a new one-time password for an administrator to <paramref name="said"/>, once.</summary>
+    /// <summary>Writes a new one-time password for an administrator to <paramref name="output"/>, once.</summary>
     public static async Task<int> ResetAdministratorAsync(
         this IServiceProvider services,
         CommandLine line,
-        TextWriter said,
-        TextWriter wrong
+        TextWriter output,
+        TextWriter errors
     )
     {
         var result = await services
@@ -50,10 +52,10 @@ internal static class FirstAdministrator
             .ResetAdministratorAsync(line.ValueOf(CommandList.UserName));
         if (result.Refusal is { } refusal)
         {
-            await wrong.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
+            await errors.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
             return 1;
         }
-        await said.WriteLineAsync(
+        await output.WriteLineAsync(
             $"Người quản trị {result.Account!.UserName}. Mật khẩu dùng một lần / one-time password: {result.OneTimePassword}"
         );
         return 0;

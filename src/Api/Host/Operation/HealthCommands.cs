@@ -9,17 +9,17 @@ namespace Procedures.Api.Host.Operation;
 internal static class HealthCommands
 {
     /// <returns>1 if a check is urgent</returns>
-    public static async Task<int> PrintChecksAsync(this IServiceProvider services, TextWriter said)
+    public static async Task<int> PrintChecksAsync(this IServiceProvider services, TextWriter output)
     {
         var checks = await services.GetRequiredService<Doctor>().CheckAsync();
         var site = services.GetRequiredService<IConfiguration>()["Public:Url"]?.TrimEnd('/');
         foreach (var check in checks)
         {
-            await said.WriteLineAsync($"{MarkOf(check.Urgency), -5} {check.Id}: {check.State.Vi} / {check.State.En}");
+            await output.WriteLineAsync($"{MarkOf(check.Urgency), -5} {check.Id}: {check.State.Vi} / {check.State.En}");
             if (check.IsBad)
-                await said.WriteLineAsync($"      {check.Remedy.Vi}\n      {check.Remedy.En}");
+                await output.WriteLineAsync($"      {check.Remedy.Vi}\n      {check.Remedy.En}");
             if (check is { IsBad: true, Page: { } page })
-                await said.WriteLineAsync($"      → {site}{page}");
+                await output.WriteLineAsync($"      → {site}{page}");
         }
         return checks.Any(check => check.Urgency == Urgency.Now) ? 1 : 0;
     }
@@ -36,7 +36,7 @@ internal static class HealthCommands
     }
 
     /// <summary>Tells the live database that a backup was verified. A machine without that database may verify backups too.</summary>
-    public static async Task NoteVerifiedBackupAsync(this CommandLine line, TextWriter wrong)
+    public static async Task NoteVerifiedBackupAsync(this CommandLine line, TextWriter errors)
     {
         if (line.LiveSettings is not { } settings)
             return;
@@ -47,9 +47,9 @@ internal static class HealthCommands
             await live.RequireStorageAsync();
             await live.GetRequiredService<HealthStore>().NoteAsync(HealthStore.Verification);
         }
-        catch (Exception absent) when (absent is ConfigurationFaultException || DatabaseFaults.IsAway(absent))
+        catch (Exception exception) when (exception is ConfigurationFaultException || DatabaseFaults.IsAway(exception))
         {
-            await wrong.WriteLineAsync(
+            await errors.WriteLineAsync(
                 StartFaults.Both(
                     "Máy này không nối được cơ sở dữ liệu đang dùng, nên lần kiểm tra này không được ghi lại. Nếu dữ liệu ở máy này, thêm --data THƯ-MỤC.",
                     "This machine cannot reach the live database, so this verification is not noted. If the data is on this machine, add --data FOLDER."

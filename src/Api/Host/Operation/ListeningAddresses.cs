@@ -16,13 +16,13 @@ internal static class ListeningAddresses
     {
         foreach (var (setting, address) in Of(configuration))
         {
-            if (!TryRead(address, out var at))
+            if (!TryRead(address, out var endPoint))
                 throw new ConfigurationFaultException(
                     $"{setting}: “{address}” không phải địa chỉ để nghe; đề nghị ghi như {Example}, cổng từ 1 đến 65535.",
                     $"{setting}: '{address}' is no address to listen at; write it as {Example}, with a port from 1 to 65535."
                 );
-            if (at is { Port: > 0 })
-                TryOut(setting, address, at);
+            if (endPoint is { Port: > 0 })
+                CheckCanBind(setting, address, endPoint);
         }
     }
 
@@ -52,10 +52,10 @@ internal static class ListeningAddresses
             ?? [];
     }
 
-    /// <param name="at">null for a socket of the file system</param>
-    private static bool TryRead(string text, out IPEndPoint? at)
+    /// <param name="endPoint">null for a socket of the file system</param>
+    private static bool TryRead(string text, out IPEndPoint? endPoint)
     {
-        at = null;
+        endPoint = null;
         BindingAddress address;
         try
         {
@@ -72,26 +72,22 @@ internal static class ListeningAddresses
         // a port that is not a number stays in the host name
         if (address.Host.Contains(':', StringComparison.Ordinal) && !address.Host.StartsWith('['))
             return false;
-        at = new IPEndPoint(
-            address.Host == "localhost" ? IPAddress.Loopback
-                : IPAddress.TryParse(address.Host, out var ip) ? ip
-                : IPAddress.Any,
-            address.Port
-        );
+        var fallback = address.Host == "localhost" ? IPAddress.Loopback : IPAddress.Any;
+        endPoint = new IPEndPoint(IPAddress.TryParse(address.Host, out var ip) ? ip : fallback, address.Port);
         return true;
     }
 
     /// <summary>Binds the port briefly without listening, so that a failure shows at once and not after minutes of preparing a demo.</summary>
-    private static void TryOut(string setting, string address, IPEndPoint at)
+    private static void CheckCanBind(string setting, string address, IPEndPoint endPoint)
     {
-        using var socket = new Socket(at.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        using var socket = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try
         {
-            socket.Bind(at);
+            socket.Bind(endPoint);
         }
-        catch (SocketException refused)
+        catch (SocketException exception)
         {
-            var (vi, en) = refused.SocketErrorCode switch
+            var (vi, en) = exception.SocketErrorCode switch
             {
                 SocketError.AddressAlreadyInUse => (
                     "cổng này đã có chương trình khác dùng; đề nghị chọn cổng khác",
@@ -105,12 +101,12 @@ internal static class ListeningAddresses
                     "máy này không có địa chỉ đó; đề nghị ghi localhost hoặc địa chỉ của máy",
                     "this machine has no such address; write localhost or one of its own"
                 ),
-                _ => (refused.Message, refused.Message),
+                _ => (exception.Message, exception.Message),
             };
             throw new ConfigurationFaultException(
                 $"{setting}: {address}: {vi}.",
                 string.Create(CultureInfo.InvariantCulture, $"{setting}: {address}: {en}."),
-                refused
+                exception
             );
         }
     }

@@ -3,23 +3,24 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Host.Operation;
 
 /// <summary>
-/// While the database is away, every request and every job fails with the same long stack trace. This factory's loggers put one line a
+/// While the database is unavailable, every request and every job fails with the same long stack trace. This factory's
+/// loggers put one line a
 /// minute in their place. Errors of a database that answers are logged as they are.
 /// </summary>
 internal sealed class OutageLog(LoggerFactory loggers, TimeProvider time) : ILoggerFactory
 {
     public static readonly EventId Event = new(1, "DatabaseAway");
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
 
     /// <summary>These libraries also report an outage in lines that have no exception.</summary>
     private static readonly string[] Libraries = ["Microsoft.EntityFrameworkCore", "Npgsql", "Quartz"];
 
-    private readonly Lock counting = new();
+    private readonly Lock gate = new();
     private long? lastLine;
-    private int leftOut;
+    private int suppressed;
 
-    private bool IsRecent => lastLine is { } written && time.GetElapsedTime(written) < Pause;
+    private bool IsRecent => lastLine is { } written && time.GetElapsedTime(written) < Interval;
 
     public ILogger CreateLogger(string categoryName) =>
         new Logger(
@@ -42,20 +43,22 @@ internal sealed class OutageLog(LoggerFactory loggers, TimeProvider time) : ILog
         };
 
     /// <returns>whether the entry is left out</returns>
-    private bool Takes(Exception? exception, bool isOfLibrary)
+    private bool TrySuppress(Exception? exception, bool isOfLibrary)
     {
         var outage = OutageIn(exception);
-        int before;
-        lock (counting)
+        int suppressedBefore;
+        lock (gate)
         {
             if (IsRecent && (outage is not null || isOfLibrary))
             {
-                leftOut++;
+                suppressed++;
                 return true;
             }
             if (outage is null)
                 return false;
-            (before, leftOut, lastLine) = (leftOut, 0, time.GetTimestamp());
+            suppressedBefore = suppressed;
+            suppressed = 0;
+            lastLine = time.GetTimestamp();
         }
         loggers
             .CreateLogger<OutageLog>()
@@ -63,7 +66,7 @@ internal sealed class OutageLog(LoggerFactory loggers, TimeProvider time) : ILog
                 Event,
                 "The database does not answer: {Fault} ({Count} such entries were left out before this one)",
                 outage.Message,
-                before
+                suppressedBefore
             );
         return true;
     }
@@ -83,9 +86,9 @@ internal sealed class OutageLog(LoggerFactory loggers, TimeProvider time) : ILog
             Func<TState, Exception?, string> formatter
         )
         {
-            var isLeftOut =
-                logLevel >= LogLevel.Warning && IsEnabled(logLevel) && outages.Takes(exception, isOfLibrary);
-            if (!isLeftOut)
+            var isSuppressed =
+                logLevel >= LogLevel.Warning && IsEnabled(logLevel) && outages.TrySuppress(exception, isOfLibrary);
+            if (!isSuppressed)
                 inner.Log(logLevel, eventId, state, exception, formatter);
         }
     }

@@ -22,7 +22,7 @@ internal sealed class Readiness(
     public const string Ready = "ok";
     private const string TimersStopped = "timers stopped";
     private static readonly TimeSpan OldestTick = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan Kept = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan CacheTime = TimeSpan.FromSeconds(1);
 
     private (long At, Task<string> Answer)? last;
 
@@ -31,8 +31,8 @@ internal sealed class Readiness(
 
     public Task<string> AskAsync()
     {
-        if (last is { } known && Stopwatch.GetElapsedTime(known.At) < Kept)
-            return known.Answer;
+        if (last is { } cached && Stopwatch.GetElapsedTime(cached.At) < CacheTime)
+            return cached.Answer;
         var answer = CheckAsync();
         last = (Stopwatch.GetTimestamp(), answer);
         return answer;
@@ -48,7 +48,7 @@ internal sealed class Readiness(
             await settings.SetAsync("ready", "");
             return scheduler?.SinceLastTick > OldestTick ? TimersStopped : Ready;
         }
-        catch (Exception away) when (DatabaseFaults.IsAway(away))
+        catch (Exception outage) when (DatabaseFaults.IsAway(outage))
         {
             return "store away";
         }

@@ -10,25 +10,25 @@ internal static class ServerApproval
     public static async Task<int> ApproveRequestAsync(
         this IServiceProvider services,
         CommandLine line,
-        TextWriter said,
-        TextWriter wrong
+        TextWriter output,
+        TextWriter errors
     )
     {
         var hasNumber = int.TryParse(line.ValueOf(CommandList.Number), CultureInfo.InvariantCulture, out var number);
         if (!hasNumber || line.ValueOf(CommandList.Reason) is not { } reason)
         {
-            await wrong.WriteLineAsync("Cách dùng / usage: approve-request --number SỐ --reason \"LÝ DO\"");
+            await errors.WriteLineAsync("Cách dùng / usage: approve-request --number SỐ --reason \"LÝ DO\"");
             return 2;
         }
         var result = await services.GetRequiredService<RequestCommands>().ApproveAtServerAsync(number, reason);
         if (result.Refusal is { } refusal)
         {
-            await wrong.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
+            await errors.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
             return 1;
         }
-        await said.WriteLineAsync($"Đã duyệt đề nghị số {number}. / Request {number} is approved.");
+        await output.WriteLineAsync($"Đã duyệt đề nghị số {number}. / Request {number} is approved.");
         foreach (var account in result.Accounts?.People.Where(account => account.Password is not null) ?? [])
-            await said.WriteLineAsync(
+            await output.WriteLineAsync(
                 $"{account.UserName}. Mật khẩu dùng một lần / one-time password: {account.Password}"
             );
         return 0;
@@ -37,24 +37,24 @@ internal static class ServerApproval
     public static async Task<int> ConfirmAccountAsync(
         this IServiceProvider services,
         CommandLine line,
-        TextWriter said,
-        TextWriter wrong
+        TextWriter output,
+        TextWriter errors
     )
     {
         var userName = line.ValueOf(CommandList.UserName);
         var code = line.ValueOf(CommandList.Code);
         if (userName is null || code is null)
         {
-            await wrong.WriteLineAsync("Cách dùng / usage: confirm-account --user-name TÊN --code MÃ");
+            await errors.WriteLineAsync("Cách dùng / usage: confirm-account --user-name TÊN --code MÃ");
             return 2;
         }
         var server = new ActingUser(null, "", Administrator: true);
         if (await services.GetRequiredService<Confirmations>().ConfirmAsync(server, userName, code) is { } refusal)
         {
-            await wrong.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
+            await errors.WriteLineAsync($"{refusal.Sentence.Vi} / {refusal.Sentence.En}");
             return 1;
         }
-        await said.WriteLineAsync($"Đã xác nhận tài khoản {userName}. / The account {userName} is confirmed.");
+        await output.WriteLineAsync($"Đã xác nhận tài khoản {userName}. / The account {userName} is confirmed.");
         return 0;
     }
 }

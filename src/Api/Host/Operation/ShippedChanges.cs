@@ -8,10 +8,10 @@ internal sealed record Difference(string[] Added, string[] Changed, string[] Rem
     public static Difference Between(ILookup<string, string> earlier, ILookup<string, string> later)
     {
         var names = earlier.Concat(later).Select(item => item.Key).Distinct().Order(StringComparer.Ordinal).ToArray();
-        var kept = names.Where(name => earlier.Contains(name) && later.Contains(name));
+        var common = names.Where(name => earlier.Contains(name) && later.Contains(name));
         return new(
             Added: [.. names.Where(name => !earlier.Contains(name))],
-            Changed: [.. kept.Where(name => !earlier[name].SequenceEqual(later[name]))],
+            Changed: [.. common.Where(name => !earlier[name].SequenceEqual(later[name]))],
             Removed: [.. names.Where(name => !later.Contains(name))]
         );
     }
@@ -40,9 +40,9 @@ internal sealed class ShippedChanges(string earlier, string later)
 
     private static IEnumerable<Item> ProceduresIn(string workflows) =>
         from folder in Directory.EnumerateDirectories(workflows)
-        let drawing = Path.Combine(folder, "workflow.json")
-        where File.Exists(drawing)
-        select new Item(Path.GetFileName(folder), File.ReadAllText(drawing));
+        let file = Path.Combine(folder, "workflow.json")
+        where File.Exists(file)
+        select new Item(Path.GetFileName(folder), File.ReadAllText(file));
 
     /// <summary>A file without a list of rules, such as the table of competence, counts as one rule.</summary>
     private static IEnumerable<Item> RulesIn(string file)

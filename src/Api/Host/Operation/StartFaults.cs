@@ -41,7 +41,7 @@ internal static partial class StartFaults
             if (new NpgsqlConnectionStringBuilder(connection).Host is { Length: > 0 })
                 return;
         }
-        catch (Exception unread) when (unread is ArgumentException or FormatException)
+        catch (Exception exception) when (exception is ArgumentException or FormatException)
         {
             // reported below, without the connection string, which contains a password
         }
@@ -57,13 +57,10 @@ internal static partial class StartFaults
         {
             ConfigurationFaultException => fault.Message,
             OptionsValidationException options => string.Join('\n', options.Failures),
-            AggregateException several when several.InnerExceptions.All(inner => SentenceOf(inner) is not null) =>
-                string.Join('\n', several.InnerExceptions.Select(SentenceOf)),
-            InvalidOperationException when UnreadValue().Match(fault.Message) is { Success: true } value => Unread(
-                value.Groups["value"].Value,
-                value.Groups["key"].Value,
-                value.Groups["type"].Value
-            ),
+            AggregateException aggregate when aggregate.InnerExceptions.All(inner => SentenceOf(inner) is not null) =>
+                string.Join('\n', aggregate.InnerExceptions.Select(SentenceOf)),
+            InvalidOperationException when ConversionError().Match(fault.Message) is { Success: true } value =>
+                InvalidValueMessage(value.Groups["value"].Value, value.Groups["key"].Value, value.Groups["type"].Value),
             InvalidDataException
                 when fault.Message.StartsWith("Failed to load configuration", StringComparison.Ordinal) => Both(
                 $"Không đọc được tệp cấu hình: {fault.InnerException?.Message}",
@@ -73,8 +70,8 @@ internal static partial class StartFaults
                 "Database:Postgres: cơ sở dữ liệu chưa xác nhận lần ghi vừa rồi, nên chưa rõ đã ghi hay chưa. Đề nghị chạy “procedures doctor”.",
                 "Database:Postgres: the database has not confirmed a commit, so it may or may not be saved. Run “procedures doctor”."
             ),
-            NpgsqlException or SocketException when Postgres(fault) is { } sentence => sentence,
-            SqliteException sqlite => Sqlite(sqlite),
+            NpgsqlException or SocketException when PostgresMessage(fault) is { } sentence => sentence,
+            SqliteException sqlite => SqliteMessage(sqlite),
             IOException when fault.InnerException is AddressInUseException => ListeningAddresses.Taken(fault.Message),
             _ when fault.InnerException is { } inner => SentenceOf(inner),
             _ => null,
@@ -82,9 +79,9 @@ internal static partial class StartFaults
 
     internal static string Both(string vi, string en) => $"{vi}\n{en}";
 
-    private static string Unread(string value, string key, string type)
+    private static string InvalidValueMessage(string value, string key, string type)
     {
-        var wanted = type switch
+        var example = type switch
         {
             "System.Boolean" => "true / false",
             "System.Int32" or "System.Int64" => "123",
@@ -96,28 +93,28 @@ internal static partial class StartFaults
             _ => type,
         };
         return Both(
-            $"{key} không nhận giá trị “{value}”; đề nghị ghi: {wanted}.",
-            $"{key} does not take '{value}'; write: {wanted}."
+            $"{key} không nhận giá trị “{value}”; đề nghị ghi: {example}.",
+            $"{key} does not take '{value}'; write: {example}."
         );
     }
 
     // the message of a server names the user or the database at most, never the password
-    private static string? Postgres(Exception fault) =>
+    private static string? PostgresMessage(Exception fault) =>
         (DatabaseFaults.ServerErrorIn(fault) ?? fault) switch
         {
             PostgresException
             {
                 SqlState: PostgresErrorCodes.InvalidPassword or PostgresErrorCodes.InvalidAuthorizationSpecification
-            } refused => Both(
-                $"Database:Postgres: máy chủ từ chối đăng nhập ({refused.MessageText}). Đề nghị sửa Username=…;Password=….",
-                $"Database:Postgres: the server refuses the sign-in ({refused.MessageText}). Correct Username=…;Password=…."
+            } error => Both(
+                $"Database:Postgres: máy chủ từ chối đăng nhập ({error.MessageText}). Đề nghị sửa Username=…;Password=….",
+                $"Database:Postgres: the server refuses the sign-in ({error.MessageText}). Correct Username=…;Password=…."
             ),
             PostgresException
             {
                 SqlState: PostgresErrorCodes.InvalidCatalogName or PostgresErrorCodes.InsufficientPrivilege
-            } refused => Both(
-                $"Database:Postgres: {refused.MessageText}. Đề nghị tạo cơ sở dữ liệu cho người dùng này (createdb --owner …).",
-                $"Database:Postgres: {refused.MessageText}. Create the database for this user (createdb --owner …)."
+            } error => Both(
+                $"Database:Postgres: {error.MessageText}. Đề nghị tạo cơ sở dữ liệu cho người dùng này (createdb --owner …).",
+                $"Database:Postgres: {error.MessageText}. Create the database for this user (createdb --owner …)."
             ),
             PostgresException other => Both(
                 $"Database:Postgres: máy chủ trả lời {other.SqlState}: {other.MessageText}.",
@@ -130,7 +127,7 @@ internal static partial class StartFaults
             _ => null,
         };
 
-    private static string Sqlite(SqliteException fault) =>
+    private static string SqliteMessage(SqliteException fault) =>
         fault.SqliteErrorCode switch
         {
             8 or 14 => Both(
@@ -153,5 +150,5 @@ internal static partial class StartFaults
         "Failed to convert configuration value '(?<value>.*)' at '(?<key>[^']+)' to type '(?<type>[^']+)'",
         RegexOptions.Singleline
     )]
-    private static partial Regex UnreadValue();
+    private static partial Regex ConversionError();
 }

@@ -25,15 +25,15 @@ internal static class Telemetry
     public static void AddTelemetry(this WebApplicationBuilder builder)
     {
         var key = builder.Configuration[Key];
-        var collects = builder.Configuration[Collector] is { Length: > 0 };
+        var hasCollector = builder.Configuration[Collector] is { Length: > 0 };
         if (key is { Length: > 0 and < ShortestKey })
             throw new ConfigurationFaultException(
                 $"{Key}: đề nghị ghi khóa dài ít nhất {ShortestKey} ký tự.",
                 $"{Key}: write a key of at least {ShortestKey} characters."
             );
-        if (string.IsNullOrEmpty(key) && !collects)
+        if (string.IsNullOrEmpty(key) && !hasCollector)
             return;
-        builder.Services.AddSingleton<WaitingMails>().AddSingleton<HealthGauges>();
+        builder.Services.AddSingleton<OutboxGauge>().AddSingleton<HealthGauges>();
         var telemetry = builder
             .Services.AddOpenTelemetry()
             .ConfigureResource(resource => resource.AddService("procedures"));
@@ -42,10 +42,10 @@ internal static class Telemetry
             metrics.AddMeter(Measures.Meter, "Npgsql").AddAspNetCoreInstrumentation().AddRuntimeInstrumentation();
             if (key is { Length: > 0 })
                 metrics.AddPrometheusExporter();
-            if (collects)
+            if (hasCollector)
                 metrics.AddOtlpExporter();
         });
-        if (!collects)
+        if (!hasCollector)
             return;
         telemetry.WithTracing(traces =>
             traces
@@ -61,31 +61,31 @@ internal static class Telemetry
 
     public static void MapMetrics(this WebApplication app)
     {
-        app.Services.GetService<WaitingMails>();
+        app.Services.GetService<OutboxGauge>();
         app.Services.GetService<HealthGauges>();
         if (app.Configuration[Key] is not { Length: > 0 } key)
         {
             app.MapGet(Address, () => TypedResults.NotFound()).AllowAnonymous().ExcludeFromDescription();
             return;
         }
-        var wanted = Encoding.UTF8.GetBytes("Bearer " + key);
+        var expectedHeader = Encoding.UTF8.GetBytes("Bearer " + key);
         app.MapPrometheusScrapingEndpoint(Address)
             .RequireAuthorization(policy =>
-                policy.RequireAssertion(asking =>
-                    asking.Resource is HttpContext http
+                policy.RequireAssertion(context =>
+                    context.Resource is HttpContext http
                     && CryptographicOperations.FixedTimeEquals(
                         Encoding.UTF8.GetBytes(http.Request.Headers[HeaderNames.Authorization].ToString()),
-                        wanted
+                        expectedHeader
                     )
                 )
             );
     }
 
-    /// <summary>How many mails wait, asked when the numbers are read.</summary>
-    private sealed class WaitingMails
+    /// <summary>Counts the queued emails whenever the metrics are read.</summary>
+    private sealed class OutboxGauge
     {
         // the query blocks only the reader of the metrics, not the host
-        public WaitingMails(IMeterFactory meters, Outbox outbox) =>
+        public OutboxGauge(IMeterFactory meters, Outbox outbox) =>
             meters
                 .Create(Measures.Meter)
                 .CreateObservableGauge(

@@ -9,16 +9,18 @@ internal static class UpgradeCommands
 {
     public static bool Has(CommandLine line) => line.Command is CommandList.Changes or CommandList.SetAside;
 
-    public static async Task<int> RunAsync(CommandLine line, IConfiguration configuration, TextWriter said)
+    public static async Task<int> RunAsync(CommandLine line, IConfiguration configuration, TextWriter output)
     {
         if (line.Command == CommandList.SetAside)
         {
             var place = await SetAsideAsync(configuration);
-            await said.WriteLineAsync(StartFaults.Both(place.Vi, place.En));
+            await output.WriteLineAsync(StartFaults.Both(place.Vi, place.En));
             return 0;
         }
         var changes = new ShippedChanges(WorkflowsOf(line.File!), WorkflowsOf(AppContext.BaseDirectory));
-        await said.WriteLineAsync(UpgradeReport.Write(changes, configuration.GetValue<int?>("format"), configuration));
+        await output.WriteLineAsync(
+            UpgradeReport.Write(changes, configuration.GetValue<int?>("format"), configuration)
+        );
         return 0;
     }
 

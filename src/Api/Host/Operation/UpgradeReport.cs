@@ -5,7 +5,7 @@ namespace Procedures.Api.Host.Operation;
 /// <summary>What the installer prints after an upgrade: what has changed, and what the operator must do.</summary>
 internal static class UpgradeReport
 {
-    private const int MostNames = 30;
+    private const int MaxNames = 30;
 
     /// <summary>Each task concerns those who upgrade from a data format below its own.</summary>
     private static readonly (int Format, Text Task)[] TasksOfFormats =
@@ -84,8 +84,8 @@ internal static class UpgradeReport
 
     private static string[] Listed(string kind, string[] names)
     {
-        var more = names.Length > MostNames ? ", …" : "";
-        return names is [] ? [] : [$"  {kind} ({names.Length}): {string.Join(", ", names.Take(MostNames))}{more}"];
+        var more = names.Length > MaxNames ? ", …" : "";
+        return names is [] ? [] : [$"  {kind} ({names.Length}): {string.Join(", ", names.Take(MaxNames))}{more}"];
     }
 
     private static IEnumerable<Text> Tasks(int earlierFormat, IConfiguration configuration)

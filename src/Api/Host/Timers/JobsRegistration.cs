@@ -11,7 +11,7 @@ internal static class JobsRegistration
 {
     private static readonly TimeSpan Tick = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan SlowTick = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan Tidy = TimeSpan.FromHours(1);
+    private static readonly TimeSpan TidyInterval = TimeSpan.FromHours(1);
 
     /// <summary>
     /// Quartz runs what falls due: clustered on the same PostgreSQL, or in memory beside SQLite.
@@ -71,7 +71,7 @@ internal static class JobsRegistration
             Every<MessageJob>(quartz, "messages", Tick);
             Every<WebhookJob>(quartz, "webhooks", Tick);
             Every<HealthJob>(quartz, "health", HealthWatch.Interval);
-            Every<TidyJob>(quartz, "tidy", Tidy);
+            Every<TidyJob>(quartz, "tidy", TidyInterval);
         });
         services.AddQuartzHostedService(options => options.WaitForJobsToComplete = true);
         services.AddSingleton<SchedulerWatch>();
@@ -82,12 +82,12 @@ internal static class JobsRegistration
     private static bool NeedsNewTransaction(Exception fault) =>
         fault.GetBaseException() is PostgresException { SqlState: PostgresErrorCodes.InFailedSqlTransaction };
 
-    private static void Every<T>(IQuartzBuilder quartz, string name, TimeSpan pause)
+    private static void Every<T>(IQuartzBuilder quartz, string name, TimeSpan interval)
         where T : IJob =>
         quartz.ScheduleJob<T>(trigger =>
             trigger
                 .WithIdentity(name)
-                .WithSimpleSchedule(schedule => schedule.WithInterval(pause).RepeatForever())
+                .WithSimpleSchedule(schedule => schedule.WithInterval(interval).RepeatForever())
                 .StartNow()
         );
 }

@@ -56,13 +56,13 @@ internal static class AccessEndpoints
         return TypedResults.Ok(new SignInAnswer(token.AccessToken, token.ExpiresIn));
     }
 
-    private static Ok<MeView> Me(Asking asking, Views views, DemoMode demo) =>
-        TypedResults.Ok(MeOf(asking, views, demo));
+    private static Ok<MeView> Me(Asking caller, Views views, DemoMode demo) =>
+        TypedResults.Ok(MeOf(caller, views, demo));
 
-    internal static MeView MeOf(Asking asking, Views views, DemoMode demo)
+    internal static MeView MeOf(Asking caller, Views views, DemoMode demo)
     {
-        var context = views.Context(asking.Viewer, asking.Language);
-        var posts = asking
+        var context = views.Context(caller.Viewer, caller.Language);
+        var posts = caller
             .Viewer.Posts.Select(post => new MyPostView(
                 post.Role,
                 context.Role(post.Role),
@@ -70,10 +70,10 @@ internal static class AccessEndpoints
             ))
             .ToArray();
         return new MeView(
-            asking.Viewer.UserName,
-            asking.Viewer.Name,
-            asking.Viewer.Person.Value,
-            asking.Viewer.Administrator,
+            caller.Viewer.UserName,
+            caller.Viewer.Name,
+            caller.Viewer.Person.Value,
+            caller.Viewer.Administrator,
             posts,
             context.Now.InVietnam,
             demo.On

@@ -39,9 +39,9 @@ internal static class BackChannelEndpoints
                 log.LogInformation("Sessions ended by the identity provider: {Count}", ended);
             return TypedResults.Ok();
         }
-        catch (Exception away) when (DatabaseFaults.IsAway(away))
+        catch (Exception outage) when (DatabaseFaults.IsAway(outage))
         {
-            log.LogError(away, "A logout from the identity provider failed.");
+            log.LogError(outage, "A logout from the identity provider failed.");
             return Failure("temporarily_unavailable", "The database does not answer.");
         }
     }

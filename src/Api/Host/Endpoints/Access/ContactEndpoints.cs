@@ -30,12 +30,12 @@ internal static class ContactEndpoints
     /// </summary>
     private static async Task<Results<Ok<ContactView>, ProblemHttpResult>> Get(
         int person,
-        Asking asking,
+        Asking caller,
         ContactQueries contacts
     ) =>
-        await contacts.OfAsync(asking.Viewer, new(person), asking.Language) is { } contact
+        await contacts.OfAsync(caller.Viewer, new(person), caller.Language) is { } contact
             ? TypedResults.Ok(contact)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <summary>
     /// A missing field keeps its value, and an empty string removes it. The owner, the member's organisation
@@ -45,21 +45,21 @@ internal static class ContactEndpoints
     private static async Task<Results<Ok<ContactView>, ProblemHttpResult>> Set(
         int person,
         ContactRequest request,
-        Asking asking,
+        Asking caller,
         ContactCommands commands,
         ContactQueries contacts
     )
     {
         var change = new ContactChange(new(person), request.Email, request.Phone);
-        if (await commands.SetAsync(asking.Viewer, change) is { } refusal)
-            return asking.Refuse(refusal);
-        return await Get(person, asking, contacts);
+        if (await commands.SetAsync(caller.Viewer, change) is { } refusal)
+            return caller.Refuse(refusal);
+        return await Get(person, caller, contacts);
     }
 
     /// <summary>It saves all rows or none.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> SetMany(
         ContactsRequest request,
-        Asking asking,
+        Asking caller,
         ContactCommands commands
     )
     {
@@ -68,8 +68,8 @@ internal static class ContactEndpoints
             row?.Email,
             row?.Phone
         ));
-        return await commands.SetAsync(asking.Viewer, [.. changes]) is { } refusal
-            ? asking.Refuse(refusal)
+        return await commands.SetAsync(caller.Viewer, [.. changes]) is { } refusal
+            ? caller.Refuse(refusal)
             : TypedResults.NoContent();
     }
 }

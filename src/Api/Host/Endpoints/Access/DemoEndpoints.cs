@@ -7,7 +7,7 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Access;
 
-/// <summary>What exists in demo mode alone: the list of accounts. Elsewhere these addresses are not found.</summary>
+/// <summary>Lists the demo's accounts. Outside demo mode, the route returns 404.</summary>
 internal static class DemoEndpoints
 {
     public static void MapDemo(this IEndpointRouteBuilder routes) =>

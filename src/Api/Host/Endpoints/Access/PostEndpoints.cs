@@ -54,9 +54,9 @@ internal static class PostEndpoints
     {
         var posts = routes.MapGroup("/api/posts").RequireAuthorization(Policies.Administrator).WithTags("Users");
         posts
-            .MapGet("", async (Asking asking, PostQueries reads, int? organisation, string? state, string? cursor) =>
+            .MapGet("", async (Asking caller, PostQueries queries, int? organisation, string? state, string? cursor) =>
                 TypedResults.Ok(
-                    await reads.ListAsync(asking.Viewer, new PostQuery(organisation, state, cursor), asking.Language)
+                    await queries.ListAsync(caller.Viewer, new PostQuery(organisation, state, cursor), caller.Language)
                 )
             )
             .Describe("ListPosts", "Posts with their holders")
@@ -69,14 +69,14 @@ internal static class PostEndpoints
 
     private static async Task<Results<Ok<HandOutAnswer>, ProblemHttpResult>> HandOut(
         HandOutRequest request,
-        Asking asking,
+        Asking caller,
         AccountsInBulk bulk,
-        PostQueries reads,
+        PostQueries queries,
         Views views
     )
     {
         var rows = request is { Rows: null, All: { } all }
-            ? await reads.HoldersAsync(asking.Viewer, all)
+            ? await queries.HoldersAsync(caller.Viewer, all)
             :
             [
                 .. (request.Rows ?? []).Select(row => new PostHolder(
@@ -87,16 +87,16 @@ internal static class PostEndpoints
                 )),
             ];
         var result = await bulk.HandOutAsync(
-            ActingUser.Of(asking.Viewer),
+            ActingUser.Of(caller.Viewer),
             request.Way ?? "",
             [.. rows.Select(row => row with { From = request.From })],
-            asking.Idempotency()
+            caller.Idempotency()
         );
         if (result.Refusal is { } refusal)
-            return asking.Refuse(refusal);
+            return caller.Refuse(refusal);
         // passwords that are in the answer stay out of every cache on the way
-        asking.Http.Response.Headers.CacheControl = "no-store";
-        var context = views.Context(asking.Viewer, asking.Language);
+        caller.Http.Response.Headers.CacheControl = "no-store";
+        var context = views.Context(caller.Viewer, caller.Language);
         return TypedResults.Ok(
             new HandOutAnswer(
                 [

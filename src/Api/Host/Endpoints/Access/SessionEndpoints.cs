@@ -6,7 +6,7 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Access;
 
-/// <summary>One's own sessions. A program signs out by ending its current one.</summary>
+/// <summary>The caller's sessions. A program signs out by ending its current one.</summary>
 internal static class SessionEndpoints
 {
     public static void MapSessions(this IEndpointRouteBuilder routes)
@@ -20,11 +20,11 @@ internal static class SessionEndpoints
     }
 
     /// <summary>To sign out, end the session that is <c>current</c>.</summary>
-    private static async Task<Ok<SessionsView>> List(Asking asking, SessionQueries sessions) =>
-        TypedResults.Ok(await sessions.OwnAsync(asking.Viewer));
+    private static async Task<Ok<SessionsView>> List(Asking caller, SessionQueries sessions) =>
+        TypedResults.Ok(await sessions.OwnAsync(caller.Viewer));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, Asking asking, Sessions sessions) =>
-        await sessions.EndAsync(asking.Viewer.Account, id)
+    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, Asking caller, Sessions sessions) =>
+        await sessions.EndAsync(caller.Viewer.Account, id)
             ? TypedResults.NoContent()
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 }

@@ -42,25 +42,25 @@ internal static class UserEndpoints
     {
         var users = routes.MapGroup("/api/users").RequireAuthorization(Policies.Administrator).WithTags("Users");
         users
-            .MapGet("", async (Asking asking, UserQueries reads, string? q, string? state, string? cursor) =>
+            .MapGet("", async (Asking caller, UserQueries queries, string? q, string? state, string? cursor) =>
                 TypedResults.Ok(
-                    await reads.SearchAsync(asking.Viewer, new UserQuery(q, state, cursor), asking.Language)
+                    await queries.SearchAsync(caller.Viewer, new UserQuery(q, state, cursor), caller.Language)
                 )
             )
             .Describe("ListUsers", "Accounts");
         users
-            .MapPost("search", async (UserQuery query, Asking asking, UserQueries reads) =>
-                TypedResults.Ok(await reads.SearchAsync(asking.Viewer, query, asking.Language))
+            .MapPost("search", async (UserQuery query, Asking caller, UserQueries queries) =>
+                TypedResults.Ok(await queries.SearchAsync(caller.Viewer, query, caller.Language))
             )
             .Describe("SearchUsers", "Search accounts");
         users
-            .MapGet("protocol", async (Asking asking, UserQueries reads, int? person, string? act, string? cursor) =>
+            .MapGet("protocol", async (Asking caller, UserQueries queries, int? person, string? act, string? cursor) =>
                 TypedResults.Ok(
-                    await reads.ProtocolAsync(
-                        asking.Viewer,
+                    await queries.ProtocolAsync(
+                        caller.Viewer,
                         person is { } id ? new PersonId(id) : null,
                         cursor,
-                        asking.Language,
+                        caller.Language,
                         act
                     )
                 )
@@ -71,59 +71,75 @@ internal static class UserEndpoints
                     + "with a wrong code), `sign-in-locked` (the failure that began a lock-out), `second-factor-set`, "
                     + "`second-factor-removed` and `recovery-code-used`."
             );
-        users.MapGet("{person:int}", One).Describe("GetUser", "A person's account, posts and absences");
+        users.MapGet("{person:int}", Get).Describe("GetUser", "A person's account, posts and absences");
+        MapAccountCommands(users);
+        MapPostsAndAbsences(users);
+        MapOwnAccount(routes);
+    }
+
+    private static void MapAccountCommands(RouteGroupBuilder users)
+    {
         users
-            .MapPost("", (CreateRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
-                DoAsync(new CreateAccount(new PersonId(request.Person ?? 0), request.UserName), asking, acts, reads)
+            .MapPost("", (CreateRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                RunAsync(
+                    new CreateAccount(new PersonId(request.Person ?? 0), request.UserName),
+                    caller,
+                    commands,
+                    queries
+                )
             )
             .Describe("CreateAccount", "Create an account")
             .Idempotent();
         users
             .MapPost(
                 "{person:int}/disable",
-                (int person, UserReasonRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
-                    DoAsync(new DisableAccount(new(person), request.Reason ?? ""), asking, acts, reads)
+                (int person, UserReasonRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                    RunAsync(new DisableAccount(new(person), request.Reason ?? ""), caller, commands, queries)
             )
             .Describe("DisableAccount", "Disable an account")
             .Idempotent();
         users
             .MapPost(
                 "{person:int}/enable",
-                (int person, UserReasonRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
-                    DoAsync(new EnableAccount(new(person), request.Reason ?? ""), asking, acts, reads)
+                (int person, UserReasonRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                    RunAsync(new EnableAccount(new(person), request.Reason ?? ""), caller, commands, queries)
             )
             .Describe("EnableAccount", "Enable an account")
             .Idempotent();
         users
             .MapPost(
                 "{person:int}/one-time-password",
-                (int person, Asking asking, UserCommands acts, UserQueries reads) =>
-                    DoAsync(new GiveOneTimePassword(new(person)), asking, acts, reads)
+                (int person, Asking caller, UserCommands commands, UserQueries queries) =>
+                    RunAsync(new GiveOneTimePassword(new(person)), caller, commands, queries)
             )
             .Describe("GiveOneTimePassword", "Give a one-time password")
             .Idempotent();
         users
             .MapPost(
                 "{person:int}/subject",
-                (int person, SubjectLinkRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
-                    DoAsync(new LinkSubject(new(person), request.Issuer, request.Sub), asking, acts, reads)
+                (int person, SubjectLinkRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                    RunAsync(new LinkSubject(new(person), request.Issuer, request.Sub), caller, commands, queries)
             )
             .Describe("LinkAccount", "Link an account to the identity provider")
             .Idempotent();
+    }
+
+    private static void MapPostsAndAbsences(RouteGroupBuilder users)
+    {
         users
             .MapPost(
                 "{person:int}/posts",
-                (int person, PostRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
-                    DoAsync(
+                (int person, PostRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                    RunAsync(
                         new GivePost(
                             new(person),
                             request.Role ?? "",
                             new(request.Organisation ?? 0),
                             request.From ?? default
                         ),
-                        asking,
-                        acts,
-                        reads
+                        caller,
+                        commands,
+                        queries
                     )
             )
             .Describe("GivePost", "Give a post")
@@ -131,45 +147,65 @@ internal static class UserEndpoints
         users
             .MapPost(
                 "{person:int}/posts/{post:int}/end",
-                (int person, int post, EndRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
-                    DoAsync(new EndPost(new(person), post, request.To ?? default), asking, acts, reads)
+                (int person, int post, EndRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                    RunAsync(new EndPost(new(person), post, request.To ?? default), caller, commands, queries)
             )
             .Describe("EndPost", "End a post")
             .Idempotent();
         users
             .MapPost(
                 "{person:int}/absences",
-                (int person, AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
-                    DoAsync(Absence(new(person), request), asking, acts, reads)
+                (int person, AbsenceRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                    RunAsync(Absence(new(person), request), caller, commands, queries)
             )
             .Describe("NoteAbsence", "Note somebody's absence")
             .Idempotent();
         users
             .MapPost(
                 "{person:int}/absences/{from}/end",
-                (int person, DateOnly from, EndRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
-                    DoAsync(new EndAbsence(new(person), from, request.To ?? default), asking, acts, reads)
+                (
+                    int person,
+                    DateOnly from,
+                    EndRequest request,
+                    Asking caller,
+                    UserCommands commands,
+                    UserQueries queries
+                ) => RunAsync(new EndAbsence(new(person), from, request.To ?? default), caller, commands, queries)
             )
             .Describe("EndAbsence", "End somebody's absence")
             .Idempotent();
+    }
 
-        var own = routes.MapGroup("/api/account").RequireAuthorization(Policies.SignedIn).WithTags("Own account");
-        own.MapGet("", async (Asking asking, UserQueries reads) => await One(asking.Viewer.Person.Value, asking, reads))
+    private static void MapOwnAccount(IEndpointRouteBuilder routes)
+    {
+        var account = routes.MapGroup("/api/account").RequireAuthorization(Policies.SignedIn).WithTags("Own account");
+        account
+            .MapGet("", async (Asking caller, UserQueries queries) =>
+                await Get(caller.Viewer.Person.Value, caller, queries)
+            )
             .Describe("GetOwnAccount", "One's own account, posts and absences");
-        own.MapPost("absences", (AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
-                DoAsync(Absence(asking.Viewer.Person, request), asking, acts, reads)
+        account
+            .MapPost("absences", (AbsenceRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                RunAsync(Absence(caller.Viewer.Person, request), caller, commands, queries)
             )
             .Describe("NoteOwnAbsence", "Note one's own absence")
             .Idempotent();
-        own.MapPost(
+        account
+            .MapPost(
                 "absences/{from}/end",
-                (DateOnly from, EndRequest request, Asking asking, UserCommands acts, UserQueries reads) =>
-                    DoAsync(new EndAbsence(asking.Viewer.Person, from, request.To ?? default), asking, acts, reads)
+                (DateOnly from, EndRequest request, Asking caller, UserCommands commands, UserQueries queries) =>
+                    RunAsync(
+                        new EndAbsence(caller.Viewer.Person, from, request.To ?? default),
+                        caller,
+                        commands,
+                        queries
+                    )
             )
             .Describe("EndOwnAbsence", "End one's own absence")
             .Idempotent();
-        own.MapPost("sign-out-everywhere", (Asking asking, UserCommands acts, TokenSessions tokens) =>
-                AnewAsync(new SignOutEverywhere(asking.Viewer.Person), asking, acts, tokens)
+        account
+            .MapPost("sign-out-everywhere", (Asking caller, UserCommands commands, TokenSessions tokens) =>
+                RunAndReissueTokenAsync(new SignOutEverywhere(caller.Viewer.Person), caller, commands, tokens)
             )
             .Describe("SignOutEverywhere", "End all of one's own sessions");
         routes
@@ -179,14 +215,14 @@ internal static class UserEndpoints
             .WithTags("Own account");
     }
 
-    private static async Task<Results<Ok<UserView>, ProblemHttpResult>> One(
+    private static async Task<Results<Ok<UserView>, ProblemHttpResult>> Get(
         int person,
-        Asking asking,
-        UserQueries reads
+        Asking caller,
+        UserQueries queries
     ) =>
-        await reads.OneAsync(asking.Viewer, new PersonId(person), asking.Language) is { } found
+        await queries.OneAsync(caller.Viewer, new PersonId(person), caller.Language) is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     private static NoteAbsence Absence(PersonId person, AbsenceRequest request) =>
         new(
@@ -196,22 +232,22 @@ internal static class UserEndpoints
             request.Substitute is { } substitute ? new PersonId(substitute) : null
         );
 
-    private static async Task<Results<Ok<ActAnswer>, ProblemHttpResult>> DoAsync(
+    private static async Task<Results<Ok<ActAnswer>, ProblemHttpResult>> RunAsync(
         UserAct act,
-        Asking asking,
-        UserCommands acts,
-        UserQueries reads
+        Asking caller,
+        UserCommands commands,
+        UserQueries queries
     )
     {
-        var result = await acts.DoAsync(ActingUser.Of(asking.Viewer), act, asking.Idempotency());
+        var result = await commands.DoAsync(ActingUser.Of(caller.Viewer), act, caller.Idempotency());
         if (result.Refusal is { } refusal)
-            return asking.Refuse(refusal);
+            return caller.Refuse(refusal);
         // a password that is in the answer stays out of every cache on the way
-        asking.Http.Response.Headers.CacheControl = "no-store";
+        caller.Http.Response.Headers.CacheControl = "no-store";
         return TypedResults.Ok(
             new ActAnswer(
-                (await reads.OneAsync(asking.Viewer, act.Person, asking.Language))!,
-                [.. result.Warnings.Select(warning => warning.In(asking.Language))],
+                (await queries.OneAsync(caller.Viewer, act.Person, caller.Language))!,
+                [.. result.Warnings.Select(warning => warning.In(caller.Language))],
                 result.OneTimePassword,
                 result.Repeated
             )
@@ -220,31 +256,31 @@ internal static class UserEndpoints
 
     private static async Task<Results<Ok<SessionAnswer>, ProblemHttpResult>> ChangePasswordAsync(
         PasswordRequest request,
-        Asking asking,
-        UserCommands acts,
+        Asking caller,
+        UserCommands commands,
         SignIns signIns,
         TokenSessions tokens
     )
     {
-        var act = new ChangePassword(asking.Viewer.Person, request.Old ?? "", request.New ?? "");
-        if (await signIns.LimitGuessesAsync(asking.Http, asking.Viewer, act.Old) is { } locked)
-            return asking.Refuse(locked);
-        return await AnewAsync(act, asking, acts, tokens);
+        var act = new ChangePassword(caller.Viewer.Person, request.Old ?? "", request.New ?? "");
+        if (await signIns.LimitGuessesAsync(caller.Http, caller.Viewer, act.Old) is { } locked)
+            return caller.Refuse(locked);
+        return await RunAndReissueTokenAsync(act, caller, commands, tokens);
     }
 
     /// <summary>Runs an act that ends all sessions, and returns a new token to the caller.</summary>
-    private static async Task<Results<Ok<SessionAnswer>, ProblemHttpResult>> AnewAsync(
+    private static async Task<Results<Ok<SessionAnswer>, ProblemHttpResult>> RunAndReissueTokenAsync(
         UserAct act,
-        Asking asking,
-        UserCommands acts,
+        Asking caller,
+        UserCommands commands,
         TokenSessions tokens
     )
     {
-        var result = await acts.DoAsync(ActingUser.Of(asking.Viewer), act);
+        var result = await commands.DoAsync(ActingUser.Of(caller.Viewer), act);
         if (result.Refusal is { } refusal)
-            return asking.Refuse(refusal);
-        asking.Http.Response.Headers.CacheControl = "no-store";
-        var token = await tokens.KeepAsync(asking.Http, asking.Viewer, result.Account!);
+            return caller.Refuse(refusal);
+        caller.Http.Response.Headers.CacheControl = "no-store";
+        var token = await tokens.KeepAsync(caller.Http, caller.Viewer, result.Account!);
         return TypedResults.Ok(new SessionAnswer(token.AccessToken, token.ExpiresIn));
     }
 }

@@ -27,18 +27,20 @@ internal static class CampaignEndpoints
         campaigns
             .MapPost(
                 "{id}/stop",
-                (string id, string? step, Asking asking, CampaignCommands acts, CampaignQueries reads) =>
-                    Stop(id, step, true, asking, acts, reads)
+                (string id, string? step, Asking caller, CampaignCommands commands, CampaignQueries queries) =>
+                    SetStopped(id, step, true, caller, commands, queries)
             )
             .Describe("StopCampaign", "Stop opening the cases of a campaign");
         campaigns
             .MapPost(
                 "{id}/resume",
-                (string id, string? step, Asking asking, CampaignCommands acts, CampaignQueries reads) =>
-                    Stop(id, step, false, asking, acts, reads)
+                (string id, string? step, Asking caller, CampaignCommands commands, CampaignQueries queries) =>
+                    SetStopped(id, step, false, caller, commands, queries)
             )
             .Describe("ResumeCampaign", "Go on opening the cases of a campaign");
-        campaigns.MapPost("{id}/milestones", Move).Describe("MoveMilestone", "Move a milestone to another day");
+        campaigns
+            .MapPost("{id}/milestones", MoveMilestone)
+            .Describe("MoveMilestone", "Move a milestone to another day");
         campaigns
             .MapGet("{id}/reminders", Reminders)
             .Describe("PreviewReminders", "The reminders that units would get");
@@ -63,41 +65,41 @@ internal static class CampaignEndpoints
         string id,
         string? step,
         int[]? unit,
-        Asking asking,
+        Asking caller,
         CampaignReminders reminders
     ) =>
-        Guid.TryParse(id, out var found)
+        Guid.TryParse(id, out var caseId)
         && await reminders.PreviewAsync(
-            asking.Viewer,
-            new CaseId(found),
+            caller.Viewer,
+            new CaseId(caseId),
             step,
             unit ?? [],
-            asking.Language,
-            asking.Aborted
+            caller.Language,
+            caller.Aborted
         )
-            is { } letters
-            ? TypedResults.Ok(new Page<CampaignReminderView>(letters, null))
-            : asking.Refuse(Refusals.NotFound);
+            is { } emails
+            ? TypedResults.Ok(new Page<CampaignReminderView>(emails, null))
+            : caller.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<RemindAnswer>, ProblemHttpResult>> Remind(
         string id,
         string? step,
         RemindRequest request,
-        Asking asking,
+        Asking caller,
         CampaignReminders reminders
     )
     {
-        if (!Guid.TryParse(id, out var found))
-            return asking.Refuse(Refusals.NotFound);
+        if (!Guid.TryParse(id, out var caseId))
+            return caller.Refuse(Refusals.NotFound);
         var (sent, refusal) = await reminders.SendAsync(
-            asking.Viewer,
-            new CaseId(found),
+            caller.Viewer,
+            new CaseId(caseId),
             step,
             request.Units ?? [],
             request.Note,
-            asking.Aborted
+            caller.Aborted
         );
-        return refusal is null ? TypedResults.Ok(new RemindAnswer(sent)) : asking.Refuse(refusal);
+        return refusal is null ? TypedResults.Ok(new RemindAnswer(sent)) : caller.Refuse(refusal);
     }
 
     /// <summary>
@@ -106,17 +108,17 @@ internal static class CampaignEndpoints
     /// </summary>
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(
         OpenCaseRequest request,
-        Asking asking,
-        CampaignCommands acts,
-        CaseQueries reads
+        Asking caller,
+        CampaignCommands commands,
+        CaseQueries queries
     )
     {
-        var result = await acts.OpenAsync(asking.Viewer, request, asking.Idempotency(), asking.Aborted);
+        var result = await commands.OpenAsync(caller.Viewer, request, caller.Idempotency(), caller.Aborted);
         if (result.Refusal is { } refusal)
             return Problems.Of(
                 refusal,
-                asking.Http,
-                result.Other is { } other && await reads.CaseAsync(asking.Viewer, other, asking.Language) is { } open
+                caller.Http,
+                result.Other is { } other && await queries.CaseAsync(caller.Viewer, other, caller.Language) is { } open
                     ? new Dictionary<string, object?>
                     {
                         ["case"] = new
@@ -128,13 +130,16 @@ internal static class CampaignEndpoints
                     }
                     : null
             );
-        return await reads.CaseAsync(asking.Viewer, result.Case!.Value, asking.Language) is { } opened
+        return await queries.CaseAsync(caller.Viewer, result.Case!.Value, caller.Language) is { } opened
             ? TypedResults.Created($"/api/campaigns/{opened.Id}", opened)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
     }
 
-    private static async Task<Ok<Page<CampaignListView>>> List(Asking asking, CampaignQueries reads, string? cursor) =>
-        TypedResults.Ok(await reads.ListAsync(asking.Viewer, cursor, asking.Language, asking.Aborted));
+    private static async Task<Ok<Page<CampaignListView>>> List(
+        Asking caller,
+        CampaignQueries queries,
+        string? cursor
+    ) => TypedResults.Ok(await queries.ListAsync(caller.Viewer, cursor, caller.Language, caller.Aborted));
 
     /// <param name="step">the launching step, if the case has several</param>
     /// <param name="procedure">the procedure, if the step opens several</param>
@@ -150,23 +155,23 @@ internal static class CampaignEndpoints
         string? mark,
         string? only,
         string? procedure,
-        Asking asking,
-        CampaignQueries reads
+        Asking caller,
+        CampaignQueries queries
     ) =>
-        Guid.TryParse(id, out var found)
-        && await reads.BoardAsync(
-            asking.Viewer,
-            new CaseId(found),
+        Guid.TryParse(id, out var caseId)
+        && await queries.BoardAsync(
+            caller.Viewer,
+            new CaseId(caseId),
             step,
             unit,
             cursor,
-            asking.Language,
+            caller.Language,
             new UnitFilter(kind, area, mark) { Only = only, Procedure = procedure },
-            asking.Aborted
+            caller.Aborted
         )
             is { } board
             ? TypedResults.Ok(board)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <param name="step">the launching step, if the case has several</param>
     /// <param name="procedure">the procedure, if the step opens several</param>
@@ -188,13 +193,13 @@ internal static class CampaignEndpoints
         string? mark,
         string? only,
         string? procedure,
-        Asking asking,
-        CampaignQueries reads
+        Asking caller,
+        CampaignQueries queries
     ) =>
-        Guid.TryParse(id, out var found)
-        && await reads.SubCasesAsync(
-            asking.Viewer,
-            new CaseId(found),
+        Guid.TryParse(id, out var caseId)
+        && await queries.SubCasesAsync(
+            caller.Viewer,
+            new CaseId(caseId),
             step,
             unit,
             new SubCaseFilter(
@@ -202,67 +207,68 @@ internal static class CampaignEndpoints
                 cursor,
                 new(kind, area, mark) { Only = only, Procedure = procedure }
             ),
-            asking.Language,
-            asking.Aborted
+            caller.Language,
+            caller.Aborted
         )
             is { } page
             ? TypedResults.Ok(page)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <summary>The same as <c>POST /api/lists/campaign/excel</c>.</summary>
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Excel(
         string id,
         string? purpose,
-        Asking asking,
+        Asking caller,
         TakenLists lists
     ) =>
         ListEndpoints.AnswerAsync(
             BoardList.Campaign,
             new([
                 KeyValuePair.Create(BoardList.Campaign, (string?)id),
-                .. asking.Http.Request.Query.Select(pair =>
+                .. caller.Http.Request.Query.Select(pair =>
                     KeyValuePair.Create(pair.Key, (string?)pair.Value.ToString())
                 ),
             ]),
             purpose,
-            asking,
+            caller,
             lists
         );
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Move(
+    private static async Task<Results<NoContent, ProblemHttpResult>> MoveMilestone(
         string id,
         string? step,
         MilestoneMoveRequest request,
-        Asking asking,
-        CampaignCommands acts
-    ) =>
-        !Guid.TryParse(id, out var found) ? asking.Refuse(Refusals.NotFound)
-        : await acts.MoveAsync(
-            asking.Viewer,
-            new CaseId(found),
+        Asking caller,
+        CampaignCommands commands
+    )
+    {
+        if (!Guid.TryParse(id, out var caseId))
+            return caller.Refuse(Refusals.NotFound);
+        var refusal = await commands.MoveAsync(
+            caller.Viewer,
+            new CaseId(caseId),
             step,
             request.Milestone,
             request.To,
             request.Reason,
-            asking.Aborted
-        )
-            is { } refusal
-            ? asking.Refuse(refusal)
-        : TypedResults.NoContent();
+            caller.Aborted
+        );
+        return refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
+    }
 
-    private static async Task<Results<Ok<BoardView>, ProblemHttpResult>> Stop(
+    private static async Task<Results<Ok<BoardView>, ProblemHttpResult>> SetStopped(
         string id,
         string? step,
         bool stop,
-        Asking asking,
-        CampaignCommands acts,
-        CampaignQueries reads
+        Asking caller,
+        CampaignCommands commands,
+        CampaignQueries queries
     )
     {
-        if (!Guid.TryParse(id, out var found))
-            return asking.Refuse(Refusals.NotFound);
-        if (await acts.StopAsync(asking.Viewer, new CaseId(found), step, stop, asking.Aborted) is { } refusal)
-            return asking.Refuse(refusal);
-        return await Board(id, step, null, null, null, null, null, null, null, asking, reads);
+        if (!Guid.TryParse(id, out var caseId))
+            return caller.Refuse(Refusals.NotFound);
+        if (await commands.StopAsync(caller.Viewer, new CaseId(caseId), step, stop, caller.Aborted) is { } refusal)
+            return caller.Refuse(refusal);
+        return await Board(id, step, null, null, null, null, null, null, null, caller, queries);
     }
 }

@@ -13,7 +13,7 @@ namespace Procedures.Api.Host.Endpoints.Cases;
 
 using Answer = Results<Ok<CaseView>, NoContent, ProblemHttpResult>;
 
-/// <summary>The verbs that act on a case as a whole. Each returns the case as it is afterwards.</summary>
+/// <summary>The commands on a case as a whole. Each returns the case as it is afterwards.</summary>
 internal static class CaseActEndpoints
 {
     public sealed record ReasonRequest([Required] string? Reason, DateOnly? On);
@@ -67,97 +67,118 @@ internal static class CaseActEndpoints
         cases.MapPut("{id}/dossier/{code}", Tick).Describe("TickDossierLine", "Tick a line of the dossier");
     }
 
-    private static Task<Answer> Withdraw([AsParameters] OnCase on, WithdrawRequest body) =>
-        on.DoAsync(
-            by => new Withdraw(body.Reason ?? "", on.Day(body.On)) { By = by, Data = body.Data },
-            may => may.Withdraw
+    private static Task<Answer> Withdraw([AsParameters] CaseTarget target, WithdrawRequest body) =>
+        target.DoAsync(
+            actor => new Withdraw(body.Reason ?? "", target.DateOrToday(body.On)) { By = actor, Data = body.Data },
+            permissions => permissions.Withdraw
         );
 
-    private static Task<Answer> Suspend([AsParameters] OnCase on, ReasonRequest body) =>
-        on.DoAsync(by => new Suspend(body.Reason ?? "", on.Day(body.On)) { By = by }, may => may.Suspend);
+    private static Task<Answer> Suspend([AsParameters] CaseTarget target, ReasonRequest body) =>
+        target.DoAsync(
+            actor => new Suspend(body.Reason ?? "", target.DateOrToday(body.On)) { By = actor },
+            permissions => permissions.Suspend
+        );
 
-    private static Task<Answer> Resume([AsParameters] OnCase on, ReasonRequest body) =>
-        on.DoAsync(by => new Resume(body.Reason ?? "", on.Day(body.On)) { By = by }, may => may.Resume);
+    private static Task<Answer> Resume([AsParameters] CaseTarget target, ReasonRequest body) =>
+        target.DoAsync(
+            actor => new Resume(body.Reason ?? "", target.DateOrToday(body.On)) { By = actor },
+            permissions => permissions.Resume
+        );
 
-    private static Task<Answer> Reopen([AsParameters] OnCase on) =>
-        on.DoAsync(by => new Reopen { By = by }, may => may.Reopen);
+    private static Task<Answer> Reopen([AsParameters] CaseTarget target) =>
+        target.DoAsync(actor => new Reopen { By = actor }, permissions => permissions.Reopen);
 
-    private static async Task<Answer> Comment([AsParameters] OnCase on, CommentRequest body) =>
+    private static async Task<Answer> Comment([AsParameters] CaseTarget target, CommentRequest body) =>
         string.IsNullOrWhiteSpace(body.Text)
-            ? on.Asking.Refuse(Refusal.At("text", "invalid", new("Đề nghị nhập ý kiến.", "Enter the remark.")))
-            : await on.DoAsync(by => new AddComment(body.Text.Trim()) { By = by }, may => may.Comment);
+            ? target.Caller.Refuse(Refusal.At("text", "invalid", new("Đề nghị nhập ý kiến.", "Enter the remark.")))
+            : await target.DoAsync(
+                actor => new AddComment(body.Text.Trim()) { By = actor },
+                permissions => permissions.Comment
+            );
 
-    private static Task<Answer> Move([AsParameters] OnCase on, MoveRequest body)
+    private static Task<Answer> Move([AsParameters] CaseTarget target, MoveRequest body)
     {
         var to = new OrganisationId(body.Organisation);
-        return on.DoAsync(
-            by => new MoveCase(to, body.Reason ?? "", on.Day(body.On)) { By = by, Data = body.Data },
-            may => may.Move
+        return target.DoAsync(
+            actor => new MoveCase(to, body.Reason ?? "", target.DateOrToday(body.On)) { By = actor, Data = body.Data },
+            permissions => permissions.Move
         );
     }
 
-    private static Task<Answer> Extend([AsParameters] OnCase on, ExtendRequest body) =>
-        on.DoAsync(by => new ExtendDeadline(body.Deadline, body.WorkingDays, body.Reason ?? "") { By = by }, _ => true);
-
-    private static Task<Answer> Interrupt([AsParameters] OnCase on, InterruptRequest body) =>
-        on.DoAsync(
-            by => new RaiseInterrupt(body.Interrupt ?? "", body.Reason ?? "", on.Day(body.On))
-            {
-                By = by,
-                Data = body.Data,
-            },
-            may => may.Interrupts.Any(offered => offered.Id == body.Interrupt)
+    private static Task<Answer> Extend([AsParameters] CaseTarget target, ExtendRequest body) =>
+        target.DoAsync(
+            actor => new ExtendDeadline(body.Deadline, body.WorkingDays, body.Reason ?? "") { By = actor },
+            _ => true
         );
 
-    private static Task<Answer> Repair([AsParameters] OnCase on, RepairRequest body) =>
-        on.DoAsync(by => new Repair(body.Token, body.Act, body.To, body.Reason ?? "") { By = by }, may => may.Repair);
+    private static Task<Answer> Interrupt([AsParameters] CaseTarget target, InterruptRequest body) =>
+        target.DoAsync(
+            actor => new RaiseInterrupt(body.Interrupt ?? "", body.Reason ?? "", target.DateOrToday(body.On))
+            {
+                By = actor,
+                Data = body.Data,
+            },
+            permissions => permissions.Interrupts.Any(offered => offered.Id == body.Interrupt)
+        );
 
-    private static async Task<Answer> Reassign([AsParameters] OnCase on, ReassignRequest body, People people)
+    private static Task<Answer> Repair([AsParameters] CaseTarget target, RepairRequest body) =>
+        target.DoAsync(
+            actor => new Repair(body.Token, body.Act, body.To, body.Reason ?? "") { By = actor },
+            permissions => permissions.Repair
+        );
+
+    private static async Task<Answer> Reassign([AsParameters] CaseTarget target, ReassignRequest body, People people)
     {
-        if (ItemOf(body.WorkItem, on.Id) is not { } item)
+        if (ItemOf(body.WorkItem, target.Id) is not { } item)
         {
             var sentence = new Text("Đề nghị chọn việc cần giao lại.", "Choose the work to reassign.");
-            return on.Asking.Refuse(Refusal.At("workItem", "invalid", sentence));
+            return target.Caller.Refuse(Refusal.At("workItem", "invalid", sentence));
         }
         return await people.FindAsync(body.To) is { } to
-            ? await on.DoAsync(by => new Reassign(item, to, body.Reason ?? "") { By = by }, may => may.Reassign)
-            : on.Asking.Refuse(People.Unknown);
+            ? await target.DoAsync(
+                actor => new Reassign(item, to, body.Reason ?? "") { By = actor },
+                permissions => permissions.Reassign
+            )
+            : target.Caller.Refuse(People.Unknown);
     }
 
     /// <summary>A request names a work item by its number in the case, or by its whole id.</summary>
-    private static int? ItemOf(JsonElement named, string @case)
+    private static int? ItemOf(JsonElement reference, string @case)
     {
-        if (named.ValueKind == JsonValueKind.Number)
-            return named.TryGetInt32(out var number) ? number : null;
-        var id = named.ValueKind == JsonValueKind.String ? named.GetString() : null;
+        if (reference.ValueKind == JsonValueKind.Number)
+            return reference.TryGetInt32(out var number) ? number : null;
+        var id = reference.ValueKind == JsonValueKind.String ? reference.GetString() : null;
         return WorkItemKey.TryParse(id, out var key) && key.Case == CaseEndpoints.Id(@case) ? key.Item : null;
     }
 
-    private static async Task<Answer> Tick([AsParameters] OnCase on, string code, DossierTickRequest body) =>
-        body.Wrong() is { } wrong
-            ? on.Asking.Refuse(wrong)
-            : await on.DoAsync(by => new TickDossier(code, body.ToTick()) { By = by }, may => may.TickDossier);
+    private static async Task<Answer> Tick([AsParameters] CaseTarget target, string code, DossierTickRequest body) =>
+        body.Wrong() is { } refusal
+            ? target.Caller.Refuse(refusal)
+            : await target.DoAsync(
+                actor => new TickDossier(code, body.ToTick()) { By = actor },
+                permissions => permissions.TickDossier
+            );
 
-    /// <summary>The case that a route names, with what every verb needs.</summary>
-    internal sealed record OnCase(
+    /// <summary>The case that a route names, with what every command needs.</summary>
+    internal sealed record CaseTarget(
         [FromRoute(Name = "id")] string Id,
-        Asking Asking,
-        [FromServices] CaseCommands Acts,
-        [FromServices] CaseQueries Reads,
+        Asking Caller,
+        [FromServices] CaseCommands Commands,
+        [FromServices] CaseQueries Queries,
         [FromServices] CaseClock Clock
     )
     {
-        public DateOnly Day(DateOnly? given) => given ?? Clock.Today;
+        public DateOnly DateOrToday(DateOnly? given) => given ?? Clock.Today;
 
-        public async Task<Answer> DoAsync(Func<Actor, Command> command, Func<CaseActsView, bool> may)
+        public async Task<Answer> DoAsync(Func<Actor, Command> command, Func<CaseActsView, bool> permissions)
         {
             if (CaseEndpoints.Id(Id) is not { } @case)
-                return Asking.Refuse(Refusal.NoSuchCase);
-            var result = await Acts.DoAsync(Asking.Viewer, @case, command, may, Asking.Idempotency());
+                return Caller.Refuse(Refusal.NoSuchCase);
+            var result = await Commands.DoAsync(Caller.Viewer, @case, command, permissions, Caller.Idempotency());
             if (result.Refusal is { } refusal)
-                return Asking.Refuse(refusal);
+                return Caller.Refuse(refusal);
             // after the act, the viewer may no longer be allowed to see the case
-            return await Reads.CaseAsync(Asking.Viewer, @case, Asking.Language) is { } after
+            return await Queries.CaseAsync(Caller.Viewer, @case, Caller.Language) is { } after
                 ? TypedResults.Ok(after)
                 : TypedResults.NoContent();
         }

@@ -22,7 +22,7 @@ internal static class CaseEndpoints
         var cases = routes.MapGroup("/api/cases").RequireAuthorization(Policies.SignedIn).WithTags("Cases");
         cases.MapPost("", Open).Describe("OpenCase", "Open a case").Idempotent();
         cases.MapGet("", List).Describe("ListCases", "Cases, the newest first");
-        cases.MapGet("{id}", One).Describe("GetCase", "A case with its open work");
+        cases.MapGet("{id}", Get).Describe("GetCase", "A case with its open work");
         cases.MapGet("{id}/events", Events).Describe("ListCaseEvents", "The entries of a case with their events");
         cases.MapGet("{id}/history", HistoryOf).Describe("GetCaseHistory", "The history of a case in sentences");
         cases.MapGet("{id}/content", ContentOf).Describe("GetCaseContent", "What was typed into a case");
@@ -50,19 +50,19 @@ internal static class CaseEndpoints
     /// </summary>
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(
         OpenCaseRequest request,
-        Asking asking,
-        CaseCommands acts,
-        CaseQueries reads,
+        Asking caller,
+        CaseCommands commands,
+        CaseQueries queries,
         MemberQueries members
     )
     {
-        var result = await acts.OpenAsync(asking.Viewer, request, asking.Idempotency());
+        var result = await commands.OpenAsync(caller.Viewer, request, caller.Idempotency());
         if (result.Refusal is { } refusal)
         {
-            var other = result.Other is { } open ? await reads.CaseAsync(asking.Viewer, open, asking.Language) : null;
+            var other = result.Other is { } open ? await queries.CaseAsync(caller.Viewer, open, caller.Language) : null;
             // load the details that distinguish the known person, as far as the viewer may see them
             var known = result.Known is { } person
-                ? (await members.MemberAsync(asking.Viewer, person, asking.Language))?.Member
+                ? (await members.MemberAsync(caller.Viewer, person, caller.Language))?.Member
                 : null;
             var details = new Dictionary<string, object?>();
             if (other is not null)
@@ -82,19 +82,19 @@ internal static class CaseEndpoints
                     known.BirthDate,
                     known.Cell,
                 };
-            return Problems.Of(refusal, asking.Http, details);
+            return Problems.Of(refusal, caller.Http, details);
         }
-        return await reads.CaseAsync(asking.Viewer, result.Case!.Value, asking.Language) is { } opened
+        return await queries.CaseAsync(caller.Viewer, result.Case!.Value, caller.Language) is { } opened
             ? TypedResults.Created($"/api/cases/{opened.Id}", opened)
-            : asking.Refuse(Refusal.NoSuchCase);
+            : caller.Refuse(Refusal.NoSuchCase);
     }
 
     /// <param name="state">
     /// <c>running</c>, <c>suspended</c>, <c>finished</c>, <c>withdrawn</c>, or the reason of a closing in bulk
     /// </param>
     private static async Task<Ok<Page<CaseRowView>>> List(
-        Asking asking,
-        CaseQueries reads,
+        Asking caller,
+        CaseQueries queries,
         string? procedure,
         int? organisation,
         string? state,
@@ -103,28 +103,28 @@ internal static class CaseEndpoints
         bool? inTrouble
     ) =>
         TypedResults.Ok(
-            await reads.ListAsync(
-                asking.Viewer,
+            await queries.ListAsync(
+                caller.Viewer,
                 new CaseQuery(procedure, organisation, state, q, cursor, InTrouble: inTrouble ?? false),
-                asking.Language
+                caller.Language
             )
         );
 
     /// <param name="state"><c>open</c> or <c>late</c></param>
     /// <param name="itself"><c>true</c> leaves out the organisations below</param>
     private static async Task<Ok<Page<DeadlineRowView>>> Deadlines(
-        Asking asking,
-        CaseQueries reads,
+        Asking caller,
+        CaseQueries queries,
         int? organisation,
         string? state,
         string? cursor,
         bool? itself
     ) =>
         TypedResults.Ok(
-            await reads.DeadlinesAsync(
-                asking.Viewer,
+            await queries.DeadlinesAsync(
+                caller.Viewer,
                 new DeadlineQuery(organisation, state, cursor) { Itself = itself == true },
-                asking.Language
+                caller.Language
             )
         );
 
@@ -132,14 +132,14 @@ internal static class CaseEndpoints
     /// <c>may</c> says what the caller may do with the case, such as <c>correct</c>, <c>reopenFrom</c> and
     /// <c>discard</c>.
     /// </summary>
-    private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> One(
+    private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> Get(
         string id,
-        Asking asking,
-        CaseQueries reads
+        Asking caller,
+        CaseQueries queries
     ) =>
-        Id(id) is { } @case && await reads.CaseAsync(asking.Viewer, @case, asking.Language) is { } found
+        Id(id) is { } @case && await queries.CaseAsync(caller.Viewer, @case, caller.Language) is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusal.NoSuchCase);
+            : caller.Refuse(Refusal.NoSuchCase);
 
     /// <summary>
     /// The sentence of a reminder or notice has <c>deliveries</c>. Their <c>state</c> is <c>waiting</c>,
@@ -147,48 +147,48 @@ internal static class CaseEndpoints
     /// </summary>
     private static async Task<Results<Ok<Page<CaseEntryView>>, ProblemHttpResult>> Events(
         string id,
-        Asking asking,
-        CaseQueries reads
+        Asking caller,
+        CaseQueries queries
     ) =>
-        Id(id) is { } @case && await reads.EventsAsync(asking.Viewer, @case, asking.Language) is { } found
+        Id(id) is { } @case && await queries.EventsAsync(caller.Viewer, @case, caller.Language) is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusal.NoSuchCase);
+            : caller.Refuse(Refusal.NoSuchCase);
 
     private static async Task<Results<Ok<HistoryView>, ProblemHttpResult>> HistoryOf(
         string id,
-        Asking asking,
-        CaseQueries reads
+        Asking caller,
+        CaseQueries queries
     ) =>
-        Id(id) is { } @case && await reads.HistoryAsync(asking.Viewer, @case, asking.Language) is { } found
+        Id(id) is { } @case && await queries.HistoryAsync(caller.Viewer, @case, caller.Language) is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusal.NoSuchCase);
+            : caller.Refuse(Refusal.NoSuchCase);
 
     private static async Task<Results<Ok<ContentView>, ProblemHttpResult>> ContentOf(
         string id,
-        Asking asking,
-        ContentQueries reads
+        Asking caller,
+        ContentQueries queries
     ) =>
-        Id(id) is { } @case && await reads.OfAsync(asking.Viewer, @case, asking.Language) is { } found
+        Id(id) is { } @case && await queries.OfAsync(caller.Viewer, @case, caller.Language) is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusal.NoSuchCase);
+            : caller.Refuse(Refusal.NoSuchCase);
 
     private static async Task<Results<Ok<FlowchartView>, ProblemHttpResult>> FlowchartOf(
         string id,
-        Asking asking,
+        Asking caller,
         FlowchartQueries flowcharts
     ) =>
-        Id(id) is { } @case && await flowcharts.OfCaseAsync(asking.Viewer, @case, asking.Language) is { } found
+        Id(id) is { } @case && await flowcharts.OfCaseAsync(caller.Viewer, @case, caller.Language) is { } found
             ? TypedResults.Ok(found.ToView())
-            : asking.Refuse(Refusal.NoSuchCase);
+            : caller.Refuse(Refusal.NoSuchCase);
 
     private static async Task<Results<Ok<VerifyAnswer>, ProblemHttpResult>> Verify(
         string id,
-        Asking asking,
-        CaseQueries reads
+        Asking caller,
+        CaseQueries queries
     )
     {
-        if (Id(id) is not { } @case || await reads.VerifyAsync(asking.Viewer, @case) is not { } report)
-            return asking.Refuse(Refusal.NoSuchCase);
+        if (Id(id) is not { } @case || await queries.VerifyAsync(caller.Viewer, @case) is not { } report)
+            return caller.Refuse(Refusal.NoSuchCase);
         return TypedResults.Ok(new VerifyAnswer(report.Whole, report.Entries, report.BrokenAt));
     }
 

@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Cases;
 
-/// <summary>The circle of a case over HTTP.</summary>
+/// <summary>The people with access to a restricted case. The routes call them its "circle".</summary>
 internal static class CircleEndpoints
 {
     public sealed record AskRequest(string? Reason);
@@ -14,38 +14,38 @@ internal static class CircleEndpoints
     public static void MapCircle(this RouteGroupBuilder cases)
     {
         cases
-            .MapGet("{id}/circle", One)
+            .MapGet("{id}/circle", Get)
             .Describe("GetCircle", "Who may know a need-to-know case, and who has looked at it");
         cases
-            .MapPost("{id}/circle", Ask)
+            .MapPost("{id}/circle", RequestChange)
             .Describe("ChangeCircle", "Change who may know a need-to-know case")
             .Idempotent();
     }
 
-    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> One(
+    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> Get(
         string id,
         string? cursor,
-        Asking asking,
+        Asking caller,
         CircleQueries circles
     ) =>
         CaseEndpoints.Id(id) is { } @case
-        && await circles.FindAsync(asking.Viewer, @case, cursor, asking.Language) is { } circle
+        && await circles.FindAsync(caller.Viewer, @case, cursor, caller.Language) is { } circle
             ? TypedResults.Ok(circle)
-            : asking.Refuse(Refusal.NoSuchCase);
+            : caller.Refuse(Refusal.NoSuchCase);
 
-    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> Ask(
+    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> RequestChange(
         string id,
         AskRequest request,
-        Asking asking,
+        Asking caller,
         CircleQueries circles
     )
     {
         if (CaseEndpoints.Id(id) is not { } @case)
-            return asking.Refuse(Refusal.NoSuchCase);
-        if ((await circles.AskAsync(asking.Viewer, @case, request.Reason, asking.Idempotency())).Refusal is { } refusal)
-            return asking.Refuse(refusal);
-        return await circles.FindAsync(asking.Viewer, @case, null, asking.Language) is { } circle
+            return caller.Refuse(Refusal.NoSuchCase);
+        if ((await circles.AskAsync(caller.Viewer, @case, request.Reason, caller.Idempotency())).Refusal is { } refusal)
+            return caller.Refuse(refusal);
+        return await circles.FindAsync(caller.Viewer, @case, null, caller.Language) is { } circle
             ? TypedResults.Ok(circle)
-            : asking.Refuse(Refusal.NoSuchCase);
+            : caller.Refuse(Refusal.NoSuchCase);
     }
 }

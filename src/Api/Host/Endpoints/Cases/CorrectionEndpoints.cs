@@ -30,10 +30,10 @@ internal static class CorrectionEndpoints
     public static void MapCorrections(this RouteGroupBuilder cases)
     {
         cases
-            .MapGet("corrections", AskedOfMe)
+            .MapGet("corrections", ListForCaller)
             .Describe("ListCorrectionsToAnswer", "The proposed corrections that wait for the caller");
         cases
-            .MapGet("{id}/corrections", Waiting)
+            .MapGet("{id}/corrections", ListForCase)
             .Describe("ListCaseCorrections", "The proposed corrections that wait in a case");
         cases
             .MapPost("{id}/correct/{step}/preview", Preview)
@@ -52,21 +52,21 @@ internal static class CorrectionEndpoints
             .Idempotent();
     }
 
-    private static async Task<Ok<Page<WaitingCorrectionView>>> AskedOfMe(
-        Asking asking,
+    private static async Task<Ok<Page<WaitingCorrectionView>>> ListForCaller(
+        Asking caller,
         CorrectionQueries corrections
     ) =>
         TypedResults.Ok(
-            new Page<WaitingCorrectionView>(await corrections.AskedOfAsync(asking.Viewer, asking.Language), null)
+            new Page<WaitingCorrectionView>(await corrections.AskedOfAsync(caller.Viewer, caller.Language), null)
         );
 
-    private static async Task<Ok<Page<WaitingCorrectionView>>> Waiting(
+    private static async Task<Ok<Page<WaitingCorrectionView>>> ListForCase(
         string id,
-        Asking asking,
+        Asking caller,
         CorrectionQueries corrections
     )
     {
-        var waiting = await corrections.WaitingInAsync(asking.Viewer, IdOf(id), asking.Language);
+        var waiting = await corrections.WaitingInAsync(caller.Viewer, IdOf(id), caller.Language);
         return TypedResults.Ok(new Page<WaitingCorrectionView>(waiting, null));
     }
 
@@ -74,17 +74,17 @@ internal static class CorrectionEndpoints
         string id,
         string step,
         StepCorrectionRequest body,
-        Asking asking,
+        Asking caller,
         CorrectionCommands corrections
     )
     {
         var (preview, refusal) = await corrections.PreviewAsync(
-            asking.Viewer,
+            caller.Viewer,
             IdOf(id),
             body.At(step),
-            asking.Language
+            caller.Language
         );
-        return refusal is null ? TypedResults.Ok(preview!) : asking.Refuse(refusal);
+        return refusal is null ? TypedResults.Ok(preview!) : caller.Refuse(refusal);
     }
 
     /// <summary>
@@ -99,14 +99,14 @@ internal static class CorrectionEndpoints
         string id,
         string step,
         StepCorrectionRequest body,
-        Asking asking,
+        Asking caller,
         CorrectionCommands corrections
     )
     {
-        var result = await corrections.CorrectAsync(asking.Viewer, IdOf(id), body.At(step), asking.Idempotency());
+        var result = await corrections.CorrectAsync(caller.Viewer, IdOf(id), body.At(step), caller.Idempotency());
         return result is RunResult.Done done
             ? TypedResults.Ok(new StepCorrectionAnswer(done.Answer.Outcome!))
-            : asking.Refuse(CaseCommands.Result(result).Refusal!);
+            : caller.Refuse(CaseCommands.Result(result).Refusal!);
     }
 
     /// <summary>
@@ -117,19 +117,19 @@ internal static class CorrectionEndpoints
         string id,
         string step,
         CorrectionAnswerRequest body,
-        Asking asking,
+        Asking caller,
         CorrectionCommands corrections
     ) =>
-        Written(
+        ResultOf(
             await corrections.AnswerAsync(
-                asking.Viewer,
+                caller.Viewer,
                 IdOf(id),
                 step,
                 body.Agrees,
                 body.Reason,
-                asking.Idempotency()
+                caller.Idempotency()
             ),
-            asking.Http
+            caller.Http
         );
 
     /// <summary>An organisation that issues its papers in the national system must send <c>number</c>.</summary>
@@ -137,15 +137,15 @@ internal static class CorrectionEndpoints
         string id,
         string paper,
         PaperCorrectionRequest body,
-        Asking asking,
+        Asking caller,
         CorrectionCommands corrections
     ) =>
-        Written(
-            await corrections.CorrectPaperAsync(asking.Viewer, IdOf(id), paper, body, asking.Idempotency()),
-            asking.Http
+        ResultOf(
+            await corrections.CorrectPaperAsync(caller.Viewer, IdOf(id), paper, body, caller.Idempotency()),
+            caller.Http
         );
 
-    private static Results<NoContent, ProblemHttpResult> Written(RunResult result, HttpContext http) =>
+    private static Results<NoContent, ProblemHttpResult> ResultOf(RunResult result, HttpContext http) =>
         CaseCommands.Result(result).Refusal is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
 
     /// <summary>Parses a case id. An invalid id matches no case.</summary>

@@ -22,7 +22,7 @@ internal static class TalkEndpoints
     public static void MapTalks(this RouteGroupBuilder cases)
     {
         cases.MapGet("questions", Inbox).Describe("ListOwnQuestions", "The questions in the caller's inbox");
-        cases.MapGet("{id}/talk", One).Describe("GetTalk", "The caller's questions in a case, and whom to ask");
+        cases.MapGet("{id}/talk", Get).Describe("GetTalk", "The caller's questions in a case, and whom to ask");
         cases.MapPost("{id}/talk", Ask).Describe("AskColleague", "Ask a colleague about a case").Idempotent();
         cases
             .MapPost("{id}/talk/{question}/answer", Answer)
@@ -34,8 +34,8 @@ internal static class TalkEndpoints
             .Idempotent();
     }
 
-    private static async Task<Ok<Page<InboxQuestionView>>> Inbox(Asking asking, TalkQueries talks) =>
-        TypedResults.Ok(new Page<InboxQuestionView>(await talks.InboxAsync(asking.Viewer, asking.Language), null));
+    private static async Task<Ok<Page<InboxQuestionView>>> Inbox(Asking caller, TalkQueries talks) =>
+        TypedResults.Ok(new Page<InboxQuestionView>(await talks.InboxAsync(caller.Viewer, caller.Language), null));
 
     /// <summary>
     /// Reading it takes the returned answers out of the caller's inbox.
@@ -46,16 +46,16 @@ internal static class TalkEndpoints
     /// | <c>case-closed</c> | the case closed first; the question is in no inbox, and can still be answered |
     /// | <c>colleague-gone</c>, <c>asker-gone</c> | that person has no active account, or no longer sees the case |
     /// </summary>
-    private static async Task<Results<Ok<TalkView>, ProblemHttpResult>> One(
+    private static async Task<Results<Ok<TalkView>, ProblemHttpResult>> Get(
         string id,
-        Asking asking,
+        Asking caller,
         TalkQueries talks,
         TalkCommands commands
     )
     {
-        if (await talks.FindAsync(asking.Viewer, IdOf(id), asking.Language) is not { } talk)
-            return asking.Refuse(Refusal.NoSuchCase);
-        await commands.MarkReadAsync(asking.Viewer, talk);
+        if (await talks.FindAsync(caller.Viewer, IdOf(id), caller.Language) is not { } talk)
+            return caller.Refuse(Refusal.NoSuchCase);
+        await commands.MarkReadAsync(caller.Viewer, talk);
         return TypedResults.Ok(talk);
     }
 
@@ -67,14 +67,14 @@ internal static class TalkEndpoints
     private static async Task<Reply> Ask(
         string id,
         AskColleagueRequest body,
-        Asking asking,
+        Asking caller,
         People people,
         TalkCommands commands
     )
     {
         var colleague = await people.FindAsync(body.To);
-        var refusal = await commands.AskAsync(asking.Viewer, IdOf(id), colleague, body.Text, asking.Idempotency());
-        return ResultOf(refusal, asking);
+        var refusal = await commands.AskAsync(caller.Viewer, IdOf(id), colleague, body.Text, caller.Idempotency());
+        return ResultOf(refusal, caller);
     }
 
     /// <summary>
@@ -84,20 +84,20 @@ internal static class TalkEndpoints
         string id,
         string question,
         AnswerQuestionRequest body,
-        Asking asking,
+        Asking caller,
         TalkCommands commands
     )
     {
-        var refusal = await commands.AnswerAsync(asking.Viewer, IdOf(id), question, body.Text, asking.Idempotency());
-        return ResultOf(refusal, asking);
+        var refusal = await commands.AnswerAsync(caller.Viewer, IdOf(id), question, body.Text, caller.Idempotency());
+        return ResultOf(refusal, caller);
     }
 
     /// <summary>A late withdrawal is refused with 409 <c>question-answered</c> or <c>question-withdrawn</c>.</summary>
-    private static async Task<Reply> Withdraw(string id, string question, Asking asking, TalkCommands commands) =>
-        ResultOf(await commands.WithdrawAsync(asking.Viewer, IdOf(id), question, asking.Idempotency()), asking);
+    private static async Task<Reply> Withdraw(string id, string question, Asking caller, TalkCommands commands) =>
+        ResultOf(await commands.WithdrawAsync(caller.Viewer, IdOf(id), question, caller.Idempotency()), caller);
 
-    private static Reply ResultOf(Refusal? refusal, Asking asking) =>
-        refusal is null ? TypedResults.NoContent() : asking.Refuse(refusal);
+    private static Reply ResultOf(Refusal? refusal, Asking caller) =>
+        refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
 
     /// <summary>An invalid id matches no case.</summary>
     private static CaseId IdOf(string id) => CaseEndpoints.Id(id) ?? default;

@@ -6,7 +6,9 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Cases;
 
-/// <summary>Giving a case up and reopening it from a step. GET says what would become void, and POST does it.</summary>
+/// <summary>
+/// Discarding a case and reopening it from a step. GET says what would become void, and POST does it.
+/// </summary>
 internal static class UndoEndpoints
 {
     public sealed record UndoRequest(string? Reason);
@@ -14,13 +16,13 @@ internal static class UndoEndpoints
     public static void MapUndoing(this RouteGroupBuilder cases)
     {
         cases
-            .MapGet("{id}/discard", (string id, Asking asking, UndoCommands undoing) =>
-                Preview(id, null, asking, undoing)
+            .MapGet("{id}/discard", (string id, Asking caller, UndoCommands commands) =>
+                Preview(id, null, caller, commands)
             )
             .Describe("PreviewDiscard", "What discarding a case would void");
         cases
-            .MapPost("{id}/discard", (string id, UndoRequest body, Asking asking, UndoCommands undoing) =>
-                Undo(id, null, body, asking, undoing)
+            .MapPost("{id}/discard", (string id, UndoRequest body, Asking caller, UndoCommands commands) =>
+                Undo(id, null, body, caller, commands)
             )
             .Describe("DiscardCase", "Give a case up, so that it counts nowhere")
             .Idempotent();
@@ -36,27 +38,27 @@ internal static class UndoEndpoints
     private static async Task<Results<Ok<UndoPreview>, ProblemHttpResult>> Preview(
         string id,
         string? step,
-        Asking asking,
-        UndoCommands undoing
+        Asking caller,
+        UndoCommands commands
     )
     {
         if (CaseEndpoints.Id(id) is not { } @case)
-            return asking.Refuse(Refusal.NoSuchCase);
-        var (preview, refusal) = await undoing.PreviewAsync(asking.Viewer, @case, step, asking.Language);
-        return refusal is null ? TypedResults.Ok(preview!) : asking.Refuse(refusal);
+            return caller.Refuse(Refusal.NoSuchCase);
+        var (preview, refusal) = await commands.PreviewAsync(caller.Viewer, @case, step, caller.Language);
+        return refusal is null ? TypedResults.Ok(preview!) : caller.Refuse(refusal);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Undo(
         string id,
         string? step,
         UndoRequest body,
-        Asking asking,
-        UndoCommands undoing
+        Asking caller,
+        UndoCommands commands
     )
     {
         if (CaseEndpoints.Id(id) is not { } @case)
-            return asking.Refuse(Refusal.NoSuchCase);
-        var result = await undoing.DoAsync(asking.Viewer, @case, step, body.Reason, asking.Idempotency());
-        return result.Refusal is { } refusal ? asking.Refuse(refusal) : TypedResults.NoContent();
+            return caller.Refuse(Refusal.NoSuchCase);
+        var result = await commands.DoAsync(caller.Viewer, @case, step, body.Reason, caller.Idempotency());
+        return result.Refusal is { } refusal ? caller.Refuse(refusal) : TypedResults.NoContent();
     }
 }

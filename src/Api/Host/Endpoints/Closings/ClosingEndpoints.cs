@@ -24,7 +24,7 @@ internal static class ClosingEndpoints
         closings.MapGet("preview", Preview).Describe("PreviewClosing", "The stale cases that a closing would take");
         closings.MapPost("", Close).Describe("CloseCases", "Close many cases with one reason").Idempotent();
         closings.MapGet("", List).Describe("ListClosings", "The latest closings");
-        closings.MapGet("{id:guid}", One).Describe("GetClosing", "A closing with its cases");
+        closings.MapGet("{id:guid}", Get).Describe("GetClosing", "A closing with its cases");
         closings
             .MapGet("{id:guid}/undo", PreviewUndo)
             .Describe("PreviewUndoClosing", "The cases that an undo would bring back");
@@ -42,12 +42,12 @@ internal static class ClosingEndpoints
         string? procedure,
         int? organisation,
         int? idleDays,
-        Asking asking,
+        Asking caller,
         ClosingQueries closings
     )
     {
         var filter = new ClosingFilter(reason, procedure, organisation, idleDays);
-        return Answer(await closings.PreviewAsync(asking.Viewer, filter, asking.Language), asking);
+        return Answer(await closings.PreviewAsync(caller.Viewer, filter, caller.Language), caller);
     }
 
     /// <summary>
@@ -60,31 +60,31 @@ internal static class ClosingEndpoints
     /// </summary>
     private static async Task<Results<Ok<ClosingResult>, ProblemHttpResult>> Close(
         ClosingRequest body,
-        Asking asking,
+        Asking caller,
         ClosingCommands closings
-    ) => Answer(await closings.CloseAsync(asking.Viewer, body, asking.Language, asking.Idempotency()), asking);
+    ) => Answer(await closings.CloseAsync(caller.Viewer, body, caller.Language, caller.Idempotency()), caller);
 
     /// <summary>The latest 20 within the caller's reach.</summary>
-    private static async Task<Ok<Page<ClosingView>>> List(Asking asking, ClosingQueries closings) =>
-        TypedResults.Ok(new Page<ClosingView>(await closings.LatestAsync(asking.Viewer, asking.Language), null));
+    private static async Task<Ok<Page<ClosingView>>> List(Asking caller, ClosingQueries closings) =>
+        TypedResults.Ok(new Page<ClosingView>(await closings.LatestAsync(caller.Viewer, caller.Language), null));
 
-    private static async Task<Results<Ok<ClosingDetails>, ProblemHttpResult>> One(
+    private static async Task<Results<Ok<ClosingDetails>, ProblemHttpResult>> Get(
         Guid id,
         string? cursor,
-        Asking asking,
+        Asking caller,
         ClosingQueries closings
     ) =>
-        await closings.OneAsync(asking.Viewer, id, cursor, asking.Language) is { } found
+        await closings.OneAsync(caller.Viewer, id, cursor, caller.Language) is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <param name="case">only this case with its sub-cases</param>
     private static async Task<Results<Ok<ClosingPreview>, ProblemHttpResult>> PreviewUndo(
         Guid id,
         string? @case,
-        Asking asking,
+        Asking caller,
         ClosingUndo undo
-    ) => Answer(await undo.PreviewAsync(asking.Viewer, id, CaseOf(@case), asking.Language), asking);
+    ) => Answer(await undo.PreviewAsync(caller.Viewer, id, CaseOf(@case), caller.Language), caller);
 
     /// <summary>
     /// <c>may.undoClosing</c> of a case has the id of its closing. A request that brings back no case is refused
@@ -93,17 +93,17 @@ internal static class ClosingEndpoints
     private static async Task<Results<Ok<ClosingResult>, ProblemHttpResult>> Undo(
         Guid id,
         UndoClosingRequest body,
-        Asking asking,
+        Asking caller,
         ClosingUndo undo
     ) =>
         Answer(
-            await undo.UndoAsync(asking.Viewer, id, CaseOf(body.Case), asking.Language, asking.Idempotency()),
-            asking
+            await undo.UndoAsync(caller.Viewer, id, CaseOf(body.Case), caller.Language, caller.Idempotency()),
+            caller
         );
 
     /// <summary>An id that cannot be read names no case, so that it never undoes the whole closing.</summary>
     private static CaseId? CaseOf(string? id) => id is null ? null : CaseEndpoints.Id(id) ?? new CaseId(Guid.Empty);
 
-    private static Results<Ok<T>, ProblemHttpResult> Answer<T>((T? View, Refusal? Refusal) answer, Asking asking)
-        where T : class => answer.Refusal is { } refusal ? asking.Refuse(refusal) : TypedResults.Ok(answer.View!);
+    private static Results<Ok<T>, ProblemHttpResult> Answer<T>((T? View, Refusal? Refusal) answer, Asking caller)
+        where T : class => answer.Refusal is { } refusal ? caller.Refuse(refusal) : TypedResults.Ok(answer.View!);
 }

@@ -55,20 +55,20 @@ internal static class BundleEndpoints
     private static async Task<Results<Ok<BundlePreview>, ProblemHttpResult>> Preview(
         BundlePreviewRequest request,
         BundleImport bundles,
-        Asking asking
+        Asking caller
     )
     {
         WorkflowDocument? draft = null;
-        if (request.Definition is not null && SentDrawing.Read(request.Definition, out draft) is { } unread)
-            return asking.Refuse(unread);
+        if (request.Definition is not null && SentDrawing.Read(request.Definition, out draft) is { } parseRefusal)
+            return caller.Refuse(parseRefusal);
         var (items, refusal) = await bundles.PreviewAsync(
             request.DefinitionId ?? "",
             request.Bundle,
             draft?.ToDefinition(),
-            asking.Language,
-            asking.Aborted
+            caller.Language,
+            caller.Aborted
         );
-        return refusal is null ? TypedResults.Ok(new BundlePreview(items!)) : asking.Refuse(refusal);
+        return refusal is null ? TypedResults.Ok(new BundlePreview(items!)) : caller.Refuse(refusal);
     }
 
     /// <summary>
@@ -82,22 +82,22 @@ internal static class BundleEndpoints
     private static async Task<Results<Ok<BundleImported>, ProblemHttpResult>> Import(
         BundleImportRequest request,
         BundleImport bundles,
-        Asking asking
+        Asking caller
     )
     {
         var json = request.Definition?.GetRawText() ?? "{}";
-        if (!IncomingDefinition.TryRead(json, imported: true, out var drawing, out var unread))
-            return asking.Refuse(unread);
+        if (!IncomingDefinition.TryRead(json, imported: true, out var incoming, out var parseRefusal))
+            return caller.Refuse(parseRefusal);
         var (imported, refusal) = await bundles.ImportAsync(
-            drawing,
+            incoming,
             request.Bundle,
             request.Chosen ?? [],
             request.Overwrite ?? false,
             request.WithPublication,
-            asking.Viewer,
-            asking.Language,
-            asking.Aborted
+            caller.Viewer,
+            caller.Language,
+            caller.Aborted
         );
-        return refusal is null ? TypedResults.Ok(imported) : asking.Refuse(refusal);
+        return refusal is null ? TypedResults.Ok(imported) : caller.Refuse(refusal);
     }
 }

@@ -32,13 +32,13 @@ internal static class CheckEndpoints
         HttpContext http
     )
     {
-        if (SentDrawing.Read(request.Definition, out var document) is { } refused)
-            return Problems.Of(refused, http);
+        if (SentDrawing.Read(request.Definition, out var document) is { } refusal)
+            return Problems.Of(refusal, http);
         return TypedResults.Ok(new CheckAnswer([.. checks.Defects(document!).Select(CheckView.Of)]));
     }
 }
 
-/// <summary>Drawings may be larger than an ordinary body.</summary>
+/// <summary>A workflow may be larger than an ordinary body.</summary>
 internal sealed class LargeDrawing : IRequestSizeLimitMetadata
 {
     public static readonly LargeDrawing Limit = new();

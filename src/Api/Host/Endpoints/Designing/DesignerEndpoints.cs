@@ -25,21 +25,21 @@ internal static class DesignerEndpoints
             .RequireAuthorization(Policies.Administrator)
             .WithTags("Designer");
         designer
-            .MapGet("vocabulary", Words)
+            .MapGet("vocabulary", GetVocabulary)
             .Describe("GetVocabulary", "Everything that a drawing may choose from")
             .Produces<JsonElement>();
         designer
             .MapGet("patterns", (Patterns patterns) => TypedResults.Ok(new Page<PatternView>(patterns.All, null)))
             .Describe("ListPatterns", "Patterns to begin a procedure from");
         designer
-            .MapPost("procedures/{id}/stop", async (string id, StopRequest request, Asking asking, Retiring retiring) =>
-                Answer(await retiring.StopAsync(id, request.Reason, ActingUser.Of(asking.Viewer)), asking.Http)
+            .MapPost("procedures/{id}/stop", async (string id, StopRequest request, Asking caller, Retiring retiring) =>
+                ResultOf(await retiring.StopAsync(id, request.Reason, ActingUser.Of(caller.Viewer)), caller.Http)
             )
             .Describe("RetireProcedure", "Stop using a procedure")
             .WithTags("Publishing");
         designer
-            .MapPost("procedures/{id}/use-again", async (string id, Asking asking, Retiring retiring) =>
-                Answer(await retiring.UseAgainAsync(id, ActingUser.Of(asking.Viewer)), asking.Http)
+            .MapPost("procedures/{id}/use-again", async (string id, Asking caller, Retiring retiring) =>
+                ResultOf(await retiring.UseAgainAsync(id, ActingUser.Of(caller.Viewer)), caller.Http)
             )
             .Describe("UseProcedureAgain", "Take a procedure back into use")
             .WithTags("Publishing");
@@ -48,10 +48,10 @@ internal static class DesignerEndpoints
         designer.MapBundles();
     }
 
-    private static Results<NoContent, ProblemHttpResult> Answer(Refusal? refusal, HttpContext http) =>
+    private static Results<NoContent, ProblemHttpResult> ResultOf(Refusal? refusal, HttpContext http) =>
         refusal is null ? TypedResults.NoContent() : Problems.Of(refusal, http);
 
-    private static IResult Words(
+    private static IResult GetVocabulary(
         ReferenceDataCache referenceData,
         Connections connections,
         CaseClock clock,

@@ -16,7 +16,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
-/// <summary>What the editors of a step ask for while somebody draws: who holds a post today, which units there are, when a deadline would fall.</summary>
+/// <summary>Lookups for the step editors: units, the holders of a post, and deadline previews.</summary>
 internal static class EditingEndpoints
 {
     public sealed record UnitView(int Id, string Name, string Path, string Type);
@@ -74,14 +74,14 @@ internal static class EditingEndpoints
         designer.MapPost("deadline", Preview).Describe("TryDeadline", "Count a deadline on real dates");
         var procedure = designer.MapGroup("procedures/{id}");
         procedure
-            .MapPut("lock", async (string id, LockRequest? request, Asking asking, EditingLocks locks) =>
-                TypedResults.Ok(await locks.TakeAsync(asking.Viewer, id, request?.TakeOver == true))
+            .MapPut("lock", async (string id, LockRequest? request, Asking caller, EditingLocks locks) =>
+                TypedResults.Ok(await locks.TakeAsync(caller.Viewer, id, request?.TakeOver == true))
             )
             .Describe("LockProcedure", "Take or renew the lock for editing");
         procedure
-            .MapDelete("lock", async (string id, Asking asking, EditingLocks locks) =>
+            .MapDelete("lock", async (string id, Asking caller, EditingLocks locks) =>
             {
-                await locks.ReleaseAsync(asking.Viewer, id);
+                await locks.ReleaseAsync(caller.Viewer, id);
                 return TypedResults.NoContent();
             })
             .Describe("UnlockProcedure", "Give the lock for editing back");
@@ -89,7 +89,7 @@ internal static class EditingEndpoints
 
     /// <summary>Searches units by the words of their names, ignoring diacritics. Without words, returns all units in tree order.</summary>
     private static Ok<Page<UnitView>> Units(
-        Asking asking,
+        Asking caller,
         ReferenceDataCache referenceData,
         Views views,
         string? q,
@@ -97,14 +97,14 @@ internal static class EditingEndpoints
     )
     {
         var directory = referenceData.Current.Directory;
-        var context = views.Context(asking.Viewer, asking.Language);
+        var context = views.Context(caller.Viewer, caller.Language);
         var words = Folded.Of(q).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var found = directory
             .WithinAt(directory.Root, context.Today)
             .Where(id =>
                 words.Length == 0
                 || Folded.Of($"{directory.NameOf(id)} {directory.Get(id).Code}") is var name
-                    && words.All(word => name.Contains(word, StringComparison.Ordinal))
+                    && words.All(placeKind => name.Contains(placeKind, StringComparison.Ordinal))
             );
         var (page, next) = OrganisationQueries.PageAfter(found, cursor, PageSize, directory, context.Today);
         return TypedResults.Ok(
@@ -123,7 +123,7 @@ internal static class EditingEndpoints
     }
 
     private static Results<Ok<PostsView>, ProblemHttpResult> Posts(
-        Asking asking,
+        Asking caller,
         ReferenceDataCache referenceData,
         Views views,
         string? role,
@@ -134,13 +134,13 @@ internal static class EditingEndpoints
     {
         var current = referenceData.Current;
         var directory = current.Directory;
-        var context = views.Context(asking.Viewer, asking.Language);
+        var context = views.Context(caller.Viewer, caller.Language);
         if (role is null || !directory.Roles.IsKnown(role))
-            return asking.Refuse(
+            return caller.Refuse(
                 Refusal.At("role", "unknown-role", new("Không có chức danh này.", "There is no such post."))
             );
         if (of is not null && !Places.IsKnown(of))
-            return asking.Refuse(
+            return caller.Refuse(
                 Refusal.At("of", "unknown-place", new("Không có nơi này.", "There is no such place."))
             );
         OrganisationId[] cells =
@@ -149,49 +149,45 @@ internal static class EditingEndpoints
                 .WithinAt(directory.Root, context.Today)
                 .Where(id => OrganisationTypes.IsCell(directory.TypeAt(id, context.Today))),
         ];
-        if (cells.Length == 0 || (unit is { } asked && directory.Find(new OrganisationId(asked)) is null))
-            return asking.Refuse(Refusals.NotFound);
-        var shown = unit is { } given ? new OrganisationId(given) : cells[0];
-        var held = new Dictionary<OrganisationId, bool>();
-        var place = PlaceAt(of ?? Places.Cell, shown);
+        if (cells.Length == 0 || (unit is { } unitId && directory.Find(new OrganisationId(unitId)) is null))
+            return caller.Refuse(Refusals.NotFound);
+        var sampleUnit = unit is { } chosenId ? new OrganisationId(chosenId) : cells[0];
+        var hasHolderByUnit = new Dictionary<OrganisationId, bool>();
+        var place = PlaceAt(of ?? Places.Cell, sampleUnit);
         // a role that the case itself names is not a post, so no unit can lack its holder
-        var without = directory.Roles.IsCasePerson(role)
+        var vacancies = directory.Roles.IsCasePerson(role)
             ? 0
-            : cells.Select(cell => PlaceAt(of ?? Places.Cell, cell)).Count(at => at is not { } there || !Held(there));
+            : cells
+                .Select(cell => PlaceAt(of ?? Places.Cell, cell))
+                .Count(at => at is not { } postUnit || !HasHolder(postUnit));
+        if (place is not { } postPlace)
+            return TypedResults.Ok(new PostsView(ViewOf(sampleUnit), null, [], cells.Length, vacancies));
+        var holders = directory
+            .Holders(role, postPlace, context.Today)
+            .Select(holder => new HolderView(holder.Name, context.Role(holder.Role), holder.How));
         return TypedResults.Ok(
-            new PostsView(
-                new PlaceView(shown.Value, directory.LabelOf(shown).In(context.Language)),
-                place is { } here ? new PlaceView(here.Value, directory.LabelOf(here).In(context.Language)) : null,
-                place is { } where
-                    ?
-                    [
-                        .. directory
-                            .Holders(role, where, context.Today)
-                            .Select(holder => new HolderView(holder.Name, context.Role(holder.Role), holder.How)),
-                    ]
-                    : [],
-                cells.Length,
-                without
-            )
+            new PostsView(ViewOf(sampleUnit), ViewOf(postPlace), [.. holders], cells.Length, vacancies)
         );
 
-        OrganisationId? PlaceAt(string word, OrganisationId cell) =>
-            word switch
+        PlaceView ViewOf(OrganisationId id) => new(id.Value, directory.LabelOf(id).In(context.Language));
+
+        OrganisationId? PlaceAt(string placeKind, OrganisationId cell) =>
+            placeKind switch
             {
-                Places.Decider => Competent(cell)?.Decider,
-                Places.Proposer => Competent(cell)?.Proposer,
-                _ => directory.Place(word, cell, context.Today),
+                Places.Decider => CompetenceOf(cell)?.Decider,
+                Places.Proposer => CompetenceOf(cell)?.Proposer,
+                _ => directory.Place(placeKind, cell, context.Today),
             };
 
-        Competence? Competent(OrganisationId cell) =>
+        Competence? CompetenceOf(OrganisationId cell) =>
             matter is not null && OrganisationTypes.IsCell(directory.TypeAt(cell, context.Today))
                 ? current.Competence.Find(matter, cell, context.Today, directory, CompetenceTargets.IsUsual)
                 : null;
 
-        bool Held(OrganisationId at) =>
-            held.TryGetValue(at, out var known)
+        bool HasHolder(OrganisationId at) =>
+            hasHolderByUnit.TryGetValue(at, out var known)
                 ? known
-                : held[at] = directory
+                : hasHolderByUnit[at] = directory
                     .Holders(role, at, context.Today)
                     .Any(holder => holder.How is Holder.AsHolder or Holder.AsSubstitute);
     }
@@ -205,7 +201,7 @@ internal static class EditingEndpoints
     )
     {
         var current = referenceData.Current;
-        var (tried, refusal) = TriedDeadline.Of(
+        var (preview, refusal) = TriedDeadline.Of(
             JsonSerializer.SerializeToElement(request, JsonSerializerOptions.Web),
             request.Start ?? clock.Today,
             request.Given ?? ImmutableSortedDictionary<string, JsonElement>.Empty,
@@ -213,19 +209,19 @@ internal static class EditingEndpoints
             current.Calendars.Province,
             current.Province
         );
-        return tried is null
+        return preview is null
             ? Problems.Of(refusal!, http)
             : TypedResults.Ok(
                 new DeadlinePreview(
-                    tried.Due,
-                    TextView.Of(tried.Explanation),
+                    preview.Due,
+                    TextView.Of(preview.Explanation),
                     [
-                        .. tried.Reminders.Select(reminder => new ReminderView(
+                        .. preview.Reminders.Select(reminder => new ReminderView(
                             reminder.On,
                             TextView.Of(new ReminderWords(current.Directory.Roles).Recipients(reminder.Rung))
                         )),
                     ],
-                    tried.Asks
+                    preview.Asks
                 )
             );
     }

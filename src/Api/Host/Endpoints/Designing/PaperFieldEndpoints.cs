@@ -9,7 +9,7 @@ using Procedures.Papers;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
-/// <summary>What the paper of a step may print, in a drawing that need not be saved yet.</summary>
+/// <summary>What the paper of a step may print, in a workflow that need not be saved yet.</summary>
 internal static class PaperFieldEndpoints
 {
     public sealed record DraftPaperRequest([Required] JsonElement? Definition, string? Step);
@@ -38,13 +38,13 @@ internal static class PaperFieldEndpoints
     private static async Task<Results<Ok<DraftPaperView>, ProblemHttpResult>> Preview(
         DraftPreviewRequest request,
         DraftPapers papers,
-        Asking asking
+        Asking caller
     )
     {
-        if (SentDrawing.Read(request.Definition, out var document) is { } refused)
-            return asking.Refuse(refused);
-        var paper = await papers.OfAsync(document!, request.Step, request.Index, asking.Language, asking.Aborted);
-        return paper is null ? asking.Refuse(Refusals.NotFound) : TypedResults.Ok(paper);
+        if (SentDrawing.Read(request.Definition, out var document) is { } refusal)
+            return caller.Refuse(refusal);
+        var paper = await papers.OfAsync(document!, request.Step, request.Index, caller.Language, caller.Aborted);
+        return paper is null ? caller.Refuse(Refusals.NotFound) : TypedResults.Ok(paper);
     }
 
     private static Results<Ok<DraftPaperField[]>, ProblemHttpResult> FieldsOf(
@@ -52,8 +52,8 @@ internal static class PaperFieldEndpoints
         HttpContext http
     )
     {
-        if (SentDrawing.Read(request.Definition, out var document) is { } refused)
-            return Problems.Of(refused, http);
+        if (SentDrawing.Read(request.Definition, out var document) is { } refusal)
+            return Problems.Of(refusal, http);
         var definition = document!.ToDefinition();
         if (definition.Papers.FirstOrDefault(paper => paper.Of is [var step] && step == request.Step) is not { } paper)
             return Problems.Of(Refusals.NotFound, http);

@@ -21,12 +21,14 @@ internal static class ProcedureEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Procedures");
         procedures
-            .MapGet("", (Asking asking, ProcedureQueries reads) =>
-                TypedResults.Ok(new Page<ProcedureRowView>(reads.List(asking.Viewer, asking.Language), null))
+            .MapGet("", (Asking caller, ProcedureQueries queries) =>
+                TypedResults.Ok(new Page<ProcedureRowView>(queries.List(caller.Viewer, caller.Language), null))
             )
             .Describe("ListProcedures", "The procedures in force");
-        procedures.MapGet("{id}", One).Describe("GetProcedure", "A procedure, and whether the caller may start it");
-        procedures.MapGet("{id}/flowchart", Drawing).Describe("GetProcedureFlowchart", "A procedure as it is drawn");
+        procedures.MapGet("{id}", Get).Describe("GetProcedure", "A procedure, and whether the caller may start it");
+        procedures
+            .MapGet("{id}/flowchart", GetFlowchart)
+            .Describe("GetProcedureFlowchart", "A procedure as it is drawn");
         procedures
             .MapGet("{id}/word", Description)
             .Describe("DownloadProcedure", "The description of a procedure as a Word file");
@@ -35,44 +37,44 @@ internal static class ProcedureEndpoints
             .WithMetadata(PaperFormat.Pdf)
             .Describe("DownloadProcedureAsPdf", "The description of a procedure as a PDF file");
 
-        var ofPage = routes
+        var pages = routes
             .MapGroup("/procedures/{id}")
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
-        ofPage.MapGet("word", Description);
-        ofPage.MapGet("pdf", Description).WithMetadata(PaperFormat.Pdf);
+        pages.MapGet("word", Description);
+        pages.MapGet("pdf", Description).WithMetadata(PaperFormat.Pdf);
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Description(
         string id,
-        Asking asking,
+        Asking caller,
         ProcedureDescriptions descriptions,
         bool draft = false
     ) =>
-        await descriptions.OfAsync(asking.Viewer, id, draft, asking.Aborted) is { } description
+        await descriptions.OfAsync(caller.Viewer, id, draft, caller.Aborted) is { } description
             ? await PaperFiles.DownloadAsync<DescriptionPaper>(
-                asking.Http,
+                caller.Http,
                 description.Title,
                 new() { [nameof(DescriptionPaper.Description)] = description }
             )
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<Results<Ok<ProcedureView>, ProblemHttpResult>> One(
+    private static async Task<Results<Ok<ProcedureView>, ProblemHttpResult>> Get(
         string id,
-        Asking asking,
-        ProcedureQueries reads,
+        Asking caller,
+        ProcedureQueries queries,
         int? organisation
     ) =>
-        await reads.OneAsync(asking.Viewer, id, asking.Language, organisation) is { } found
+        await queries.OneAsync(caller.Viewer, id, caller.Language, organisation) is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
-    private static Results<Ok<FlowchartView>, ProblemHttpResult> Drawing(
+    private static Results<Ok<FlowchartView>, ProblemHttpResult> GetFlowchart(
         string id,
-        Asking asking,
-        ProcedureQueries reads
+        Asking caller,
+        ProcedureQueries queries
     ) =>
-        reads.Flowchart(asking.Viewer, id, asking.Language) is { } found
+        queries.Flowchart(caller.Viewer, id, caller.Language) is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 }

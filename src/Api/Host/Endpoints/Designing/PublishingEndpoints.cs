@@ -71,20 +71,20 @@ internal static class PublishingEndpoints
     private static async Task<Results<Ok<PreviewView>, ProblemHttpResult>> Preview(
         string id,
         PreviewRequest request,
-        Asking asking,
-        PublishingWork work
+        Asking caller,
+        PublishingWork publishing
     )
     {
-        var drawing = request.Definition is { ValueKind: JsonValueKind.Object } given ? given.GetRawText() : null;
-        var (view, refusal) = await work.PreviewAsync(
+        var json = request.Definition is { ValueKind: JsonValueKind.Object } given ? given.GetRawText() : null;
+        var (view, refusal) = await publishing.PreviewAsync(
             id,
-            drawing,
+            json,
             Sorted(request.Mapping),
-            asking.Viewer,
-            asking.Language,
-            asking.Aborted
+            caller.Viewer,
+            caller.Language,
+            caller.Aborted
         );
-        return refusal is null ? TypedResults.Ok(view!) : asking.Refuse(refusal);
+        return refusal is null ? TypedResults.Ok(view!) : caller.Refuse(refusal);
     }
 
     /// <summary>
@@ -94,36 +94,36 @@ internal static class PublishingEndpoints
     private static async Task<Results<Ok<RehearsalView>, ProblemHttpResult>> Rehearse(
         string id,
         RehearsalRequest request,
-        Asking asking,
-        PublishingWork work
+        Asking caller,
+        PublishingWork publishing
     )
     {
-        var (view, refusal) = await work.RehearseAsync(
+        var (view, refusal) = await publishing.RehearseAsync(
             id,
             request.Place ?? 0,
             request.Move,
             Sorted(request.Mapping),
-            asking.Viewer,
-            asking.Aborted
+            caller.Viewer,
+            caller.Aborted
         );
-        return refusal is null ? TypedResults.Ok(view!) : asking.Refuse(refusal);
+        return refusal is null ? TypedResults.Ok(view!) : caller.Refuse(refusal);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> UpdateScenarios(
         string id,
         ScenarioUpdateRequest request,
-        Asking asking,
-        PublishingWork work
+        Asking caller,
+        PublishingWork publishing
     )
     {
-        var refusal = await work.UpdateScenariosAsync(
+        var refusal = await publishing.UpdateScenariosAsync(
             id,
             request.Revision,
             request.Files ?? [],
-            asking.Viewer,
-            asking.Aborted
+            caller.Viewer,
+            caller.Aborted
         );
-        return refusal is null ? TypedResults.NoContent() : asking.Refuse(refusal);
+        return refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
     }
 
     private static async Task<Results<Ok<Page<ChangeView>>, ProblemHttpResult>> Changes(
@@ -146,56 +146,56 @@ internal static class PublishingEndpoints
     private static async Task<Results<Ok<PublicationView>, ProblemHttpResult>> Publish(
         string id,
         PublishRequest request,
-        Asking asking,
-        PublishingWork work
+        Asking caller,
+        PublishingWork publishing
     )
     {
-        var (view, refusal) = await work.PublishAsync(
+        var (view, refusal) = await publishing.PublishAsync(
             id,
             request.Revision,
             request.Reason,
             [.. request.Move ?? []],
             Sorted(request.Mapping),
-            asking.Viewer,
-            asking.Language
+            caller.Viewer,
+            caller.Language
         );
-        return refusal is null ? TypedResults.Ok(view!) : asking.Refuse(refusal);
+        return refusal is null ? TypedResults.Ok(view!) : caller.Refuse(refusal);
     }
 
     /// <summary>Returns no content for a procedure that was never published here: a draft, or a shipped procedure.</summary>
-    private static async Task<Results<Ok<PublicationView>, NoContent>> Latest(string id, PublishingWork work) =>
-        await work.LatestAsync(id) is { } view ? TypedResults.Ok(view) : TypedResults.NoContent();
+    private static async Task<Results<Ok<PublicationView>, NoContent>> Latest(string id, PublishingWork publishing) =>
+        await publishing.LatestAsync(id) is { } view ? TypedResults.Ok(view) : TypedResults.NoContent();
 
     private static async Task<Results<Ok<UndoneView>, ProblemHttpResult>> Undo(
         string id,
-        Asking asking,
-        PublishingWork work
+        Asking caller,
+        PublishingWork publishing
     )
     {
-        var (view, refusal) = await work.UndoAsync(id, asking.Viewer, asking.Language);
-        return refusal is null ? TypedResults.Ok(view!) : asking.Refuse(refusal);
+        var (view, refusal) = await publishing.UndoAsync(id, caller.Viewer, caller.Language);
+        return refusal is null ? TypedResults.Ok(view!) : caller.Refuse(refusal);
     }
 
     private static async Task<Results<Ok<Page<VersionView>>, ProblemHttpResult>> Versions(
         string id,
-        Asking asking,
+        Asking caller,
         VersionQueries versions
     ) =>
-        await versions.OfAsync(asking.Viewer, id) is { Length: > 0 } all
+        await versions.OfAsync(caller.Viewer, id) is { Length: > 0 } all
             ? TypedResults.Ok(new Page<VersionView>(all, null))
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<RestoreAnswer>, ProblemHttpResult>> Restore(
         string id,
         string versionId,
-        Asking asking,
-        DefinitionWork work
+        Asking caller,
+        DefinitionWork publishing
     )
     {
-        var result = await work.RevertAsync(id, version => version.Id == versionId, asking.Viewer);
+        var result = await publishing.RevertAsync(id, version => version.Id == versionId, caller.Viewer);
         return result.Stored is { Version: var draft }
             ? TypedResults.Ok(new RestoreAnswer(draft.Id, draft.Version, draft.Revision))
-            : asking.Refuse(result.Refusal!);
+            : caller.Refuse(result.Refusal!);
     }
 
     private static ImmutableSortedDictionary<string, string> Sorted(Dictionary<string, string>? mapping) =>

@@ -7,7 +7,7 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
-/// <summary>The email of a reminder, in a drawing that need not be saved yet.</summary>
+/// <summary>The email of a reminder, in a workflow that need not be saved yet.</summary>
 internal static class ReminderPreviewEndpoints
 {
     /// <param name="Of">the id of a step or a span</param>
@@ -31,13 +31,13 @@ internal static class ReminderPreviewEndpoints
     private static async Task<Results<Ok<DraftReminderView>, ProblemHttpResult>> Preview(
         DraftReminderRequest request,
         DraftReminders reminders,
-        Asking asking
+        Asking caller
     )
     {
-        if (SentDrawing.Read(request.Definition, out var document) is { } refused)
-            return asking.Refuse(refused);
+        if (SentDrawing.Read(request.Definition, out var document) is { } refusal)
+            return caller.Refuse(refusal);
         var reminder = new DraftReminder(request.Of ?? "", request.Row, request.Outcomes);
-        var preview = await reminders.OfAsync(document!, reminder, asking.Language, asking.Aborted);
-        return preview is null ? asking.Refuse(Refusals.NotFound) : TypedResults.Ok(preview);
+        var preview = await reminders.OfAsync(document!, reminder, caller.Language, caller.Aborted);
+        return preview is null ? caller.Refuse(Refusals.NotFound) : TypedResults.Ok(preview);
     }
 }

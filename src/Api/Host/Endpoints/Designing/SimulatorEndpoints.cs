@@ -47,7 +47,11 @@ internal static class SimulatorEndpoints
         string? Refused
     );
 
-    public sealed record CompareAnswer(SimulationView Left, SimulationView Right, IReadOnlyList<PartingView> Parts);
+    public sealed record CompareAnswer(
+        SimulationView Left,
+        SimulationView Right,
+        IReadOnlyList<PartingView> Divergences
+    );
 
     public static void MapSimulator(this IEndpointRouteBuilder routes)
     {
@@ -71,53 +75,70 @@ internal static class SimulatorEndpoints
     private static async Task<Results<Ok<SimulationView>, ProblemHttpResult>> Simulate(
         string id,
         SimulateRequest request,
-        SimulatorDesk desk,
-        Asking asking
+        SimulatorDesk simulator,
+        Asking caller
     )
     {
-        var (tried, unknown) = await desk.DefinitionAsync(id, request.Definition, request.Version, asking.Aborted);
-        if (unknown is not null)
-            return asking.Refuse(unknown);
-        var (scenario, unread) = ScenarioShelf.Read(id, request.Scenario);
-        if (unread is not null)
-            return asking.Refuse(unread);
+        var (definition, definitionRefusal) = await simulator.DefinitionAsync(
+            id,
+            request.Definition,
+            request.Version,
+            caller.Aborted
+        );
+        if (definitionRefusal is not null)
+            return caller.Refuse(definitionRefusal);
+        var (scenario, scenarioRefusal) = ScenarioShelf.Read(id, request.Scenario);
+        if (scenarioRefusal is not null)
+            return caller.Refuse(scenarioRefusal);
         var variant = scenario!.Cases[0];
         if (request.From is { } from && from < variant.Steps.Length)
             variant = variant with { Steps = [.. variant.Steps.Take(Math.Max(0, from))] };
-        var (simulation, refused) = await desk.RunAsync(scenario, variant, tried!, asking.Aborted);
-        return refused is null
-            ? TypedResults.Ok(desk.Show(simulation!, tried!, asking.Viewer, asking.Language))
-            : asking.Refuse(refused);
+        var (simulation, runRefusal) = await simulator.RunAsync(scenario, variant, definition!, caller.Aborted);
+        return runRefusal is null
+            ? TypedResults.Ok(simulator.Show(simulation!, definition!, caller.Viewer, caller.Language))
+            : caller.Refuse(runRefusal);
     }
 
     private static async Task<Results<Ok<CompareAnswer>, ProblemHttpResult>> Compare(
         string id,
         CompareRequest request,
-        SimulatorDesk desk,
-        Asking asking
+        SimulatorDesk simulator,
+        Asking caller
     )
     {
-        var (scenario, unread) = ScenarioShelf.Read(id, request.Scenario);
-        if (unread is not null)
-            return asking.Refuse(unread);
+        var (scenario, scenarioRefusal) = ScenarioShelf.Read(id, request.Scenario);
+        if (scenarioRefusal is not null)
+            return caller.Refuse(scenarioRefusal);
         var sides = new List<(SimulationView View, IReadOnlyList<ScenarioMoment> Moments)>();
         foreach (var side in new[] { request.Left, request.Right })
         {
-            var (tried, unknown) = await desk.DefinitionAsync(id, side?.Definition, side?.Version, asking.Aborted);
-            if (unknown is not null)
-                return asking.Refuse(unknown);
-            var (simulation, refused) = await desk.RunAsync(scenario!, scenario!.Cases[0], tried!, asking.Aborted);
-            if (refused is not null)
-                return asking.Refuse(refused);
-            sides.Add((desk.Show(simulation!, tried!, asking.Viewer, asking.Language), simulation!.Run.Moments));
+            var (definition, definitionRefusal) = await simulator.DefinitionAsync(
+                id,
+                side?.Definition,
+                side?.Version,
+                caller.Aborted
+            );
+            if (definitionRefusal is not null)
+                return caller.Refuse(definitionRefusal);
+            var (simulation, runRefusal) = await simulator.RunAsync(
+                scenario!,
+                scenario!.Cases[0],
+                definition!,
+                caller.Aborted
+            );
+            if (runRefusal is not null)
+                return caller.Refuse(runRefusal);
+            sides.Add(
+                (simulator.Show(simulation!, definition!, caller.Viewer, caller.Language), simulation!.Run.Moments)
+            );
         }
         return TypedResults.Ok(
-            new CompareAnswer(sides[0].View, sides[1].View, [.. Parts(sides[0].Moments, sides[1].Moments)])
+            new CompareAnswer(sides[0].View, sides[1].View, [.. Divergences(sides[0].Moments, sides[1].Moments)])
         );
     }
 
     /// <summary>Returns each step at which the differences between the two runs are not the same as at the step before.</summary>
-    private static IEnumerable<PartingView> Parts(
+    private static IEnumerable<PartingView> Divergences(
         IReadOnlyList<ScenarioMoment> left,
         IReadOnlyList<ScenarioMoment> right
     )
@@ -127,10 +148,11 @@ internal static class SimulatorEndpoints
         {
             var moment = left.ElementAtOrDefault(step);
             var other = right.ElementAtOrDefault(step);
-            IReadOnlyList<string> what = moment is null || other is null ? ["stopped"] : moment.DiffersFrom(other);
-            if (what.Count > 0 && !what.SequenceEqual(before))
-                yield return new PartingView(step, what, View(moment), View(other));
-            before = what;
+            IReadOnlyList<string> differences =
+                moment is null || other is null ? ["stopped"] : moment.DiffersFrom(other);
+            if (differences.Count > 0 && !differences.SequenceEqual(before))
+                yield return new PartingView(step, differences, View(moment), View(other));
+            before = differences;
         }
     }
 
@@ -154,15 +176,20 @@ internal static class SimulatorEndpoints
     private static async Task<Results<Ok<RunAnswer>, ProblemHttpResult>> RunAll(
         string id,
         RunRequest request,
-        SimulatorDesk desk,
+        SimulatorDesk simulator,
         ScenarioShelf scenarios,
         HttpContext http
     )
     {
-        var (tried, unknown) = await desk.DefinitionAsync(id, request.Definition, request.Version, http.RequestAborted);
-        return unknown is null
-            ? TypedResults.Ok(await scenarios.RunAllAsync(id, tried!, http.Language(), http.RequestAborted))
-            : Problems.Of(unknown, http);
+        var (definition, definitionRefusal) = await simulator.DefinitionAsync(
+            id,
+            request.Definition,
+            request.Version,
+            http.RequestAborted
+        );
+        return definitionRefusal is null
+            ? TypedResults.Ok(await scenarios.RunAllAsync(id, definition!, http.Language(), http.RequestAborted))
+            : Problems.Of(definitionRefusal, http);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Save(
@@ -170,10 +197,10 @@ internal static class SimulatorEndpoints
         string name,
         SaveRequest request,
         ScenarioShelf scenarios,
-        Asking asking
+        Asking caller
     ) =>
-        await scenarios.SaveAsync(asking.Viewer, id, name, request.Scenario, asking.Aborted) is { } refusal
-            ? asking.Refuse(refusal)
+        await scenarios.SaveAsync(caller.Viewer, id, name, request.Scenario, caller.Aborted) is { } refusal
+            ? caller.Refuse(refusal)
             : TypedResults.NoContent();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Delete(

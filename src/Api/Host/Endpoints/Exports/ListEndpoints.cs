@@ -20,12 +20,12 @@ internal static class ListEndpoints
     public static void MapLists(this IEndpointRouteBuilder routes)
     {
         routes
-            .MapPost("/api/lists/{list}/excel", OfApi)
+            .MapPost("/api/lists/{list}/excel", ExportForApi)
             .Describe("ExportList", "A list as a workbook")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Excel exports");
         routes
-            .MapPost("/lists/{list}/excel/file", OfPage)
+            .MapPost("/lists/{list}/excel/file", ExportForPage)
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
     }
@@ -45,10 +45,10 @@ internal static class ListEndpoints
     /// | <c>step-times</c>, <c>meetings</c>, <c>papers</c>, <c>rules</c> | processing times, meetings, the register of papers, rules |
     /// | <c>outbox</c>, <c>users</c>, <c>posts</c>, <c>protocol</c> | for administrators; <c>protocol</c> is the audit log |
     /// </summary>
-    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> OfApi(
+    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExportForApi(
         string list,
         TakeListRequest request,
-        Asking asking,
+        Asking caller,
         TakenLists lists
     ) =>
         AnswerAsync(
@@ -63,7 +63,7 @@ internal static class ListEndpoints
                     ?? []
             ),
             request.Purpose,
-            asking,
+            caller,
             lists
         );
 
@@ -71,54 +71,60 @@ internal static class ListEndpoints
         string list,
         ListFilter filter,
         string? purpose,
-        Asking asking,
+        Asking caller,
         TakenLists lists
     )
     {
-        var (file, refusal) = await MakeAsync(list, filter, purpose, asking, lists);
-        return file is not null ? file : asking.Refuse(refusal!);
+        var (file, refusal) = await WriteWorkbookAsync(list, filter, purpose, caller, lists);
+        return file is not null ? file : caller.Refuse(refusal!);
     }
 
     /// <summary>Exports a list with the filter from the URL, as on the list's own page. An intermediate page asks for missing input.</summary>
-    private static async Task<IResult> OfPage(
+    private static async Task<IResult> ExportForPage(
         string list,
         [FromForm] string? purpose,
-        Asking asking,
+        Asking caller,
         TakenLists lists,
         SealedWords words
     )
     {
-        var (file, refusal) = await MakeAsync(list, asking.Http.Request.Query.FilterOf(words), purpose, asking, lists);
+        var (file, refusal) = await WriteWorkbookAsync(
+            list,
+            caller.Http.Request.Query.FilterOf(words),
+            purpose,
+            caller,
+            lists
+        );
         if (file is not null)
             return file;
         if (refusal == Refusals.NotFound)
             return TypedResults.NotFound();
         // show no error if the user has not been asked for the purpose yet
-        var wrong = refusal == TakenLists.PurposeMissing && purpose is null ? null : refusal!.Code;
+        var errorCode = refusal == TakenLists.PurposeMissing && purpose is null ? null : refusal!.Code;
         return TypedResults.LocalRedirect(
             Addresses.With(
                 $"/lists/{Uri.EscapeDataString(list)}/excel",
                 [
-                    .. asking
+                    .. caller
                         .Http.Request.Query.Where(pair => pair.Key != ListAddresses.Wrong)
                         .Select(pair => (pair.Key, (string?)pair.Value.ToString())),
-                    (ListAddresses.Wrong, wrong),
+                    (ListAddresses.Wrong, errorCode),
                 ]
             )
         );
     }
 
-    private static Task<(FileStreamHttpResult? File, Refusal? Refusal)> MakeAsync(
+    private static Task<(FileStreamHttpResult? File, Refusal? Refusal)> WriteWorkbookAsync(
         string list,
         ListFilter filter,
         string? purpose,
-        Asking asking,
+        Asking caller,
         TakenLists lists
     )
     {
-        asking.Http.Response.Headers.CacheControl = "private, no-store";
-        return SheetAnswers.DownloadAsync(to =>
-            lists.WriteAsync(asking.Viewer, list, filter, purpose, asking.Language, to, asking.Aborted)
+        caller.Http.Response.Headers.CacheControl = "private, no-store";
+        return SheetAnswers.DownloadAsync(stream =>
+            lists.WriteAsync(caller.Viewer, list, filter, purpose, caller.Language, stream, caller.Aborted)
         );
     }
 }

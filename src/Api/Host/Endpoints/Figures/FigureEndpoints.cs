@@ -44,13 +44,13 @@ internal static class FigureEndpoints
         int? unit,
         string? period,
         string? by,
-        Asking asking,
+        Asking caller,
         FigureQueries figures
     ) =>
-        await figures.BoardAsync(asking.Viewer, new FigureQuery(unit, period, by), asking.Language, asking.Aborted)
+        await figures.BoardAsync(caller.Viewer, new FigureQuery(unit, period, by), caller.Language, caller.Aborted)
             is { } board
             ? TypedResults.Ok(board)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <param name="period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
     /// <param name="figure">the id of a figure on the board</param>
@@ -61,31 +61,31 @@ internal static class FigureEndpoints
         string? period,
         bool? missing,
         string? cursor,
-        Asking asking,
+        Asking caller,
         FigureLists lists
     ) =>
         await lists.OfAsync(
-            asking.Viewer,
+            caller.Viewer,
             figure,
             unit,
             period,
             missing == true,
             cursor,
-            asking.Language,
-            cancel: asking.Aborted
+            caller.Language,
+            cancel: caller.Aborted
         )
             is { } list
             ? TypedResults.Ok(list)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<Results<Ok<HomeView>, ProblemHttpResult>> Home(Asking asking, HomeQueries home) =>
-        await home.OfAsync(asking.Viewer, asking.Language, asking.Aborted) is { } view
+    private static async Task<Results<Ok<HomeView>, ProblemHttpResult>> Home(Asking caller, HomeQueries home) =>
+        await home.OfAsync(caller.Viewer, caller.Language, caller.Aborted) is { } view
             ? TypedResults.Ok(view)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Write(
         FigureEntryRequest request,
-        Asking asking,
+        Asking caller,
         FigureEntries entries
     )
     {
@@ -94,20 +94,20 @@ internal static class FigureEndpoints
             || FormPeriods.Parse(request.Period) is not { } period
             || request.Figure is not { Length: > 0 and <= 60 }
         )
-            return asking.Refuse(Refusals.BadRequest);
+            return caller.Refuse(Refusals.BadRequest);
         return
             await entries.AddAsync(
-                asking.Viewer,
+                caller.Viewer,
                 new(request.Unit),
                 request.Kind,
                 request.Figure,
                 period,
                 request.Number,
                 request.Source ?? "",
-                asking.Aborted
+                caller.Aborted
             )
                 is { } refusal
-            ? asking.Refuse(refusal)
+            ? caller.Refuse(refusal)
             : TypedResults.NoContent();
     }
 }

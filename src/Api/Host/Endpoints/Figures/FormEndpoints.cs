@@ -18,7 +18,7 @@ internal static class FormEndpoints
     public static void MapForms(this IEndpointRouteBuilder routes)
     {
         var forms = routes.MapGroup("/api/figures/forms").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
-        forms.MapGet("", One).Describe("GetReportForms", "The report forms of a period");
+        forms.MapGet("", Get).Describe("GetReportForms", "The report forms of a period");
         forms.MapPost("excel", ExcelOfApi).Describe("ExportReportForms", "The report forms as a workbook");
         forms.MapGet("word", Report).Describe("DownloadHalfYearReport", "The figures of a half-year as a Word file");
         forms
@@ -52,104 +52,115 @@ internal static class FormEndpoints
     /// <param name="Organisations">how many were locked</param>
     public sealed record LockAnswer(int Organisations);
 
-    private static async Task<Results<Ok<FormsView>, ProblemHttpResult>> One(
+    private static async Task<Results<Ok<FormsView>, ProblemHttpResult>> Get(
         int? unit,
         string? period,
-        Asking asking,
+        Asking caller,
         FormQueries forms
     ) =>
-        Asked(unit, period, asking, forms) is var (at, of)
-        && await forms.OfAsync(asking.Viewer, at, of, asking.Language, asking.Aborted) is { } found
+        ResolveScope(unit, period, caller, forms) is var (organisation, reportPeriod)
+        && await forms.OfAsync(caller.Viewer, organisation, reportPeriod, caller.Language, caller.Aborted) is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelOfApi(
         FormFileRequest request,
-        Asking asking,
+        Asking caller,
         FormQueries forms,
         FormFiles files
-    ) => ExcelAsync(request.Unit, request.Period, asking, forms, files);
+    ) => ExcelAsync(request.Unit, request.Period, caller, forms, files);
 
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelOfPage(
         [FromForm] int? unit,
         [FromForm] string? period,
-        Asking asking,
+        Asking caller,
         FormQueries forms,
         FormFiles files
-    ) => ExcelAsync(unit, period, asking, forms, files);
+    ) => ExcelAsync(unit, period, caller, forms, files);
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelAsync(
         int? unit,
         string? period,
-        Asking asking,
+        Asking caller,
         FormQueries forms,
         FormFiles files
     )
     {
-        if (Asked(unit, period, asking, forms) is not var (at, of))
-            return asking.Refuse(Refusals.NotFound);
-        asking.Http.Response.Headers.CacheControl = "private, no-store";
-        var (file, refusal) = await SheetAnswers.DownloadAsync(to =>
-            files.WriteAsync(asking.Viewer, at, of, to, asking.Aborted)
+        if (ResolveScope(unit, period, caller, forms) is not var (organisation, reportPeriod))
+            return caller.Refuse(Refusals.NotFound);
+        caller.Http.Response.Headers.CacheControl = "private, no-store";
+        var (file, refusal) = await SheetAnswers.DownloadAsync(stream =>
+            files.WriteAsync(caller.Viewer, organisation, reportPeriod, stream, caller.Aborted)
         );
-        return file is not null ? file : asking.Refuse(refusal!);
+        return file is not null ? file : caller.Refuse(refusal!);
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Report(
         int? unit,
         string? period,
-        Asking asking,
+        Asking caller,
         FormQueries forms,
         HalfYearPapers papers
     ) =>
-        Asked(unit, period, asking, forms) is var (at, of)
-        && await papers.PrintAsync(asking.Viewer, at, of, asking.Aborted) is { } html
-            ? PaperFiles.Download(asking.Http, $"Số liệu {of.Name.Vi}", [new(html)])
-            : asking.Refuse(Refusals.NotFound);
+        ResolveScope(unit, period, caller, forms) is var (organisation, reportPeriod)
+        && await papers.PrintAsync(caller.Viewer, organisation, reportPeriod, caller.Aborted) is { } html
+            ? PaperFiles.Download(caller.Http, $"Số liệu {reportPeriod.Name.Vi}", [new(html)])
+            : caller.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<LockAnswer>, ProblemHttpResult>> Lock(
         FormLockRequest request,
-        Asking asking,
+        Asking caller,
         FormQueries forms,
-        LockCommands acts
+        LockCommands commands
     )
     {
-        if (Asked(request.Unit, request.Period, asking, forms) is not var (at, of))
-            return asking.Refuse(Refusals.NotFound);
-        var (units, refusal) = await acts.LockAsync(
-            asking.Viewer,
-            at,
-            of,
+        if (ResolveScope(request.Unit, request.Period, caller, forms) is not var (organisation, reportPeriod))
+            return caller.Refuse(Refusals.NotFound);
+        var (units, refusal) = await commands.LockAsync(
+            caller.Viewer,
+            organisation,
+            reportPeriod,
             request.ForThoseBelow,
-            asking.Idempotency(),
-            asking.Aborted
+            caller.Idempotency(),
+            caller.Aborted
         );
-        return refusal is null ? TypedResults.Ok(new LockAnswer(units)) : asking.Refuse(refusal);
+        return refusal is null ? TypedResults.Ok(new LockAnswer(units)) : caller.Refuse(refusal);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Reopen(
         ReopenRequest request,
-        Asking asking,
+        Asking caller,
         FormQueries forms,
-        LockCommands acts
-    ) =>
-        Asked(request.Unit, request.Period, asking, forms) is not var (at, of) ? asking.Refuse(Refusals.NotFound)
-        : await acts.ReopenAsync(asking.Viewer, at, of, request.Reason, asking.Idempotency()) is { } refusal
-            ? asking.Refuse(refusal)
-        : TypedResults.NoContent();
+        LockCommands commands
+    )
+    {
+        if (ResolveScope(request.Unit, request.Period, caller, forms) is not var (organisation, reportPeriod))
+            return caller.Refuse(Refusals.NotFound);
+        var refusal = await commands.ReopenAsync(
+            caller.Viewer,
+            organisation,
+            reportPeriod,
+            request.Reason,
+            caller.Idempotency()
+        );
+        return refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
+    }
 
     /// <summary>Resolves the requested organisation and period. Returns null if there are no such forms.</summary>
-    private static (OrganisationId Unit, FigurePeriod Period)? Asked(
+    private static (OrganisationId Unit, FigurePeriod Period)? ResolveScope(
         int? unit,
         string? period,
-        Asking asking,
+        Asking caller,
         FormQueries forms
     )
     {
-        if ((period is null ? FormPeriods.Current(asking.Viewer.Today) : FormPeriods.Parse(period)) is not { } of)
+        if (
+            (period is null ? FormPeriods.Current(caller.Viewer.Today) : FormPeriods.Parse(period))
+            is not { } reportPeriod
+        )
             return null;
-        return unit is { } given ? (new(given), of)
-            : forms.UnitOf(asking.Viewer, of) is { } own ? (own, of)
-            : null;
+        if (unit is { } id)
+            return (new(id), reportPeriod);
+        return forms.UnitOf(caller.Viewer, reportPeriod) is { } own ? (own, reportPeriod) : null;
     }
 }

@@ -15,15 +15,15 @@ internal static class StatisticsEndpoints
         var statistics = routes.MapGroup("/api/statistics").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
         statistics.MapGet("steps", Steps).Describe("GetStepStatistics", "How long the steps of a procedure take");
         statistics
-            .MapGet("step-totals", (string procedure, Asking asking, StepTotals totals) =>
-                totals.OfAsync(procedure, asking.Aborted)
+            .MapGet("step-totals", (string procedure, Asking caller, StepTotals totals) =>
+                totals.OfAsync(procedure, caller.Aborted)
             )
             .RequireAuthorization(Policies.Administrator)
             .Describe("GetStepTotals", "Times and late work of each step, over all cases of a procedure");
         statistics
-            .MapGet("discipline", async (Asking asking, DisciplineFigures figures) =>
+            .MapGet("discipline", async (Asking caller, DisciplineFigures figures) =>
                 new Page<DisciplineHalfYear>(
-                    await figures.OfProvinceAsync(asking.Viewer, asking.Language, asking.Aborted),
+                    await figures.OfProvinceAsync(caller.Viewer, caller.Language, caller.Aborted),
                     null
                 )
             )
@@ -35,16 +35,16 @@ internal static class StatisticsEndpoints
         string? version,
         int? organisation,
         string? period,
-        Asking asking,
-        StepStatistics reads
+        Asking caller,
+        StepStatistics queries
     ) =>
-        await reads.OfAsync(
-            asking.Viewer,
+        await queries.OfAsync(
+            caller.Viewer,
             new(procedure, version, organisation, period),
-            asking.Language,
-            asking.Aborted
+            caller.Language,
+            caller.Aborted
         )
             is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 }

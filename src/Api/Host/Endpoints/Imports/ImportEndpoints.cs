@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Http.Metadata;
 using Procedures.Api.Application.Imports;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
@@ -35,7 +34,7 @@ internal static class ImportEndpoints
             .Describe("UploadImport", "Upload a list of members or organisations")
             .WithMetadata(new NoServerLimit())
             .Accepts<Stream>("application/octet-stream");
-        imports.MapGet("{number:int}", One).Describe("GetImport", "An import with its preview");
+        imports.MapGet("{number:int}", Get).Describe("GetImport", "An import with its preview");
         imports.MapGet("{number:int}/rows", Rows).Describe("ListImportRows", "The lines of an import");
         imports
             .MapGet("{number:int}/errors", Errors)
@@ -47,12 +46,18 @@ internal static class ImportEndpoints
         imports
             .MapPost(
                 "{number:int}/answers",
-                async (int number, AnswersRequest request, Asking asking, ImportCommands acts, ImportQueries reads) =>
-                    await AnswerAsync(
+                async (
+                    int number,
+                    AnswersRequest request,
+                    Asking caller,
+                    ImportCommands commands,
+                    ImportQueries queries
+                ) =>
+                    await RespondAsync(
                         number,
-                        await acts.AnswerAsync(asking.Viewer, number, request.Answers ?? []),
-                        asking,
-                        reads
+                        await commands.AnswerAsync(caller.Viewer, number, request.Answers ?? []),
+                        caller,
+                        queries
                     )
             )
             .Describe("AnswerImport", "Answer the questions of an import")
@@ -63,41 +68,57 @@ internal static class ImportEndpoints
         imports
             .MapPost(
                 "{number:int}/confirm",
-                async (int number, ConfirmRequest request, Asking asking, ImportCommands acts, ImportQueries reads) =>
-                    await AnswerAsync(
+                async (
+                    int number,
+                    ConfirmRequest request,
+                    Asking caller,
+                    ImportCommands commands,
+                    ImportQueries queries
+                ) =>
+                    await RespondAsync(
                         number,
-                        (await acts.ConfirmAsync(asking.Viewer, number, request.Version)).Refusal,
-                        asking,
-                        reads
+                        (await commands.ConfirmAsync(caller.Viewer, number, request.Version)).Refusal,
+                        caller,
+                        queries
                     )
             )
             .Describe("ConfirmImport", "Write an import into the register")
             .WithDescription("Send the `version` of the preview. A repeated request returns the first answer.");
         imports
-            .MapPost("{number:int}/undo", async (int number, Asking asking, ImportCommands acts, ImportQueries reads) =>
-                await AnswerAsync(number, (await acts.UndoAsync(asking.Viewer, number)).Refusal, asking, reads)
+            .MapPost(
+                "{number:int}/undo",
+                async (int number, Asking caller, ImportCommands commands, ImportQueries queries) =>
+                    await RespondAsync(
+                        number,
+                        (await commands.UndoAsync(caller.Viewer, number)).Refusal,
+                        caller,
+                        queries
+                    )
             )
             .Describe("UndoImport", "Take a confirmed import back");
         imports
             .MapPost(
                 "{number:int}/leave",
-                async (int number, Asking asking, ImportCommands acts, ImportQueries reads) =>
-                    await AnswerAsync(number, await acts.LeaveAsync(asking.Viewer, number), asking, reads)
+                async (int number, Asking caller, ImportCommands commands, ImportQueries queries) =>
+                    await RespondAsync(number, await commands.LeaveAsync(caller.Viewer, number), caller, queries)
             )
             .Describe("LeaveImport", "Give an import up");
     }
 
     private static async Task<Results<Ok<Page<ImportView>>, ProblemHttpResult>> List(
         string? kind,
-        Asking asking,
-        ImportCommands acts,
-        ImportQueries reads
-    ) =>
-        KindOf(kind) is not { } asked ? asking.Refuse(UnknownKind)
-        : !acts.May(asking.Viewer, asked) ? asking.Refuse(Refusal.NotAllowed)
-        : TypedResults.Ok(
-            new Page<ImportView>([.. await reads.ListAsync(asking.Viewer, asked, asking.Language)], null)
-        );
+        Asking caller,
+        ImportCommands commands,
+        ImportQueries queries
+    )
+    {
+        if (KindOf(kind) is not { } listKind)
+            return caller.Refuse(UnknownKind);
+        if (!commands.May(caller.Viewer, listKind))
+            return caller.Refuse(Refusal.NotAllowed);
+        var imports = await queries.ListAsync(caller.Viewer, listKind, caller.Language);
+        return TypedResults.Ok(new Page<ImportView>([.. imports], null));
+    }
 
     /// <summary>
     /// Send the file as the body. Then poll <c>GET /api/imports/{number}</c> until <c>reading</c> becomes
@@ -109,71 +130,74 @@ internal static class ImportEndpoints
     private static async Task<Results<Created<ImportView>, ProblemHttpResult>> Upload(
         string? kind,
         string? name,
-        Asking asking,
-        ImportCommands acts,
-        ImportQueries reads
+        Asking caller,
+        ImportCommands commands,
+        ImportQueries queries
     )
     {
-        if (KindOf(kind) is not { } asked)
-            return asking.Refuse(UnknownKind);
-        if (asking.Http.Request.ContentLength > ListFiles.MaxBytes)
-            return asking.Refuse(ImportCommands.TooLarge);
-        var (number, refusal) = await acts.UploadAsync(
-            asking.Viewer,
-            asked,
-            asking.Http.Request.Body,
+        if (KindOf(kind) is not { } listKind)
+            return caller.Refuse(UnknownKind);
+        if (caller.Http.Request.ContentLength > ListFiles.MaxBytes)
+            return caller.Refuse(ImportCommands.TooLarge);
+        var (number, refusal) = await commands.UploadAsync(
+            caller.Viewer,
+            listKind,
+            caller.Http.Request.Body,
             name ?? "tep",
-            asking.Aborted
+            caller.Aborted
         );
         return refusal is not null
-            ? asking.Refuse(refusal)
+            ? caller.Refuse(refusal)
             : TypedResults.Created(
                 $"/api/imports/{number}",
-                (await reads.OneAsync(asking.Viewer, number, asking.Language))!
+                (await queries.OneAsync(caller.Viewer, number, caller.Language))!
             );
     }
 
-    private static Task<Results<Ok<ImportView>, ProblemHttpResult>> One(
+    private static Task<Results<Ok<ImportView>, ProblemHttpResult>> Get(
         int number,
-        Asking asking,
-        ImportQueries reads
-    ) => AnswerAsync(number, null, asking, reads);
+        Asking caller,
+        ImportQueries queries
+    ) => RespondAsync(number, null, caller, queries);
 
     /// <param name="state">lists only the lines of this state</param>
     private static async Task<Results<Ok<Page<ImportRowView>>, ProblemHttpResult>> Rows(
         int number,
         string? state,
         string? cursor,
-        Asking asking,
-        ImportQueries reads
+        Asking caller,
+        ImportQueries queries
     ) =>
-        await reads.RowsAsync(asking.Viewer, number, state, cursor, asking.Language) is { } page
+        await queries.RowsAsync(caller.Viewer, number, state, cursor, caller.Language) is { } page
             ? TypedResults.Ok(page)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <summary>A workbook to correct and upload again. It is there until the import is confirmed.</summary>
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Errors(
         int number,
-        Asking asking,
-        ImportCommands acts
+        Asking caller,
+        ImportCommands commands
     )
     {
-        using var made = new MemoryStream();
-        if (!await acts.WriteErrorsAsync(asking.Viewer, number, made, asking.Language, asking.Aborted))
-            return asking.Refuse(Refusals.NotFound);
-        asking.Http.Response.Headers.CacheControl = "private, no-store";
-        return TypedResults.File(made.ToArray(), Workbook.ContentType, $"dong-loi-{number}.xlsx");
+        using var workbook = new MemoryStream();
+        if (!await commands.WriteErrorsAsync(caller.Viewer, number, workbook, caller.Language, caller.Aborted))
+            return caller.Refuse(Refusals.NotFound);
+        caller.Http.Response.Headers.CacheControl = "private, no-store";
+        return TypedResults.File(workbook.ToArray(), Workbook.ContentType, $"dong-loi-{number}.xlsx");
     }
 
-    private static async Task<Results<Ok<ImportView>, ProblemHttpResult>> AnswerAsync(
+    private static async Task<Results<Ok<ImportView>, ProblemHttpResult>> RespondAsync(
         int number,
         Refusal? refusal,
-        Asking asking,
-        ImportQueries reads
-    ) =>
-        refusal is not null ? asking.Refuse(refusal)
-        : await reads.OneAsync(asking.Viewer, number, asking.Language) is { } found ? TypedResults.Ok(found)
-        : asking.Refuse(Refusals.NotFound);
+        Asking caller,
+        ImportQueries queries
+    )
+    {
+        if (refusal is not null)
+            return caller.Refuse(refusal);
+        var import = await queries.OneAsync(caller.Viewer, number, caller.Language);
+        return import is null ? caller.Refuse(Refusals.NotFound) : TypedResults.Ok(import);
+    }
 
     private static ListKind? KindOf(string? kind) =>
         kind switch
@@ -182,9 +206,4 @@ internal static class ImportEndpoints
             "members" => ListKind.Members,
             _ => null,
         };
-
-    private sealed class NoServerLimit : IRequestSizeLimitMetadata
-    {
-        public long? MaxRequestBodySize => null;
-    }
 }

@@ -20,14 +20,14 @@ internal static class MemberListEndpoints
 
     public static void MapMemberLists(this IEndpointRouteBuilder routes) =>
         routes
-            .MapPost("/api/members/excel", Take)
+            .MapPost("/api/members/excel", Export)
             .Describe("ExportMembers", "Members as a workbook")
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Members");
 
-    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Take(
+    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
         MemberListRequest request,
-        Asking asking,
+        Asking caller,
         TakenLists lists
     ) =>
         ListEndpoints.AnswerAsync(
@@ -38,7 +38,7 @@ internal static class MemberListEndpoints
                 new(ListFilter.Words, request.Q),
             ]),
             request.Purpose,
-            asking,
+            caller,
             lists
         );
 }

@@ -13,7 +13,10 @@ namespace Procedures.Api.Host.Endpoints.Leading;
 
 using Reply = Results<NoContent, ProblemHttpResult>;
 
-/// <summary>Urging late work and handing it over. A leader acts only on people whom he leads, and everybody answers his own urgings.</summary>
+/// <summary>
+/// Following up overdue tasks and reassigning them. Leaders act only on people whom they lead. The routes call a
+/// follow-up an "urging".
+/// </summary>
 internal static class LateWorkEndpoints
 {
     /// <summary>The part of the late work that an act is about.</summary>
@@ -53,9 +56,9 @@ internal static class LateWorkEndpoints
     public static void MapLateWork(this IEndpointRouteBuilder routes)
     {
         var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Overdue work");
-        api.MapGet("late/urge", PreviewUrging).Describe("PreviewUrging", "Who would get a follow-up, and about what");
-        api.MapPost("late/urge", Urge).Describe("Urge", "Follow up overdue work");
-        api.MapGet("urgings", Own)
+        api.MapGet("late/urge", PreviewFollowUp).Describe("PreviewUrging", "Who would get a follow-up, and about what");
+        api.MapPost("late/urge", FollowUp).Describe("Urge", "Follow up overdue work");
+        api.MapGet("urgings", ListOwn)
             .Describe("ListOwnUrgings", "The follow-ups that the caller has received and whose work is still overdue");
         api.MapPost("urgings/{day}/answer", Answer).Describe("AnswerUrging", "Answer the follow-up of a day");
         api.MapGet("late/hand-over", PreviewHandOver)
@@ -64,72 +67,75 @@ internal static class LateWorkEndpoints
             .Describe("HandOverLateWork", "Give an assignee's overdue work to somebody else");
     }
 
-    private static async Task<Results<Ok<UrgingPreview>, ProblemHttpResult>> PreviewUrging(
+    private static async Task<Results<Ok<UrgingPreview>, ProblemHttpResult>> PreviewFollowUp(
         [AsParameters] LateWorkQuery query,
-        Asking asking,
-        LateQueries late,
-        UrgingQueries urgings
+        Asking caller,
+        LateQueries overdue,
+        UrgingQueries followUps
     ) =>
-        FilterOf(query, asking, late) is { } filter
-            ? TypedResults.Ok(await urgings.PreviewAsync(asking.Viewer, filter, asking.Language))
-            : asking.Refuse(Refusals.NotFound);
+        FilterOf(query, caller, overdue) is { } filter
+            ? TypedResults.Ok(await followUps.PreviewAsync(caller.Viewer, filter, caller.Language))
+            : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<Results<Ok<UrgedView>, ProblemHttpResult>> Urge(
+    private static async Task<Results<Ok<UrgedView>, ProblemHttpResult>> FollowUp(
         [AsParameters] LateWorkQuery query,
         UrgeRequest body,
-        Asking asking,
-        LateQueries late,
+        Asking caller,
+        LateQueries overdue,
         UrgingCommands commands
     )
     {
-        if (FilterOf(query, asking, late) is not { } filter)
-            return asking.Refuse(Refusals.NotFound);
+        if (FilterOf(query, caller, overdue) is not { } filter)
+            return caller.Refuse(Refusals.NotFound);
         var people = (body.People ?? []).Select(id => new PersonId(id)).ToHashSet();
-        var (urged, refusal) = await commands.UrgeAsync(asking.Viewer, new(filter, people, body.Asks, body.Message));
-        return refusal is null ? TypedResults.Ok(new UrgedView(urged)) : asking.Refuse(refusal);
+        var (recipientCount, refusal) = await commands.UrgeAsync(
+            caller.Viewer,
+            new(filter, people, body.Asks, body.Message)
+        );
+        return refusal is null ? TypedResults.Ok(new UrgedView(recipientCount)) : caller.Refuse(refusal);
     }
 
-    private static async Task<Ok<Page<OwnUrging>>> Own(Asking asking, UrgingQueries urgings) =>
-        TypedResults.Ok(new Page<OwnUrging>(await urgings.OwnAsync(asking.Viewer, asking.Language), null));
+    private static async Task<Ok<Page<OwnUrging>>> ListOwn(Asking caller, UrgingQueries followUps) =>
+        TypedResults.Ok(new Page<OwnUrging>(await followUps.OwnAsync(caller.Viewer, caller.Language), null));
 
     /// <param name="day">the day of the follow-up</param>
     private static async Task<Reply> Answer(
         DateOnly day,
         AnswerUrgingRequest body,
-        Asking asking,
+        Asking caller,
         UrgingCommands commands
-    ) => ResultOf(await commands.AnswerAsync(asking.Viewer, day, body.Answer, body.PromisedDay), asking);
+    ) => ResultOf(await commands.AnswerAsync(caller.Viewer, day, body.Answer, body.PromisedDay), caller);
 
     private static async Task<Results<Ok<LateHandOverView>, ProblemHttpResult>> PreviewHandOver(
         [AsParameters] LateWorkQuery query,
-        Asking asking,
-        LateQueries late,
+        Asking caller,
+        LateQueries overdue,
         LateHandOver handOver
     ) =>
-        FilterOf(query, asking, late) is { } filter
-        && await handOver.PreviewAsync(asking.Viewer, filter, asking.Language) is { } view
+        FilterOf(query, caller, overdue) is { } filter
+        && await handOver.PreviewAsync(caller.Viewer, filter, caller.Language) is { } view
             ? TypedResults.Ok(view)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <summary>The query selects the work, and must name its <c>holder</c>.</summary>
     private static async Task<Reply> HandOver(
         [AsParameters] LateWorkQuery query,
         HandOverLateWorkRequest body,
-        Asking asking,
-        LateQueries late,
+        Asking caller,
+        LateQueries overdue,
         LateHandOver handOver,
         People people
     )
     {
-        if (FilterOf(query, asking, late) is not { } filter)
-            return asking.Refuse(Refusals.NotFound);
+        if (FilterOf(query, caller, overdue) is not { } filter)
+            return caller.Refuse(Refusals.NotFound);
         var receiver = await people.FindAsync(body.To);
-        return ResultOf(await handOver.DoAsync(asking.Viewer, filter, receiver, body.Reason), asking);
+        return ResultOf(await handOver.DoAsync(caller.Viewer, filter, receiver, body.Reason), caller);
     }
 
-    private static LateFilter? FilterOf(LateWorkQuery query, Asking asking, LateQueries late) =>
-        late.FilterFor(asking.Viewer, query.Organisation) is { } ofUnit
-            ? ofUnit with
+    private static LateFilter? FilterOf(LateWorkQuery query, Asking caller, LateQueries overdue) =>
+        overdue.FilterFor(caller.Viewer, query.Organisation) is { } unitFilter
+            ? unitFilter with
             {
                 Holder = query.Holder is { } person ? new PersonId(person) : null,
                 Case = query.Case is { } id ? new CaseId(id) : null,
@@ -138,6 +144,6 @@ internal static class LateWorkEndpoints
             }
             : null;
 
-    private static Reply ResultOf(Refusal? refusal, Asking asking) =>
-        refusal is null ? TypedResults.NoContent() : asking.Refuse(refusal);
+    private static Reply ResultOf(Refusal? refusal, Asking caller) =>
+        refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
 }

@@ -18,10 +18,10 @@ internal static class LeadingEndpoints
         var api = routes.MapGroup("/api").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
         api.MapGet("units/{id:int}", Unit)
             .Describe("GetUnitOverview", "A unit's figures beside its parent's, over twelve months");
-        api.MapGet("units/{id:int}/urge", PreviewUrging)
+        api.MapGet("units/{id:int}/urge", PreviewFollowUp)
             .Describe("PreviewFigureUrging", "The figures of a unit that can be followed up, and with whom");
-        api.MapPost("units/{id:int}/urge", Urge).Describe("UrgeAboutFigures", "Follow up figures of a unit");
-        api.MapGet("late", Late)
+        api.MapPost("units/{id:int}/urge", FollowUp).Describe("UrgeAboutFigures", "Follow up figures of a unit");
+        api.MapGet("late", ListOverdue)
             .Describe("ListLateWork", "Overdue work with its assignees and their answers")
             .WithTags("Overdue work");
         api.MapGet("brief", Brief).Describe("GetBrief", "A leader's weekly brief as it stands now");
@@ -32,65 +32,65 @@ internal static class LeadingEndpoints
 
     private static async Task<Results<Ok<UnitPageView>, ProblemHttpResult>> Unit(
         int id,
-        Asking asking,
+        Asking caller,
         UnitQueries units
     ) =>
-        await units.PageAsync(asking.Viewer, id, asking.Language) is { } view
+        await units.PageAsync(caller.Viewer, id, caller.Language) is { } view
             ? TypedResults.Ok(view)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <param name="figure"><c>board</c> or <c>records/{kind}</c> adds those figures</param>
     /// <param name="period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
-    private static async Task<Results<Ok<FigureUrgingPreview>, ProblemHttpResult>> PreviewUrging(
+    private static async Task<Results<Ok<FigureUrgingPreview>, ProblemHttpResult>> PreviewFollowUp(
         int id,
         string? figure,
         string? period,
-        Asking asking,
-        FigureUrging urging
+        Asking caller,
+        FigureUrging followUps
     ) =>
-        await urging.PreviewAsync(asking.Viewer, new(id, figure, period), asking.Language) is { } preview
+        await followUps.PreviewAsync(caller.Viewer, new(id, figure, period), caller.Language) is { } preview
             ? TypedResults.Ok(preview)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <param name="figure"><c>board</c> or <c>records/{kind}</c> adds those figures</param>
     /// <param name="period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
-    private static async Task<Results<NoContent, ProblemHttpResult>> Urge(
+    private static async Task<Results<NoContent, ProblemHttpResult>> FollowUp(
         int id,
         string? figure,
         string? period,
         FigureUrgingRequest body,
-        Asking asking,
-        FigureUrging urging
+        Asking caller,
+        FigureUrging followUps
     ) =>
-        await urging.SendAsync(asking.Viewer, new(id, figure, period), body) is { } refusal
-            ? asking.Refuse(refusal)
+        await followUps.SendAsync(caller.Viewer, new(id, figure, period), body) is { } refusal
+            ? caller.Refuse(refusal)
             : TypedResults.NoContent();
 
-    private static async Task<Results<Ok<LateListView>, ProblemHttpResult>> Late(
+    private static async Task<Results<Ok<LateListView>, ProblemHttpResult>> ListOverdue(
         int? organisation,
         int? holder,
         string? cursor,
-        Asking asking,
-        LateQueries late
+        Asking caller,
+        LateQueries overdue
     )
     {
-        if (late.FilterFor(asking.Viewer, organisation) is not { } ofUnit)
-            return asking.Refuse(Refusals.NotFound);
-        var filter = ofUnit with { Holder = holder is { } id ? new PersonId(id) : null };
-        return TypedResults.Ok(await late.ListAsync(asking.Viewer, filter, cursor, asking.Language));
+        if (overdue.FilterFor(caller.Viewer, organisation) is not { } unitFilter)
+            return caller.Refuse(Refusals.NotFound);
+        var filter = unitFilter with { Holder = holder is { } id ? new PersonId(id) : null };
+        return TypedResults.Ok(await overdue.ListAsync(caller.Viewer, filter, cursor, caller.Language));
     }
 
-    private static async Task<Results<Ok<Brief>, ProblemHttpResult>> Brief(Asking asking, Briefs briefs) =>
-        await briefs.OfAsync(asking.Viewer, asking.Language) is { } found
+    private static async Task<Results<Ok<Brief>, ProblemHttpResult>> Brief(Asking caller, Briefs briefs) =>
+        await briefs.OfAsync(caller.Viewer, caller.Language) is { } found
             ? TypedResults.Ok(found.Brief)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<Results<FileStreamHttpResult, NotFound>> BriefAsFile(Asking asking, Briefs briefs)
+    private static async Task<Results<FileStreamHttpResult, NotFound>> BriefAsFile(Asking caller, Briefs briefs)
     {
-        if (await briefs.OfAsync(asking.Viewer, asking.Language) is not var (brief, situation))
+        if (await briefs.OfAsync(caller.Viewer, caller.Language) is not var (brief, situation))
             return TypedResults.NotFound();
         return await PaperFiles.DownloadAsync<BriefPaper>(
-            asking.Http,
+            caller.Http,
             $"{brief.Unit} {brief.Week}",
             new() { [nameof(BriefPaper.Brief)] = brief, [nameof(BriefPaper.Situation)] = situation }
         );

@@ -6,7 +6,7 @@ using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Endpoints.Mail;
 
-/// <summary>One's own digest over HTTP.</summary>
+/// <summary>The caller's digest over HTTP.</summary>
 internal static class DigestEndpoints
 {
     public sealed record DigestSwitch([Required] bool On);
@@ -15,16 +15,16 @@ internal static class DigestEndpoints
     {
         var digest = routes.MapGroup("/api/digest").RequireAuthorization(Policies.SignedIn).WithTags("Email");
         digest
-            .MapGet("", async (Asking asking, DigestQueries digests) =>
-                TypedResults.Ok(await digests.ViewAsync(asking.Viewer, asking.Language))
+            .MapGet("", async (Asking caller, DigestQueries digests) =>
+                TypedResults.Ok(await digests.ViewAsync(caller.Viewer, caller.Language))
             )
             .Describe("GetDigest", "A leader's digest of today");
         digest.MapPut("", SwitchAsync).Describe("SwitchDigest", "Switch one's own digest on or off");
     }
 
-    private static async Task<Ok<DigestView>> SwitchAsync(DigestSwitch wanted, Asking asking, DigestQueries digests)
+    private static async Task<Ok<DigestView>> SwitchAsync(DigestSwitch request, Asking caller, DigestQueries digests)
     {
-        await digests.SwitchAsync(asking.Viewer, wanted.On);
-        return TypedResults.Ok(await digests.ViewAsync(asking.Viewer, asking.Language));
+        await digests.SwitchAsync(caller.Viewer, request.On);
+        return TypedResults.Ok(await digests.ViewAsync(caller.Viewer, caller.Language));
     }
 }

@@ -17,27 +17,27 @@ internal static class OutboxEndpoints
         outbox.MapPost("/outbox/send-again", SendAgain).Describe("SendMailsAgain", "Send failed mails again");
     }
 
-    private static async Task<Ok<MailServerView>> Server(Asking asking, OutboxQueries outbox) =>
-        TypedResults.Ok(await outbox.ServerAsync(asking.Viewer));
+    private static async Task<Ok<MailServerView>> Server(Asking caller, OutboxQueries outbox) =>
+        TypedResults.Ok(await outbox.ServerAsync(caller.Viewer));
 
     /// <summary>Send either <c>ids</c> or <c>all</c>.</summary>
     private static async Task<Results<Ok<SentAgainView>, ProblemHttpResult>> SendAgain(
         SendAgainRequest request,
-        Asking asking,
+        Asking caller,
         OutboxCommands outbox
     )
     {
-        var (view, refusal) = await outbox.SendAgainAsync(asking.Viewer, request);
-        return refusal is null ? TypedResults.Ok(view) : asking.Refuse(refusal);
+        var (view, refusal) = await outbox.SendAgainAsync(caller.Viewer, request);
+        return refusal is null ? TypedResults.Ok(view) : caller.Refuse(refusal);
     }
 
     /// <param name="state"><c>queued</c>, <c>accepted</c>, <c>bounced</c>, <c>given-up</c> or <c>no-address</c></param>
     private static async Task<Ok<Page<EnvelopeView>>> List(
-        Asking asking,
+        Asking caller,
         OutboxQueries outbox,
         string? state,
         string? cursor,
         string? kind,
         DateOnly? day
-    ) => TypedResults.Ok(await outbox.EnvelopesAsync(asking.Viewer, state, cursor, new(null, kind, day)));
+    ) => TypedResults.Ok(await outbox.EnvelopesAsync(caller.Viewer, state, cursor, new(null, kind, day)));
 }

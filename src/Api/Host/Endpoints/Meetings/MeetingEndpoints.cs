@@ -20,16 +20,16 @@ internal static class MeetingEndpoints
     private static async Task<Ok<MeetingFiguresView>> Figures(
         int? year,
         int? organisation,
-        Asking asking,
+        Asking caller,
         MeetingFigures figures
     ) =>
         TypedResults.Ok(
             await figures.OfAsync(
-                asking.Viewer,
-                Math.Clamp(year ?? asking.Viewer.Today.Year, 1, 9998),
-                asking.Language,
+                caller.Viewer,
+                Math.Clamp(year ?? caller.Viewer.Today.Year, 1, 9998),
+                caller.Language,
                 organisation is { } unit ? new OrganisationId(unit) : null,
-                asking.Aborted
+                caller.Aborted
             )
         );
 }

@@ -30,30 +30,30 @@ internal static class FileEndpoints
     /// <summary>Send the file itself as the body.</summary>
     /// <param name="name">the name of the file</param>
     private static async Task<Results<Created<StoredFile>, ProblemHttpResult>> Upload(
-        Asking asking,
+        Asking caller,
         FileCommands files,
         string? name
     )
     {
-        if (asking.Http.Request.ContentLength > files.MaxBytes)
-            return asking.Refuse(Refusals.TooLarge(files.MaxBytes));
-        if (asking.Http.Request.ContentLength == 0)
-            return asking.Refuse(Empty);
-        var asked = name
+        if (caller.Http.Request.ContentLength > files.MaxBytes)
+            return caller.Refuse(Refusals.TooLarge(files.MaxBytes));
+        if (caller.Http.Request.ContentLength == 0)
+            return caller.Refuse(Empty);
+        var fileName = name
             ?? (
-                asking.Http.Request.Headers["X-File-Name"].ToString() is { Length: > 0 } header
+                caller.Http.Request.Headers["X-File-Name"].ToString() is { Length: > 0 } header
                     ? Uri.UnescapeDataString(header)
                     : "tep"
             );
-        var (file, refusal) = await files.SaveAsync(asking.Viewer, asking.Http.Request.Body, asked, asking.Aborted);
-        return file is null ? asking.Refuse(refusal!) : TypedResults.Created($"/api/files/{file.Id}", file);
+        var (file, refusal) = await files.SaveAsync(caller.Viewer, caller.Http.Request.Body, fileName, caller.Aborted);
+        return file is null ? caller.Refuse(refusal!) : TypedResults.Created($"/api/files/{file.Id}", file);
     }
 
     private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Download(
         string id,
-        Asking asking,
+        Asking caller,
         FileCommands files
-    ) => Send(await files.FindAsync(asking.Viewer, id), files, asking.Http);
+    ) => Send(await files.FindAsync(caller.Viewer, id), files, caller.Http);
 
     internal static Results<PushStreamHttpResult, ProblemHttpResult> Send(
         StoredFile? file,
@@ -67,10 +67,5 @@ internal static class FileEndpoints
         http.Response.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'";
         http.Response.ContentLength = file.Size;
         return TypedResults.Stream(body => files.CopyToAsync(file, body, http.RequestAborted), file.Type, file.Name);
-    }
-
-    private sealed class NoServerLimit : Microsoft.AspNetCore.Http.Metadata.IRequestSizeLimitMetadata
-    {
-        public long? MaxRequestBodySize => null;
     }
 }

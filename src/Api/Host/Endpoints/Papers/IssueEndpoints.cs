@@ -29,9 +29,9 @@ internal static class IssueEndpoints
 
     private static async Task<Ok<WaitingPapersView>> Waiting(
         [FromQuery(Name = "case")] Guid[]? cases,
-        Asking asking,
+        Asking caller,
         IssueQueries queries
-    ) => TypedResults.Ok(await queries.WaitingAsync(asking.Viewer, cases ?? [], asking.Language));
+    ) => TypedResults.Ok(await queries.WaitingAsync(caller.Viewer, cases ?? [], caller.Language));
 
     /// <summary>
     /// <c>items</c> are ids of work items. Each step's draft is used, so save its form first with <c>PUT
@@ -41,20 +41,20 @@ internal static class IssueEndpoints
     /// </summary>
     private static async Task<Results<Ok<NumberedPapersView>, ProblemHttpResult>> Issue(
         IssuePapersRequest request,
-        Asking asking,
+        Asking caller,
         IssueCommands commands,
         IssueQueries queries
     )
     {
         var items = request.Items ?? [];
-        if (await commands.IssueAsync(asking.Viewer, items, request.Date ?? asking.Viewer.Today) is { } refusal)
-            return asking.Refuse(refusal);
+        if (await commands.IssueAsync(caller.Viewer, items, request.Date ?? caller.Viewer.Today) is { } refusal)
+            return caller.Refuse(refusal);
         WorkItemKey[] issued = [.. items.Select(item => WorkItemKey.Parse(item, null))];
-        return TypedResults.Ok(await queries.IssuedAsync(asking.Viewer, issued, asking.Language, withGaps: true));
+        return TypedResults.Ok(await queries.IssuedAsync(caller.Viewer, issued, caller.Language, withGaps: true));
     }
 
-    private static async Task<IResult> Pdf(string? items, Asking asking, IssueQueries queries) =>
-        await queries.PdfAsync(asking.Viewer, PickedItems.Read(items)) is { } pdf
-            ? PaperFiles.Download(asking.Http, pdf)
-            : PaperFileEndpoints.NotFound(asking.Http);
+    private static async Task<IResult> Pdf(string? items, Asking caller, IssueQueries queries) =>
+        await queries.PdfAsync(caller.Viewer, PickedItems.Read(items)) is { } pdf
+            ? PaperFiles.Download(caller.Http, pdf)
+            : PaperFileEndpoints.NotFound(caller.Http);
 }

@@ -23,8 +23,9 @@ internal static class PaperFileEndpoints
     public static void MapPaperFiles(this IEndpointRouteBuilder routes)
     {
         var api = routes.MapGroup("/api/cases/{id}").RequireAuthorization(Policies.SignedIn).WithTags("Papers");
-        api.MapGet("papers/{paper}/word", OfCase).Describe("DownloadPaperAsWord", "A paper of a case as a Word file");
-        api.MapGet("papers/{paper}/pdf", PdfOfCase)
+        api.MapGet("papers/{paper}/word", DownloadWord)
+            .Describe("DownloadPaperAsWord", "A paper of a case as a Word file");
+        api.MapGet("papers/{paper}/pdf", DownloadPdf)
             .WithMetadata(PaperFormat.Pdf)
             .Describe("DownloadPaperAsPdf", "A paper of a case as a PDF file");
         api.MapGet("pdf", CaseFile)
@@ -32,85 +33,90 @@ internal static class PaperFileEndpoints
 
         var pages = routes.MapGroup("").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         pages.MapGet("/cases/{id}/pdf", CaseFile);
-        pages.MapGet("/cases/{id}/papers/{paper}/word", OfCase);
-        pages.MapGet("/cases/{id}/papers/{paper}/pdf", PdfOfCase).WithMetadata(PaperFormat.Pdf);
-        pages.MapGet("/work-items/{id}/preview/word", OfDraft);
-        pages.MapGet("/work-items/{id}/preview/pdf", OfDraft).WithMetadata(PaperFormat.Pdf);
-        pages.MapGet("/work-items/{id}/pack/word", OfMeeting);
-        pages.MapGet("/work-items/{id}/pack/pdf", OfMeeting).WithMetadata(PaperFormat.Pdf);
+        pages.MapGet("/cases/{id}/papers/{paper}/word", DownloadWord);
+        pages.MapGet("/cases/{id}/papers/{paper}/pdf", DownloadPdf).WithMetadata(PaperFormat.Pdf);
+        pages.MapGet("/work-items/{id}/preview/word", DownloadDraft);
+        pages.MapGet("/work-items/{id}/preview/pdf", DownloadDraft).WithMetadata(PaperFormat.Pdf);
+        pages.MapGet("/work-items/{id}/pack/word", DownloadMeetingPack);
+        pages.MapGet("/work-items/{id}/pack/pdf", DownloadMeetingPack).WithMetadata(PaperFormat.Pdf);
 
         var templates = pages.MapGroup("/rules/template").RequireAuthorization(Policies.Rules);
-        templates.MapPost("word", OfTemplate);
-        templates.MapPost("pdf", OfTemplate).WithMetadata(PaperFormat.Pdf);
+        templates.MapPost("word", DownloadTemplatePreview);
+        templates.MapPost("pdf", DownloadTemplatePreview).WithMetadata(PaperFormat.Pdf);
     }
 
-    private static async Task<IResult> OfCase(string id, string paper, Asking asking, PaperQueries papers) =>
+    private static async Task<IResult> DownloadWord(string id, string paper, Asking caller, PaperQueries papers) =>
         CaseEndpoints.Id(id) is { } @case
-        && await papers.OneAsync(asking.Viewer, @case, paper, asking.Language) is { } printed
-            ? Download(asking, printed)
-            : NotFound(asking.Http);
+        && await papers.OneAsync(caller.Viewer, @case, paper, caller.Language) is { } printed
+            ? Download(caller, printed)
+            : NotFound(caller.Http);
 
     /// <summary>A corrected paper has a notice, and ends with its corrections.</summary>
     /// <param name="toSign"><c>true</c> gives the file that a signature must cover, which never has a notice</param>
-    private static async Task<IResult> PdfOfCase(
+    private static async Task<IResult> DownloadPdf(
         string id,
         string paper,
         bool? toSign,
-        Asking asking,
+        Asking caller,
         PaperQueries papers,
         SignedFiles signing
     )
     {
         if (
             CaseEndpoints.Id(id) is not { } @case
-            || await papers.OneAsync(asking.Viewer, @case, paper, asking.Language) is not { } printed
+            || await papers.OneAsync(caller.Viewer, @case, paper, caller.Language) is not { } printed
         )
-            return NotFound(asking.Http);
+            return NotFound(caller.Http);
         var isAsIssued = toSign == true || printed.Notices.Count == 0;
-        return isAsIssued && await signing.OriginalAsync(asking.Viewer, @case, paper) is { } original
-            ? PaperFiles.Download(asking.Http, original)
-            : Download(asking, printed);
+        return isAsIssued && await signing.OriginalAsync(caller.Viewer, @case, paper) is { } original
+            ? PaperFiles.Download(caller.Http, original)
+            : Download(caller, printed);
     }
 
-    private static FileStreamHttpResult Download(Asking asking, PrintedPaperView printed) =>
+    private static FileStreamHttpResult Download(Asking caller, PrintedPaperView printed) =>
         PaperFiles.Download(
-            asking.Http,
+            caller.Http,
             printed.FileName,
-            [.. printed.WithCorrections().Select(sheet => sheet.ForFile())]
+            [.. printed.WithCorrections().Select(part => part.ForFile())]
         );
 
     /// <summary>The answer is 404 if the caller knows of no paper in the case.</summary>
-    private static async Task<IResult> CaseFile(string id, Asking asking, PaperPdfs pdfs) =>
-        CaseEndpoints.Id(id) is { } @case && await pdfs.CaseFileAsync(asking.Viewer, @case) is { } file
-            ? PaperFiles.Download(asking.Http, file)
-            : NotFound(asking.Http);
+    private static async Task<IResult> CaseFile(string id, Asking caller, PaperPdfs pdfs) =>
+        CaseEndpoints.Id(id) is { } @case && await pdfs.CaseFileAsync(caller.Viewer, @case) is { } file
+            ? PaperFiles.Download(caller.Http, file)
+            : NotFound(caller.Http);
 
     internal static IResult NotFound(HttpContext http) =>
         http.IsApi() ? Problems.Of(Refusals.NotFound, http) : TypedResults.NotFound();
 
     /// <summary>Returns the papers that a step would issue with the values typed so far.</summary>
-    private static async Task<IResult> OfDraft(string id, Asking asking, StepPreviews previews, WorkItemCommands acts)
+    private static async Task<IResult> DownloadDraft(
+        string id,
+        Asking caller,
+        StepPreviews previews,
+        WorkItemCommands commands
+    )
     {
-        if (!WorkItemKey.TryParse(id, out var key) || await acts.DraftedAsync(asking.Viewer, key) is not { } drafted)
+        if (!WorkItemKey.TryParse(id, out var key) || await commands.DraftedAsync(caller.Viewer, key) is not { } draft)
             return TypedResults.NotFound();
-        var preview = await previews.OfAsync(asking.Viewer, key, drafted, asking.Language);
+        var preview = await previews.OfAsync(caller.Viewer, key, draft, caller.Language);
         var printed = preview.Papers.Select(paper => paper.Printed).ToList();
         return preview.Refusal is not null || printed.Count == 0
             ? TypedResults.NotFound()
-            : PaperFiles.Download(asking.Http, printed[0].FileName, [.. printed.Select(paper => paper.ForFile())]);
+            : PaperFiles.Download(caller.Http, printed[0].FileName, [.. printed.Select(paper => paper.ForFile())]);
     }
 
     /// <summary>Returns the printed pack that is taken to a meeting.</summary>
-    private static async Task<IResult> OfMeeting(string id, Asking asking, WorkItemQueries work)
+    private static async Task<IResult> DownloadMeetingPack(string id, Asking caller, WorkItemQueries work)
     {
         if (
             !WorkItemKey.TryParse(id, out var key)
-            || await work.WorkItemAsync(asking.Viewer, key, Language.Vietnamese) is not { } item
+            || await work.WorkItemAsync(caller.Viewer, key, Language.Vietnamese) is not { } item
             || !MeetingPack.IsFor(item)
         )
             return TypedResults.NotFound();
         return await PaperFiles.DownloadAsync<MeetingPack>(
-            asking.Http,
+            caller.Http,
             $"{item.Step.Name} {item.Case.Organisation.Name}",
             new() { [nameof(MeetingPack.Item)] = item }
         );
@@ -120,24 +126,24 @@ internal static class PaperFileEndpoints
     /// Returns a trial paper from a template that is being edited.
     /// If the template has mistakes, there is no file and the page stays unchanged.
     /// </summary>
-    private static async Task<IResult> OfTemplate(
+    private static async Task<IResult> DownloadTemplatePreview(
         IFormCollection form,
         string? key,
-        Asking asking,
+        Asking caller,
         TemplateTrials trials
     )
     {
         var text = form[FieldPath.Name(FieldPath.Under(OverrideSheet.Prefix, TemplateKind.Html))].ToString();
-        var tried = await trials.OfAsync(
-            asking.Viewer,
+        var preview = await trials.OfAsync(
+            caller.Viewer,
             key,
             text,
             CaseEndpoints.Id(form["on"].ToString()),
-            asking.Language,
-            asking.Aborted
+            caller.Language,
+            caller.Aborted
         );
-        return tried.Html is { } html
-            ? PaperFiles.Download(asking.Http, key is null ? "" : trials.NameOf(key, asking.Language), [new(html)])
+        return preview.Html is { } html
+            ? PaperFiles.Download(caller.Http, key is null ? "" : trials.NameOf(key, caller.Language), [new(html)])
             : TypedResults.NoContent();
     }
 }

@@ -24,14 +24,14 @@ internal static partial class PaperFiles
     )
         where T : IComponent
     {
-        await using var pages = new HtmlRenderer(
+        await using var renderer = new HtmlRenderer(
             http.RequestServices,
             http.RequestServices.GetRequiredService<ILoggerFactory>()
         );
-        var printed = await pages.Dispatcher.InvokeAsync(async () =>
-            (await pages.RenderComponentAsync<T>(ParameterView.FromDictionary(parameters))).ToHtmlString()
+        var html = await renderer.Dispatcher.InvokeAsync(async () =>
+            (await renderer.RenderComponentAsync<T>(ParameterView.FromDictionary(parameters))).ToHtmlString()
         );
-        return Download(http, title, WordPaper.On(printed));
+        return Download(http, title, WordPaper.On(html));
     }
 
     /// <summary>Writes the papers to a temporary file that is deleted after the response.</summary>

@@ -62,111 +62,149 @@ internal static class PaperRegisterEndpoints
         papers.MapGet("", Page).Describe("ListPapers", "A page of a book of papers");
         papers.MapGet("books", Books).Describe("ListPaperBooks", "The books of papers of an issuer");
         papers
-            .MapPost("note", (NoteRequest of, Asking asking, PaperCommands acts) =>
-                AnswerAsync(
-                    acts.NoteAsync(
-                        asking.Viewer,
-                        Place(of.Organisation, of.Series, of.Book),
+            .MapPost("note", (NoteRequest request, Asking caller, PaperCommands commands) =>
+                RespondAsync(
+                    commands.NoteAsync(
+                        caller.Viewer,
+                        Place(request.Organisation, request.Series, request.Book),
                         new(
-                            of.Numbers ?? "",
-                            of.State ?? "",
-                            of.Date,
-                            of.Kind,
-                            of.About,
-                            of.Signer,
-                            of.Recipients,
-                            of.KeptAt,
-                            of.Remark,
-                            of.Sure
+                            request.Numbers ?? "",
+                            request.State ?? "",
+                            request.Date,
+                            request.Kind,
+                            request.About,
+                            request.Signer,
+                            request.Recipients,
+                            request.KeptAt,
+                            request.Remark,
+                            request.Sure
                         ),
-                        asking.Idempotency()
+                        caller.Idempotency()
                     ),
-                    asking.Http
+                    caller.Http
                 )
             )
             .Describe("NotePaper", "Note what became of numbers")
             .Idempotent();
         papers
-            .MapPost("hold", (HoldRequest of, Asking asking, PaperCommands acts) =>
-                AnswerAsync(
-                    acts.HoldAsync(
-                        asking.Viewer,
-                        Place(of.Organisation, of.Series, null),
-                        of.Reason,
-                        asking.Idempotency()
+            .MapPost("hold", (HoldRequest request, Asking caller, PaperCommands commands) =>
+                RespondAsync(
+                    commands.HoldAsync(
+                        caller.Viewer,
+                        Place(request.Organisation, request.Series, null),
+                        request.Reason,
+                        caller.Idempotency()
                     ),
-                    asking.Http
+                    caller.Http
                 )
             )
             .Describe("HoldPaperNumber", "Hold the next number")
             .WithDescription("The rule `papers.hold` says how long the number is held.")
             .Idempotent();
         papers
-            .MapPost("cancel", (NumberRequest of, Asking asking, PaperCommands acts) =>
-                AnswerAsync(
-                    acts.CancelAsync(asking.Viewer, Place(of), of.Number ?? "", of.Reason, asking.Idempotency()),
-                    asking.Http
+            .MapPost("close", (CloseRequest request, Asking caller, PaperCommands commands) =>
+                RespondAsync(
+                    commands.CloseAsync(
+                        caller.Viewer,
+                        Place(request.Organisation, request.Series, request.Book),
+                        caller.Idempotency()
+                    ),
+                    caller.Http
+                )
+            )
+            .Describe("ClosePaperBook", "Close a book of papers")
+            .Idempotent();
+        MapLineCommands(papers);
+        MapDownloads(routes, papers);
+    }
+
+    private static void MapLineCommands(RouteGroupBuilder papers)
+    {
+        papers
+            .MapPost("cancel", (NumberRequest request, Asking caller, PaperCommands commands) =>
+                RespondAsync(
+                    commands.CancelAsync(
+                        caller.Viewer,
+                        Place(request),
+                        request.Number ?? "",
+                        request.Reason,
+                        caller.Idempotency()
+                    ),
+                    caller.Http
                 )
             )
             .Describe("CancelPaper", "Cancel a paper that has not gone out")
             .Idempotent();
         papers
-            .MapPost("correct", (NumberRequest of, Asking asking, PaperCommands acts) =>
-                AnswerAsync(
-                    acts.CorrectAsync(
-                        asking.Viewer,
-                        Place(of),
-                        of.Number ?? "",
-                        new(of.About, of.Recipients, of.KeptAt, of.Reason),
-                        of.Version,
-                        asking.Idempotency()
+            .MapPost("correct", (NumberRequest request, Asking caller, PaperCommands commands) =>
+                RespondAsync(
+                    commands.CorrectAsync(
+                        caller.Viewer,
+                        Place(request),
+                        request.Number ?? "",
+                        new(request.About, request.Recipients, request.KeptAt, request.Reason),
+                        request.Version,
+                        caller.Idempotency()
                     ),
-                    asking.Http
+                    caller.Http
                 )
             )
             .Describe("CorrectPaperLine", "Correct a line of a book")
             .Idempotent();
         papers
-            .MapPost("revoke", (NumberRequest of, Asking asking, PaperCommands acts) =>
-                AnswerAsync(
-                    acts.RevokeAsync(asking.Viewer, Place(of), of.Number ?? "", of.By, asking.Idempotency()),
-                    asking.Http
+            .MapPost("revoke", (NumberRequest request, Asking caller, PaperCommands commands) =>
+                RespondAsync(
+                    commands.RevokeAsync(
+                        caller.Viewer,
+                        Place(request),
+                        request.Number ?? "",
+                        request.By,
+                        caller.Idempotency()
+                    ),
+                    caller.Http
                 )
             )
             .Describe("RevokePaper", "Note that another paper revokes one")
             .Idempotent();
         papers
-            .MapPost("drop", (NumberRequest of, Asking asking, PaperCommands acts) =>
-                AnswerAsync(
-                    acts.DropAsync(asking.Viewer, Place(of), of.Number ?? "", of.Reason, asking.Idempotency()),
-                    asking.Http
+            .MapPost("drop", (NumberRequest request, Asking caller, PaperCommands commands) =>
+                RespondAsync(
+                    commands.DropAsync(
+                        caller.Viewer,
+                        Place(request),
+                        request.Number ?? "",
+                        request.Reason,
+                        caller.Idempotency()
+                    ),
+                    caller.Http
                 )
             )
             .Describe("DropPaperLine", "Drop a line that was written by mistake")
             .Idempotent();
         papers
-            .MapPost("scan", (NumberRequest of, Asking asking, PaperCommands acts) =>
-                AnswerAsync(
-                    acts.AttachAsync(asking.Viewer, Place(of), of.Number ?? "", of.File, asking.Idempotency()),
-                    asking.Http
+            .MapPost("scan", (NumberRequest request, Asking caller, PaperCommands commands) =>
+                RespondAsync(
+                    commands.AttachAsync(
+                        caller.Viewer,
+                        Place(request),
+                        request.Number ?? "",
+                        request.File,
+                        caller.Idempotency()
+                    ),
+                    caller.Http
                 )
             )
             .Describe("AttachPaperScan", "Attach the scan of a paper from elsewhere")
             .Idempotent();
+    }
+
+    private static void MapDownloads(IEndpointRouteBuilder routes, RouteGroupBuilder papers)
+    {
         papers.MapGet("scan", Scan).Describe("DownloadPaperScan", "The scan of a paper from elsewhere");
         routes.MapGet("/papers/scan", Scan).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         var files = routes.MapGroup("/papers/print").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
-        files.MapGet("word", Printed);
-        files.MapGet("pdf", Printed).WithMetadata(PaperFormat.Pdf);
-        papers
-            .MapPost("close", (CloseRequest of, Asking asking, PaperCommands acts) =>
-                AnswerAsync(
-                    acts.CloseAsync(asking.Viewer, Place(of.Organisation, of.Series, of.Book), asking.Idempotency()),
-                    asking.Http
-                )
-            )
-            .Describe("ClosePaperBook", "Close a book of papers")
-            .Idempotent();
+        files.MapGet("word", DownloadBook);
+        files.MapGet("pdf", DownloadBook).WithMetadata(PaperFormat.Pdf);
     }
 
     private static async Task<Results<Ok<PaperBookPage>, ProblemHttpResult>> Page(
@@ -179,54 +217,61 @@ internal static class PaperRegisterEndpoints
         DateOnly? to,
         string? cursor,
         int? size,
-        Asking asking,
-        PaperRegisterQueries reads
+        Asking caller,
+        PaperRegisterQueries queries
     ) =>
-        await reads.PageAsync(
-            asking.Viewer,
+        await queries.PageAsync(
+            caller.Viewer,
             new(organisation, series, book, state, q, from, to),
             cursor,
             size ?? 50,
-            asking.Language,
-            asking.Aborted
+            caller.Language,
+            caller.Aborted
         )
             is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Scan(
         int? organisation,
         string? series,
         int? book,
         string? number,
-        Asking asking,
-        PaperRegisterQueries reads,
+        Asking caller,
+        PaperRegisterQueries queries,
         FileCommands files
     )
     {
-        var file = await reads.ScanAsync(asking.Viewer, new(organisation, series, book), number ?? "", asking.Aborted);
-        return FileEndpoints.Send(file, files, asking.Http);
+        var file = await queries.ScanAsync(
+            caller.Viewer,
+            new(organisation, series, book),
+            number ?? "",
+            caller.Aborted
+        );
+        return FileEndpoints.Send(file, files, caller.Http);
     }
 
-    /// <summary>The book as it is printed, as a Word file.</summary>
-    private static async Task<Results<FileStreamHttpResult, NotFound>> Printed(
+    /// <summary>The book as it is printed, as a Word or PDF file.</summary>
+    private static async Task<Results<FileStreamHttpResult, NotFound>> DownloadBook(
         int? organisation,
         string? series,
         int? book,
         string? from,
         string? to,
-        Asking asking,
-        PaperRegisterQueries reads
+        Asking caller,
+        PaperRegisterQueries queries
     )
     {
         var query = new PaperQuery(organisation, series, book);
-        if (await reads.PageAsync(asking.Viewer, query, null, 1, Language.Vietnamese, asking.Aborted) is not { } found)
+        if (
+            await queries.PageAsync(caller.Viewer, query, null, 1, Language.Vietnamese, caller.Aborted) is not { } found
+        )
             return TypedResults.NotFound();
         var first = PostedForm.ParseDate(from);
         var last = PostedForm.ParseDate(to);
-        var lines = await reads
+        var lines = await queries
             .AllAsync(
-                asking.Viewer,
+                caller.Viewer,
                 query with
                 {
                     From = first,
@@ -234,17 +279,17 @@ internal static class PaperRegisterEndpoints
                 },
                 descending: false,
                 Language.Vietnamese,
-                asking.Aborted
+                caller.Aborted
             )
-            .ToListAsync(asking.Aborted);
+            .ToListAsync(caller.Aborted);
         return await PaperFiles.DownloadAsync<PrintedBook>(
-            asking.Http,
+            caller.Http,
             $"Sổ văn bản đi {found.Book.Name}",
             new()
             {
                 [nameof(PrintedBook.Book)] = found,
                 [nameof(PrintedBook.Lines)] = lines,
-                [nameof(PrintedBook.Today)] = asking.Viewer.Today,
+                [nameof(PrintedBook.Today)] = caller.Viewer.Today,
                 [nameof(PrintedBook.First)] = first,
                 [nameof(PrintedBook.Last)] = last,
             }
@@ -253,14 +298,14 @@ internal static class PaperRegisterEndpoints
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookName>>, ProblemHttpResult>> Books(
         int? organisation,
-        Asking asking,
-        PaperRegisterQueries reads
+        Asking caller,
+        PaperRegisterQueries queries
     ) =>
-        await reads.ChosenAsync(asking.Viewer, new(organisation), asking.Aborted) is { } chosen
-            ? TypedResults.Ok(await reads.BooksAsync(chosen.Issuer, asking.Language, asking.Aborted))
-            : asking.Refuse(Refusals.NotFound);
+        await queries.ChosenAsync(caller.Viewer, new(organisation), caller.Aborted) is { } chosen
+            ? TypedResults.Ok(await queries.BooksAsync(chosen.Issuer, caller.Language, caller.Aborted))
+            : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<Results<Ok<PaperActAnswer>, ProblemHttpResult>> AnswerAsync(
+    private static async Task<Results<Ok<PaperActAnswer>, ProblemHttpResult>> RespondAsync(
         Task<(PaperActAnswer? Answer, Refusal? Refusal)> act,
         HttpContext http
     )
@@ -269,7 +314,7 @@ internal static class PaperRegisterEndpoints
         return refusal is null ? TypedResults.Ok(answer!) : Problems.Of(refusal, http);
     }
 
-    private static PaperPlace Place(NumberRequest of) => Place(of.Organisation, of.Series, of.Book);
+    private static PaperPlace Place(NumberRequest request) => Place(request.Organisation, request.Series, request.Book);
 
     private static PaperPlace Place(int organisation, string? series, int? book) =>
         new(new(organisation), series?.Trim() ?? "", book);

@@ -12,7 +12,7 @@ internal static class PaperWays
 {
     public static void MapPaperWays(this IEndpointRouteBuilder routes) =>
         routes
-            .MapGet($"{MailAddresses.PaperCodePath}/{{id}}/{{paper}}", ToStep)
+            .MapGet($"{MailAddresses.PaperCodePath}/{{id}}/{{paper}}", Redirect)
             .RequireAuthorization(Policies.SignedIn)
             .ExcludeFromDescription();
 
@@ -21,10 +21,10 @@ internal static class PaperWays
     /// notice. Any other paper leads to the step's form if that waits for the viewer, or else to the step's recorded content. A viewer who
     /// may not know the case gets "not found".
     /// </summary>
-    private static async Task<IResult> ToStep(
+    private static async Task<IResult> Redirect(
         string id,
         string paper,
-        Asking asking,
+        Asking caller,
         ContentQueries contents,
         PaperQueries papers,
         PaperStatusQueries status
@@ -32,19 +32,19 @@ internal static class PaperWays
     {
         if (
             CaseEndpoints.Id(id) is not { } @case
-            || await contents.WithCaseAsync(asking.Viewer, @case, asking.Language) is not var (view, content)
+            || await contents.WithCaseAsync(caller.Viewer, @case, caller.Language) is not var (view, content)
         )
             return TypedResults.NotFound();
-        if (await status.IsUnderSigningAsync(asking.Viewer, @case, paper))
+        if (await status.IsUnderSigningAsync(caller.Viewer, @case, paper))
             return TypedResults.LocalRedirect($"/cases/{view.Id}/papers/{paper}/status");
-        if (await papers.OneAsync(asking.Viewer, @case, paper, asking.Language) is { Notices.Count: > 0 } noticed)
-            return TypedResults.LocalRedirect($"/cases/{view.Id}/papers/{noticed.Paper.Id}");
-        var made = content.Steps.FirstOrDefault(step => step.Papers.Any(otherPaper => otherPaper.Id == paper));
-        var step = made?.Step.Id ?? paper[..Math.Max(paper.LastIndexOf('-'), 0)];
+        if (await papers.OneAsync(caller.Viewer, @case, paper, caller.Language) is { Notices.Count: > 0 } printed)
+            return TypedResults.LocalRedirect($"/cases/{view.Id}/papers/{printed.Paper.Id}");
+        var issuingStep = content.Steps.FirstOrDefault(step => step.Papers.Any(issued => issued.Id == paper));
+        var step = issuingStep?.Step.Id ?? paper[..Math.Max(paper.LastIndexOf('-'), 0)];
         return TypedResults.LocalRedirect(
             view.OpenWorkItems.FirstOrDefault(item => item.Mine && item.Step.Id == step) is { } waiting
                 ? $"/work-items/{waiting.Id}"
-                : $"/cases/{view.Id}?tab=content#told-{made?.Id ?? step}"
+                : $"/cases/{view.Id}?tab=content#told-{issuingStep?.Id ?? step}"
         );
     }
 }

@@ -22,11 +22,17 @@ internal static class ScanEndpoints
         cases
             .MapPost(
                 "{id}/scans/{of}",
-                (string id, string of, AddScansRequest body, Asking asking, ScanCommands acts) =>
-                    Done(
-                        acts.AddAsync(asking.Viewer, CaseEndpoints.Id(id), of, body.Files ?? [], asking.Idempotency()),
+                (string id, string of, AddScansRequest body, Asking caller, ScanCommands commands) =>
+                    RespondAsync(
+                        commands.AddAsync(
+                            caller.Viewer,
+                            CaseEndpoints.Id(id),
+                            of,
+                            body.Files ?? [],
+                            caller.Idempotency()
+                        ),
                         id,
-                        asking
+                        caller
                     )
             )
             .Describe("AddScans", "Attach scans to a paper")
@@ -38,34 +44,34 @@ internal static class ScanEndpoints
         cases
             .MapPost(
                 "{id}/scans/{of}/take-off",
-                (string id, string of, TakeOffRequest body, Asking asking, ScanCommands acts) =>
-                    Done(
-                        acts.TakeOffAsync(
-                            asking.Viewer,
+                (string id, string of, TakeOffRequest body, Asking caller, ScanCommands commands) =>
+                    RespondAsync(
+                        commands.TakeOffAsync(
+                            caller.Viewer,
                             CaseEndpoints.Id(id),
                             of,
                             body.File ?? "",
                             body.Reason ?? "",
-                            asking.Idempotency()
+                            caller.Idempotency()
                         ),
                         id,
-                        asking
+                        caller
                     )
             )
             .Describe("TakeOffScan", "Take a scan off a paper")
             .Idempotent();
     }
 
-    private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> Done(
+    private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> RespondAsync(
         Task<ActResult> act,
         string id,
-        Asking asking
-    ) =>
-        (await act).Refusal is { } refusal ? asking.Refuse(refusal)
-        : await asking
-            .Http.RequestServices.GetRequiredService<CaseQueries>()
-            .CaseAsync(asking.Viewer, CaseEndpoints.Id(id)!.Value, asking.Language)
-            is { } after
-            ? TypedResults.Ok(after)
-        : asking.Refuse(Refusal.NoSuchCase);
+        Asking caller
+    )
+    {
+        if ((await act).Refusal is { } refusal)
+            return caller.Refuse(refusal);
+        var cases = caller.Http.RequestServices.GetRequiredService<CaseQueries>();
+        var updated = await cases.CaseAsync(caller.Viewer, CaseEndpoints.Id(id)!.Value, caller.Language);
+        return updated is null ? caller.Refuse(Refusal.NoSuchCase) : TypedResults.Ok(updated);
+    }
 }

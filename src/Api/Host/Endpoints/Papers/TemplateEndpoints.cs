@@ -19,26 +19,28 @@ internal static class TemplateEndpoints
             .MapGroup("/api/rules/template/{key}")
             .RequireAuthorization(Policies.Rules)
             .WithTags("Rules");
-        templates.MapPost("try", Try).Describe("TryTemplate", "Print a paper with a template that is being written");
         templates
-            .MapGet("cases", (string key, Asking asking, TemplateTrials trials) =>
-                trials.CasesAsync(asking.Viewer, key, asking.Aborted)
+            .MapPost("try", Preview)
+            .Describe("TryTemplate", "Print a paper with a template that is being written");
+        templates
+            .MapGet("cases", (string key, Asking caller, TemplateTrials trials) =>
+                trials.CasesAsync(caller.Viewer, key, caller.Aborted)
             )
             .Describe("ListTemplateCases", "Cases on which a template can be tried");
     }
 
-    private static async Task<Results<Ok<TemplateTrialView>, ProblemHttpResult>> Try(
+    private static async Task<Results<Ok<TemplateTrialView>, ProblemHttpResult>> Preview(
         string key,
         TemplateTrialRequest request,
-        Asking asking,
+        Asking caller,
         TemplateTrials trials
     )
     {
-        CaseId? on = Guid.TryParse(request.Case, out var id) ? new CaseId(id) : null;
-        return on is null && !string.IsNullOrEmpty(request.Case)
-            ? asking.Refuse(Refusals.NotFound)
+        CaseId? caseId = Guid.TryParse(request.Case, out var id) ? new CaseId(id) : null;
+        return caseId is null && !string.IsNullOrEmpty(request.Case)
+            ? caller.Refuse(Refusals.NotFound)
             : TypedResults.Ok(
-                await trials.OfAsync(asking.Viewer, key, request.Text, on, asking.Language, asking.Aborted)
+                await trials.OfAsync(caller.Viewer, key, request.Text, caseId, caller.Language, caller.Aborted)
             );
     }
 }

@@ -27,19 +27,19 @@ internal static class RatingEndpoints
         int? unit,
         string? only,
         string? by,
-        Asking asking,
+        Asking caller,
         RatingFigures figures
     ) =>
         await figures.OfAsync(
-            asking.Viewer,
-            QueryOf(asking, year, @object, unit, only),
+            caller.Viewer,
+            QueryOf(caller, year, @object, unit, only),
             by ?? RatingFigures.ByUnit,
-            asking.Language,
-            asking.Aborted
+            caller.Language,
+            caller.Aborted
         )
             is { } view
             ? TypedResults.Ok(view)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <param name="object"><c>member</c>, <c>leader</c>, <c>collective</c> or <c>organisation</c></param>
     /// <param name="only">one group, such as <c>kind:commune</c></param>
@@ -51,42 +51,42 @@ internal static class RatingEndpoints
         string? grade,
         bool? underReview,
         string? cursor,
-        Asking asking,
+        Asking caller,
         RatingLists lists
     ) =>
         await lists.OfAsync(
-            asking.Viewer,
-            QueryOf(asking, year, @object, unit, only),
+            caller.Viewer,
+            QueryOf(caller, year, @object, unit, only),
             grade,
             underReview ?? false,
             cursor,
-            asking.Language,
-            asking.Aborted
+            caller.Language,
+            caller.Aborted
         )
             is { } page
             ? TypedResults.Ok(page)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <summary>The rule <c>award.run</c> gives the number of excellent years.</summary>
     private static async Task<Results<Ok<Page<DueAwardView>>, ProblemHttpResult>> Due(
         int? year,
         int? unit,
         string? cursor,
-        Asking asking,
+        Asking caller,
         RatingLists lists
     ) =>
         await lists.DueAsync(
-            asking.Viewer,
-            QueryOf(asking, year, null, unit, null),
+            caller.Viewer,
+            QueryOf(caller, year, null, unit, null),
             cursor,
-            asking.Language,
-            asking.Aborted
+            caller.Language,
+            caller.Aborted
         )
             is { } page
             ? TypedResults.Ok(page)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <summary>Without a year: that of the case clock.</summary>
-    private static RatingQuery QueryOf(Asking asking, int? year, string? @object, int? unit, string? only) =>
-        new(Math.Clamp(year ?? asking.Viewer.Today.Year, 2, 9998), @object ?? RatingQuery.Member, unit, only);
+    private static RatingQuery QueryOf(Asking caller, int? year, string? @object, int? unit, string? only) =>
+        new(Math.Clamp(year ?? caller.Viewer.Today.Year, 2, 9998), @object ?? RatingQuery.Member, unit, only);
 }

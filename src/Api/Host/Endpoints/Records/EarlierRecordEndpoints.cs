@@ -33,43 +33,43 @@ internal static class EarlierRecordEndpoints
     private static async Task<Results<Ok<EarlierRecordsView>, ProblemHttpResult>> List(
         string kind,
         int? subject,
-        Asking asking,
+        Asking caller,
         EarlierRecords records
     )
     {
         var found = records.Find(kind) is { } known
-            ? await records.ListAsync(asking.Viewer, known, subject ?? 0, asking.Language)
+            ? await records.ListAsync(caller.Viewer, known, subject ?? 0, caller.Language)
             : null;
-        return found is null ? asking.Refuse(Refusals.NotFound) : TypedResults.Ok(found);
+        return found is null ? caller.Refuse(Refusals.NotFound) : TypedResults.Ok(found);
     }
 
     private static Task<Results<NoContent, ProblemHttpResult>> Enter(
         string kind,
         EarlierRowsRequest request,
-        Asking asking,
+        Asking caller,
         EarlierRecords records
     ) =>
-        WriteAsync(records.Find(kind), asking, known =>
-            records.EnterAsync(asking.Viewer, known, [.. (request.Rows ?? []).OfType<EarlierRow>()])
+        WriteAsync(records.Find(kind), caller, known =>
+            records.EnterAsync(caller.Viewer, known, [.. (request.Rows ?? []).OfType<EarlierRow>()])
         );
 
     private static Task<Results<NoContent, ProblemHttpResult>> Remove(
         string kind,
         EarlierRemovalRequest request,
-        Asking asking,
+        Asking caller,
         EarlierRecords records
     ) =>
-        WriteAsync(records.Find(kind), asking, known =>
-            records.RemoveAsync(asking.Viewer, known, request.Subject, request.Id)
+        WriteAsync(records.Find(kind), caller, known =>
+            records.RemoveAsync(caller.Viewer, known, request.Subject, request.Id)
         );
 
     private static async Task<Results<NoContent, ProblemHttpResult>> WriteAsync(
         EarlierKind? kind,
-        Asking asking,
+        Asking caller,
         Func<EarlierKind, Task<Refusal?>> write
     )
     {
         var refusal = kind is null ? Refusals.NotFound : await write(kind);
-        return refusal is null ? TypedResults.NoContent() : asking.Refuse(refusal);
+        return refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
     }
 }

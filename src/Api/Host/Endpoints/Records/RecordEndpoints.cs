@@ -16,22 +16,22 @@ internal static class RecordEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Records");
         group
-            .MapGet("", Books)
+            .MapGet("", ListKinds)
             .Describe("GetRecordFigures", "The kinds of records that a unit uses, with their figures");
         group
             .MapGet("{record}", List)
             .Describe("ListRecords", "The records of a kind, or those behind one of its figures");
     }
 
-    private static async Task<Results<Ok<IReadOnlyList<RecordBookView>>, ProblemHttpResult>> Books(
+    private static async Task<Results<Ok<IReadOnlyList<RecordBookView>>, ProblemHttpResult>> ListKinds(
         int id,
         string? period,
-        Asking asking,
+        Asking caller,
         RecordQueries records
     ) =>
-        await records.BooksAsync(asking.Viewer, id, period, asking.Language, asking.Aborted) is { } books
-            ? TypedResults.Ok(books)
-            : asking.Refuse(Refusals.NotFound);
+        await records.BooksAsync(caller.Viewer, id, period, caller.Language, caller.Aborted) is { } kinds
+            ? TypedResults.Ok(kinds)
+            : caller.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<RecordListView>, ProblemHttpResult>> List(
         int id,
@@ -39,11 +39,11 @@ internal static class RecordEndpoints
         string? period,
         int? figure,
         int? cursor,
-        Asking asking,
+        Asking caller,
         RecordQueries records
     ) =>
-        await records.ListAsync(asking.Viewer, new(id, record, period, figure, cursor), asking.Language, asking.Aborted)
+        await records.ListAsync(caller.Viewer, new(id, record, period, figure, cursor), caller.Language, caller.Aborted)
             is { } list
             ? TypedResults.Ok(list)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 }

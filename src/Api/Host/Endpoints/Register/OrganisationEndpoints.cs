@@ -17,11 +17,11 @@ internal static class OrganisationEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Organisations");
         organisations
-            .MapGet("", (Asking asking, OrganisationQueries reads, int? parent, string? q, string? cursor) =>
-                TypedResults.Ok(reads.List(asking.Viewer, parent, q, cursor, asking.Language))
+            .MapGet("", (Asking caller, OrganisationQueries queries, int? parent, string? q, string? cursor) =>
+                TypedResults.Ok(queries.List(caller.Viewer, parent, q, cursor, caller.Language))
             )
             .Describe("ListOrganisations", "Organisations within the caller's reach");
-        organisations.MapGet("{id:int}", One).Describe("GetOrganisation", "An organisation with its posts");
+        organisations.MapGet("{id:int}", Get).Describe("GetOrganisation", "An organisation with its posts");
         routes.MapRegister();
         routes.MapProposals();
 
@@ -30,54 +30,54 @@ internal static class OrganisationEndpoints
             .MapGet(
                 "",
                 async (
-                    Asking asking,
-                    MemberQueries reads,
+                    Asking caller,
+                    MemberQueries queries,
                     int? organisation,
                     string? state,
                     string? q,
                     string? cursor
                 ) =>
                     TypedResults.Ok(
-                        await reads.SearchAsync(
-                            asking.Viewer,
+                        await queries.SearchAsync(
+                            caller.Viewer,
                             new MemberQuery(organisation, state, q, cursor),
-                            asking.Language
+                            caller.Language
                         )
                     )
             )
             .Describe("ListMembers", "Members within the caller's reach");
         members
-            .MapPost("search", async (MemberQuery query, Asking asking, MemberQueries reads) =>
-                TypedResults.Ok(await reads.SearchAsync(asking.Viewer, query, asking.Language))
+            .MapPost("search", async (MemberQuery query, Asking caller, MemberQueries queries) =>
+                TypedResults.Ok(await queries.SearchAsync(caller.Viewer, query, caller.Language))
             )
             .Describe("SearchMembers", "Search members");
         members.MapGet("{id:int}", Member).Describe("GetMember", "A member's record");
     }
 
-    private static async Task<Results<Ok<OrganisationView>, ProblemHttpResult>> One(
+    private static async Task<Results<Ok<OrganisationView>, ProblemHttpResult>> Get(
         int id,
-        Asking asking,
-        OrganisationQueries reads
+        Asking caller,
+        OrganisationQueries queries
     ) =>
-        await reads.CountedAsync(asking.Viewer, new OrganisationId(id), asking.Language) is { } found
+        await queries.CountedAsync(caller.Viewer, new OrganisationId(id), caller.Language) is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<MemberPageView>, ProblemHttpResult>> Member(
         int id,
-        Asking asking,
-        MemberQueries reads,
+        Asking caller,
+        MemberQueries queries,
         RatingStories ratings,
         MemberSanctions sanctions
     ) =>
-        await reads.MemberAsync(asking.Viewer, new PersonId(id), asking.Language) is { } found
+        await queries.MemberAsync(caller.Viewer, new PersonId(id), caller.Language) is { } found
             ? TypedResults.Ok(
                 await sanctions.WithAsync(
-                    asking.Viewer,
-                    await ratings.WithAsync(asking.Viewer, found, asking.Language, asking.Aborted),
-                    asking.Language,
-                    asking.Aborted
+                    caller.Viewer,
+                    await ratings.WithAsync(caller.Viewer, found, caller.Language, caller.Aborted),
+                    caller.Language,
+                    caller.Aborted
                 )
             )
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 }

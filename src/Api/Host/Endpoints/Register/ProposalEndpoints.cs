@@ -24,10 +24,10 @@ internal static class ProposalEndpoints
                 (
                     int id,
                     Dictionary<string, JsonElement> body,
-                    Asking asking,
-                    ProposalCommands acts,
-                    MemberQueries reads
-                ) => Propose("report-death", id, body, asking, acts, reads)
+                    Asking caller,
+                    ProposalCommands commands,
+                    MemberQueries queries
+                ) => Propose("report-death", id, body, caller, commands, queries)
             )
             .Describe("ReportDeath", "Report a member's death to the officer who confirms it")
             .WithDescription("Send the day as `from`. The report waits like a proposed correction.")
@@ -39,10 +39,10 @@ internal static class ProposalEndpoints
                 (
                     int id,
                     Dictionary<string, JsonElement> body,
-                    Asking asking,
-                    ProposalCommands acts,
-                    MemberQueries reads
-                ) => Propose("correct", id, body, asking, acts, reads)
+                    Asking caller,
+                    ProposalCommands commands,
+                    MemberQueries queries
+                ) => Propose("correct", id, body, caller, commands, queries)
             )
             .Describe("ProposeMemberCorrection", "Propose a correction of a member's record")
             .WithDescription("Send the fields that change, and `reason`.")
@@ -50,9 +50,9 @@ internal static class ProposalEndpoints
             .WithTags("Members");
         var proposals = routes.MapGroup("/api/proposals").RequireAuthorization(Policies.SignedIn).WithTags("Members");
         proposals
-            .MapGet("", async (Asking asking, ProposalCommands reads) =>
+            .MapGet("", async (Asking caller, ProposalCommands commands) =>
                 TypedResults.Ok(
-                    new Page<ProposalView>([.. await reads.WaitingAsync(asking.Viewer, asking.Language)], null)
+                    new Page<ProposalView>([.. await commands.WaitingAsync(caller.Viewer, caller.Language)], null)
                 )
             )
             .Describe("ListProposals", "Proposed corrections that wait for the caller");
@@ -61,9 +61,9 @@ internal static class ProposalEndpoints
                 "{id:long}/accept",
                 async Task<Results<Ok<ProposalAnswer>, ProblemHttpResult>> (
                     long id,
-                    Asking asking,
-                    ProposalCommands acts
-                ) => Answer(await acts.AcceptAsync(asking.Viewer, id, asking.Idempotency()), asking)
+                    Asking caller,
+                    ProposalCommands commands
+                ) => ResultOf(await commands.AcceptAsync(caller.Viewer, id, caller.Idempotency()), caller)
             )
             .Describe("AcceptProposal", "Correct the register as proposed")
             .Idempotent();
@@ -73,11 +73,11 @@ internal static class ProposalEndpoints
                 async Task<Results<NoContent, ProblemHttpResult>> (
                     long id,
                     DeclineRequest request,
-                    Asking asking,
-                    ProposalCommands acts
+                    Asking caller,
+                    ProposalCommands commands
                 ) =>
-                    await acts.DeclineAsync(asking.Viewer, id, request.Reason) is { } refusal
-                        ? asking.Refuse(refusal)
+                    await commands.DeclineAsync(caller.Viewer, id, request.Reason) is { } refusal
+                        ? caller.Refuse(refusal)
                         : TypedResults.NoContent()
             )
             .Describe("DeclineProposal", "Decline a proposed correction");
@@ -87,22 +87,22 @@ internal static class ProposalEndpoints
         string kind,
         int id,
         Dictionary<string, JsonElement> body,
-        Asking asking,
-        ProposalCommands acts,
-        MemberQueries reads
+        Asking caller,
+        ProposalCommands commands,
+        MemberQueries queries
     )
     {
-        if (await reads.SeenAsync(asking.Viewer, new PersonId(id)) is not { } seen)
-            return asking.Refuse(Refusals.NotFound);
+        if (await queries.SeenAsync(caller.Viewer, new PersonId(id)) is not { } member)
+            return caller.Refuse(Refusals.NotFound);
         var form = new RegisterForm(RegisterEndpoints.Given(body));
-        var act = form.Member(kind, seen, asking.Viewer.Today)!;
-        return form.Refusal is { } unread
-            ? asking.Refuse(unread)
-            : Answer(await acts.ProposeAsync(asking.Viewer, act), asking);
+        var act = form.Member(kind, member, caller.Viewer.Today)!;
+        return form.Refusal is { } refusal
+            ? caller.Refuse(refusal)
+            : ResultOf(await commands.ProposeAsync(caller.Viewer, act), caller);
     }
 
-    private static Results<Ok<ProposalAnswer>, ProblemHttpResult> Answer(RegisterActResult result, Asking asking) =>
+    private static Results<Ok<ProposalAnswer>, ProblemHttpResult> ResultOf(RegisterActResult result, Asking caller) =>
         result.Refusal is { } refusal
-            ? asking.Refuse(refusal)
-            : TypedResults.Ok(new ProposalAnswer(result.Person?.Value ?? 0, result.Detail.In(asking.Language)));
+            ? caller.Refuse(refusal)
+            : TypedResults.Ok(new ProposalAnswer(result.Person?.Value ?? 0, result.Detail.In(caller.Language)));
 }

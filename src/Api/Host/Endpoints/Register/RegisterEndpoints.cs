@@ -8,7 +8,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Host.Endpoints.Register;
 
 /// <summary>
-/// Changes to the register over HTTP, with the same rights and refusals as the pages.
+/// Changes to the register over HTTP, with the same permissions and refusals as the pages.
 /// A request body uses the pages' field names, and every value is text. Dates are 05/02/2026 or 2026-02-05. A birth date may also be 1961.
 /// </summary>
 internal static class RegisterEndpoints
@@ -36,10 +36,10 @@ internal static class RegisterEndpoints
                 (
                     Dictionary<string, JsonElement> body,
                     bool? preview,
-                    Asking asking,
-                    RegisterCommands acts,
-                    OrganisationQueries reads
-                ) => OrganisationAsync(0, "add", body, preview, asking, acts, reads)
+                    Asking caller,
+                    RegisterCommands commands,
+                    OrganisationQueries queries
+                ) => ChangeOrganisationAsync(0, "add", body, preview, caller, commands, queries)
             )
             .Describe("AddOrganisation", "Add an organisation")
             .WithDescription(
@@ -47,7 +47,7 @@ internal static class RegisterEndpoints
             )
             .Idempotent();
         organisations
-            .MapPost("{id:int}/{act:regex(^(correct|change|move|end|restore)$)}", OrganisationAsync)
+            .MapPost("{id:int}/{act:regex(^(correct|change|move|end|restore)$)}", ChangeOrganisationAsync)
             .Describe("ChangeOrganisation", "Edit, move, end or restore an organisation")
             .Idempotent();
         var members = routes.MapGroup("/api/members").RequireAuthorization(Policies.SignedIn).WithTags("Members");
@@ -57,10 +57,10 @@ internal static class RegisterEndpoints
                 (
                     Dictionary<string, JsonElement> body,
                     bool? preview,
-                    Asking asking,
-                    RegisterCommands acts,
-                    MemberQueries reads
-                ) => MemberAsync(0, "add", body, preview, asking, acts, reads)
+                    Asking caller,
+                    RegisterCommands commands,
+                    MemberQueries queries
+                ) => ChangeMemberAsync(0, "add", body, preview, caller, commands, queries)
             )
             .Describe("AddMember", "Add a person to the register")
             .WithDescription(
@@ -72,7 +72,7 @@ internal static class RegisterEndpoints
         members
             .MapPost(
                 "{id:int}/{act:regex(^(correct|change|move|recognise|end|redate-end|undo-end|redate-move|undo-move|join|remove|undo-removal)$)}",
-                MemberAsync
+                ChangeMemberAsync
             )
             .Describe("ChangeMember", "Change a member's record")
             .Idempotent();
@@ -91,30 +91,30 @@ internal static class RegisterEndpoints
     /// | <c>end</c> | <c>lastDay</c>, <c>into</c>, <c>keep</c> (the numbers of the posts that their holders keep) |
     /// | <c>restore</c> | <c>reason</c> |
     /// </summary>
-    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> OrganisationAsync(
+    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> ChangeOrganisationAsync(
         int id,
         string act,
         Dictionary<string, JsonElement> body,
         bool? preview,
-        Asking asking,
-        RegisterCommands acts,
-        OrganisationQueries reads
+        Asking caller,
+        RegisterCommands commands,
+        OrganisationQueries queries
     )
     {
-        if (act != "add" && reads.One(asking.Viewer, new(id), asking.Language) is null)
-            return asking.Refuse(Refusals.NotFound);
+        if (act != "add" && queries.One(caller.Viewer, new(id), caller.Language) is null)
+            return caller.Refuse(Refusals.NotFound);
         var form = new RegisterForm(Given(body));
-        return await AnswerAsync(
+        return await RunAsync(
             form.Organisation(
                 act,
                 new(id),
-                act == "add" ? Blank.Organisation : reads.Profile(new(id), asking.Viewer.Today),
-                asking.Viewer.Today
+                act == "add" ? Blank.Organisation : queries.Profile(new(id), caller.Viewer.Today),
+                caller.Viewer.Today
             )!,
             form,
             preview,
-            asking,
-            acts
+            caller,
+            commands
         );
     }
 
@@ -137,51 +137,51 @@ internal static class RegisterEndpoints
     /// A death ends the member's open cases with the result <c>subject-died</c>, unless their procedure has an
     /// interrupt <c>byRegister</c>.
     /// </summary>
-    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> MemberAsync(
+    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> ChangeMemberAsync(
         int id,
         string act,
         Dictionary<string, JsonElement> body,
         bool? preview,
-        Asking asking,
-        RegisterCommands acts,
-        MemberQueries reads
+        Asking caller,
+        RegisterCommands commands,
+        MemberQueries queries
     )
     {
-        var seen = act == "add" ? Blank.Member : await reads.SeenAsync(asking.Viewer, new(id));
-        if (seen is null)
-            return asking.Refuse(Refusals.NotFound);
+        var member = act == "add" ? Blank.Member : await queries.SeenAsync(caller.Viewer, new(id));
+        if (member is null)
+            return caller.Refuse(Refusals.NotFound);
         var form = new RegisterForm(Given(body));
-        return await AnswerAsync(form.Member(act, seen, asking.Viewer.Today)!, form, preview, asking, acts);
+        return await RunAsync(form.Member(act, member, caller.Viewer.Today)!, form, preview, caller, commands);
     }
 
-    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> AnswerAsync(
+    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> RunAsync(
         RegisterAct act,
         RegisterForm form,
         bool? preview,
-        Asking asking,
-        RegisterCommands acts
+        Asking caller,
+        RegisterCommands commands
     )
     {
-        if (form.Refusal is { } unread)
-            return asking.Refuse(unread);
+        if (form.Refusal is { } formRefusal)
+            return caller.Refuse(formRefusal);
         var result =
             preview == true
-                ? await acts.PreviewAsync(asking.Viewer, act)
-                : await acts.DoAsync(asking.Viewer, act, asking.Idempotency());
+                ? await commands.PreviewAsync(caller.Viewer, act)
+                : await commands.DoAsync(caller.Viewer, act, caller.Idempotency());
         return result.Refusal is { } refusal
-            ? asking.Refuse(refusal)
+            ? caller.Refuse(refusal)
             : TypedResults.Ok(
                 new RegisterActAnswer(
-                    Known(result.Person?.Value),
-                    Known(result.Organisation?.Value),
-                    result.Detail.In(asking.Language),
-                    [.. result.Touches.Select(text => text.In(asking.Language))],
+                    NullIfZero(result.Person?.Value),
+                    NullIfZero(result.Organisation?.Value),
+                    result.Detail.In(caller.Language),
+                    [.. result.Touches.Select(text => text.In(caller.Language))],
                     result.Repeated
                 )
             );
     }
 
-    private static int? Known(int? id) => id is 0 ? null : id;
+    private static int? NullIfZero(int? id) => id is 0 ? null : id;
 
     internal static Func<string, string?> Given(Dictionary<string, JsonElement> body) =>
         field =>

@@ -15,7 +15,7 @@ internal static class CalendarEndpoints
     {
         var calendars = routes.MapGroup("/api/calendars").WithTags("Calendars");
         calendars
-            .MapGet("", Year)
+            .MapGet("", GetYear)
             .Describe("GetCalendar", "The working calendar")
             .RequireAuthorization(Policies.SignedIn);
         calendars
@@ -31,59 +31,62 @@ internal static class CalendarEndpoints
             .Describe("RemoveCalendarDay", "Remove an entered day")
             .RequireAuthorization(Policies.Administrator);
         calendars
-            .MapGet("changes/{id}", Change)
+            .MapGet("changes/{id}", GetChange)
             .Describe("GetCalendarChange", "How far the deadlines have followed a change")
             .RequireAuthorization(Policies.Administrator);
     }
 
-    private static async Task<Results<Ok<CalendarView>, ProblemHttpResult>> Year(
-        Asking asking,
+    private static async Task<Results<Ok<CalendarView>, ProblemHttpResult>> GetYear(
+        Asking caller,
         CalendarCommands calendars,
         CaseClock clock,
         int? year,
         int? organisation
     ) =>
-        await calendars.YearAsync(asking.Viewer, year ?? clock.Today.Year, organisation, asking.Language) is { } view
+        await calendars.YearAsync(caller.Viewer, year ?? clock.Today.Year, organisation, caller.Language) is { } view
             ? TypedResults.Ok(view)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<CalendarPreview>, ProblemHttpResult>> Preview(
         CalendarRequest request,
-        Asking asking,
+        Asking caller,
         CalendarCommands calendars
     )
     {
-        var (preview, refusal) = await calendars.PreviewAsync(asking.Viewer, request, asking.Language);
-        return preview is null ? asking.Refuse(refusal!) : TypedResults.Ok(preview);
+        var (preview, refusal) = await calendars.PreviewAsync(caller.Viewer, request, caller.Language);
+        return preview is null ? caller.Refuse(refusal!) : TypedResults.Ok(preview);
     }
 
     private static async Task<Results<Accepted<CalendarChangeView>, ProblemHttpResult>> Enter(
         CalendarRequest request,
-        Asking asking,
+        Asking caller,
         CalendarCommands calendars
-    ) => Answer(await calendars.EnterAsync(asking.Viewer, request, asking.Language), asking.Http);
+    ) => ResultOf(await calendars.EnterAsync(caller.Viewer, request, caller.Language), caller.Http);
 
     private static async Task<Results<Accepted<CalendarChangeView>, ProblemHttpResult>> Remove(
         string day,
         int? organisation,
         string? reason,
-        Asking asking,
+        Asking caller,
         CalendarCommands calendars
     ) =>
-        DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var on)
-            ? Answer(await calendars.RemoveAsync(asking.Viewer, organisation, on, reason, asking.Language), asking.Http)
-            : asking.Refuse(Refusals.NotFound);
+        DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var date)
+            ? ResultOf(
+                await calendars.RemoveAsync(caller.Viewer, organisation, date, reason, caller.Language),
+                caller.Http
+            )
+            : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<Results<Ok<CalendarChangeView>, ProblemHttpResult>> Change(
+    private static async Task<Results<Ok<CalendarChangeView>, ProblemHttpResult>> GetChange(
         string id,
-        Asking asking,
+        Asking caller,
         CalendarCommands calendars
     ) =>
-        await calendars.ChangeAsync(id, asking.Language) is { } change
+        await calendars.ChangeAsync(id, caller.Language) is { } change
             ? TypedResults.Ok(change)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
-    private static Results<Accepted<CalendarChangeView>, ProblemHttpResult> Answer(
+    private static Results<Accepted<CalendarChangeView>, ProblemHttpResult> ResultOf(
         (CalendarChangeView? Change, Procedures.Running.Refusal? Refusal) answer,
         HttpContext http
     ) =>

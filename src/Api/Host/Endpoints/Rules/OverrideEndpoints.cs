@@ -39,15 +39,17 @@ internal static class OverrideEndpoints
             .Describe("ListRules", "Rules and other content that an office may override")
             .RequireAuthorization(Policies.SignedIn);
         rules
-            .MapGet("kinds", (Asking asking, OverrideQueries own) => own.Kinds(asking.Language))
+            .MapGet("kinds", (Asking caller, OverrideQueries queries) => queries.Kinds(caller.Language))
             .Describe("ListRuleKinds", "The kinds of content that an office may override")
             .RequireAuthorization(Policies.SignedIn);
         rules
-            .MapGet("changed", (Asking asking, OverrideQueries own) => own.Changed(asking.Viewer, asking.Language))
+            .MapGet("changed", (Asking caller, OverrideQueries queries) =>
+                queries.Changed(caller.Viewer, caller.Language)
+            )
             .Describe("ListChangedRules", "Overridden content that a later release has changed")
             .RequireAuthorization(Policies.Rules);
         rules
-            .MapGet("reviews", (Asking asking, RuleReviews reviews) => reviews.List(asking.Language))
+            .MapGet("reviews", (Asking caller, RuleReviews reviews) => reviews.List(caller.Language))
             .Describe("ListRuleReviews", "Values that rest on a replaced text")
             .WithDescription(
                 "These values rest on a text that has been replaced. In other answers they have `replacedBy`."
@@ -67,11 +69,11 @@ internal static class OverrideEndpoints
             .Describe("PreviewOverrideImport", "What a file of overrides would bring")
             .RequireAuthorization(Policies.Rules);
         rules
-            .MapPost("import", Take)
+            .MapPost("import", Import)
             .Describe("ImportOverrides", "Import a file of overrides")
             .RequireAuthorization(Policies.Rules);
         rules
-            .MapGet("{kind}/{key}", One)
+            .MapGet("{kind}/{key}", Get)
             .Describe("GetRule", "What holds of one rule, and since when")
             .RequireAuthorization(Policies.SignedIn);
         rules
@@ -91,7 +93,7 @@ internal static class OverrideEndpoints
             .Describe("KeepOverride", "Keep an override although the shipped rule has changed")
             .RequireAuthorization(Policies.Rules);
         rules
-            .MapPost("{kind}", New)
+            .MapPost("{kind}", Create)
             .Describe("AddRule", "Add content of the office's own")
             .RequireAuthorization(Policies.Rules);
     }
@@ -99,54 +101,54 @@ internal static class OverrideEndpoints
     /// <param name="kind">one of <c>GET /api/rules/kinds</c></param>
     /// <param name="only"><c>own</c> lists what the office has entered</param>
     private static Task<Page<OverrideItemView>> List(
-        Asking asking,
-        OverrideQueries own,
+        Asking caller,
+        OverrideQueries queries,
         string? kind,
         string? q,
         string? state,
         string? only,
         string? procedure,
         string? cursor
-    ) => own.ListAsync(asking.Viewer, new(kind, q, state, only, procedure, cursor), asking.Language);
+    ) => queries.ListAsync(caller.Viewer, new(kind, q, state, only, procedure, cursor), caller.Language);
 
-    private static async Task<Results<Ok<OverrideDetailView>, ProblemHttpResult>> One(
+    private static async Task<Results<Ok<OverrideDetailView>, ProblemHttpResult>> Get(
         string kind,
         string key,
-        Asking asking,
-        OverrideQueries own
+        Asking caller,
+        OverrideQueries queries
     ) =>
-        await own.FindAsync(asking.Viewer, kind, key, asking.Language) is { } thing
-            ? TypedResults.Ok(thing)
-            : asking.Refuse(Refusals.NotFound);
+        await queries.FindAsync(caller.Viewer, kind, key, caller.Language) is { } rule
+            ? TypedResults.Ok(rule)
+            : caller.Refuse(Refusals.NotFound);
 
     private static Results<Ok<OverrideFormView>, ProblemHttpResult> Form(
         string kind,
         string key,
         DateOnly? from,
-        Asking asking,
-        OverrideCommands acts,
+        Asking caller,
+        OverrideCommands commands,
         Views views,
         CaseClock clock
     ) =>
-        OwnKinds.Find(kind) is { } known && acts.Form(known, key, "", from ?? clock.Today) is var (fields, filled)
+        OwnKinds.Find(kind) is { } known && commands.Form(known, key, "", from ?? clock.Today) is var (fields, filled)
             ? TypedResults.Ok(
                 new OverrideFormView(
-                    OverrideFields.Of(fields, filled, views.Context(asking.Viewer, asking.Language)),
+                    OverrideFields.Of(fields, filled, views.Context(caller.Viewer, caller.Language)),
                     filled
                 )
             )
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<OverridePreview>, ProblemHttpResult>> Preview(
         string kind,
         string key,
         OverrideRequest request,
-        Asking asking,
+        Asking caller,
         OverridePreviews previews
     )
     {
-        var (preview, refusal) = await previews.OfAsync(asking.Viewer, kind, key, "", request, asking.Language);
-        return preview is null ? asking.Refuse(refusal!) : TypedResults.Ok(preview);
+        var (preview, refusal) = await previews.OfAsync(caller.Viewer, kind, key, "", request, caller.Language);
+        return preview is null ? caller.Refuse(refusal!) : TypedResults.Ok(preview);
     }
 
     /// <summary>
@@ -157,83 +159,83 @@ internal static class OverrideEndpoints
         string kind,
         string key,
         OverrideRequest request,
-        Asking asking,
-        OverrideCommands acts,
-        OverrideQueries own
+        Asking caller,
+        OverrideCommands commands,
+        OverrideQueries queries
     ) =>
-        await acts.EnterAsync(asking.Viewer, kind, key, "", request) is { Refusal: { } refusal }
-            ? asking.Refuse(refusal)
-            : TypedResults.Ok((await own.FindAsync(asking.Viewer, kind, key, asking.Language))!);
+        await commands.EnterAsync(caller.Viewer, kind, key, "", request) is { Refusal: { } refusal }
+            ? caller.Refuse(refusal)
+            : TypedResults.Ok((await queries.FindAsync(caller.Viewer, kind, key, caller.Language))!);
 
     /// <param name="variant">one of the kind's variants, where it has some</param>
-    private static async Task<Results<Created<OverrideDetailView>, ProblemHttpResult>> New(
+    private static async Task<Results<Created<OverrideDetailView>, ProblemHttpResult>> Create(
         string kind,
         string? variant,
         OverrideRequest request,
-        Asking asking,
-        OverrideCommands acts,
-        OverrideQueries own
+        Asking caller,
+        OverrideCommands commands,
+        OverrideQueries queries
     )
     {
-        var (key, refusal) = await acts.EnterAsync(asking.Viewer, kind, null, variant ?? "", request);
+        var (key, refusal) = await commands.EnterAsync(caller.Viewer, kind, null, variant ?? "", request);
         return refusal is null
             ? TypedResults.Created(
                 $"/api/rules/{kind}/{Uri.EscapeDataString(key!)}",
-                (await own.FindAsync(asking.Viewer, kind, key!, asking.Language))!
+                (await queries.FindAsync(caller.Viewer, kind, key!, caller.Language))!
             )
-            : asking.Refuse(refusal);
+            : caller.Refuse(refusal);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Keep(
         string kind,
         string key,
         int entry,
-        Asking asking,
-        OverrideCommands acts
+        Asking caller,
+        OverrideCommands commands
     ) =>
-        await acts.KeepAsync(asking.Viewer, kind, key, entry) is { } refusal
-            ? asking.Refuse(refusal)
+        await commands.KeepAsync(caller.Viewer, kind, key, entry) is { } refusal
+            ? caller.Refuse(refusal)
             : TypedResults.NoContent();
 
     /// <summary>Send the values that still hold.</summary>
     private static async Task<Results<Ok<ValuesConfirmed>, ProblemHttpResult>> Confirm(
         ReviewRequest request,
-        Asking asking,
+        Asking caller,
         RuleReviews reviews
     )
     {
-        var (done, refusal) = await reviews.ConfirmAsync(asking.Viewer, request);
-        return done is null ? asking.Refuse(refusal!) : TypedResults.Ok(done);
+        var (confirmed, refusal) = await reviews.ConfirmAsync(caller.Viewer, request);
+        return confirmed is null ? caller.Refuse(refusal!) : TypedResults.Ok(confirmed);
     }
 
     private static async Task<Results<Ok<IReadOnlyList<OverrideLineView>>, ProblemHttpResult>> PreviewImport(
         OverrideFileRequest request,
-        Asking asking,
+        Asking caller,
         OverrideExchange exchange
     )
     {
         var (lines, refusal) = await exchange.PreviewAsync(
-            asking.Viewer,
+            caller.Viewer,
             request.Name ?? "",
             request.Text ?? "",
-            asking.Language
+            caller.Language
         );
-        return lines is null ? asking.Refuse(refusal!) : TypedResults.Ok(lines);
+        return lines is null ? caller.Refuse(refusal!) : TypedResults.Ok(lines);
     }
 
-    private static async Task<Results<Ok<OverridesImported>, ProblemHttpResult>> Take(
+    private static async Task<Results<Ok<OverridesImported>, ProblemHttpResult>> Import(
         OverrideFileRequest request,
-        Asking asking,
+        Asking caller,
         OverrideExchange exchange
     )
     {
-        var (taken, refusal) = await exchange.TakeAsync(
-            asking.Viewer,
+        var (count, refusal) = await exchange.TakeAsync(
+            caller.Viewer,
             request.Name ?? "",
             request.Text ?? "",
             request.Chosen,
             request.Reason
         );
-        return refusal is null ? TypedResults.Ok(new OverridesImported(taken)) : asking.Refuse(refusal);
+        return refusal is null ? TypedResults.Ok(new OverridesImported(count)) : caller.Refuse(refusal);
     }
 }

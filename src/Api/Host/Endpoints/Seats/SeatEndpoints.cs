@@ -33,33 +33,33 @@ internal static class SeatEndpoints
 
     private static Results<Ok<Page<SeatView>>, ProblemHttpResult> List(
         int? organisation,
-        Asking asking,
+        Asking caller,
         SeatQueries queries
     ) =>
-        queries.Of(asking.Viewer, new(organisation ?? 0), asking.Language) is { } found
+        queries.Of(caller.Viewer, new(organisation ?? 0), caller.Language) is { } found
             ? TypedResults.Ok(new Page<SeatView>([.. found.Seats], null))
-            : asking.Refuse(Refusal.NotAllowed);
+            : caller.Refuse(Refusal.NotAllowed);
 
     private static async Task<Ok<Page<SeatView>>> Suggestions(
         int? organisation,
-        Asking asking,
+        Asking caller,
         SeatSuggestions suggestions
     )
     {
         OrganisationId? within = organisation is { } id ? new OrganisationId(id) : null;
-        var bodies = await suggestions.ListAsync(asking.Viewer, within, asking.Language);
+        var bodies = await suggestions.ListAsync(caller.Viewer, within, caller.Language);
         return TypedResults.Ok(new Page<SeatView>([.. bodies.SelectMany(body => body.Seats)], null));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Save(
         SeatChangeRequest request,
-        Asking asking,
+        Asking caller,
         SeatCommands commands
     )
     {
         var change = new SeatChange(EntriesOf(request.Seats), EntriesOf(request.Replaces), request.Reason);
-        return await commands.SaveAsync(asking.Viewer, change, asking.Idempotency()) is { } refusal
-            ? asking.Refuse(refusal)
+        return await commands.SaveAsync(caller.Viewer, change, caller.Idempotency()) is { } refusal
+            ? caller.Refuse(refusal)
             : TypedResults.NoContent();
     }
 

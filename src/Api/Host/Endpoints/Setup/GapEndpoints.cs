@@ -9,8 +9,8 @@ internal static class GapEndpoints
 {
     public static void MapGaps(this IEndpointRouteBuilder routes) =>
         routes
-            .MapGet("/api/gaps", async (Asking asking, GapQueries gaps) =>
-                TypedResults.Ok(new Page<GapView>(await gaps.ListAsync(asking.Language), null))
+            .MapGet("/api/gaps", async (Asking caller, GapQueries gaps) =>
+                TypedResults.Ok(new Page<GapView>(await gaps.ListAsync(caller.Language), null))
             )
             .RequireAuthorization(Policies.Administrator)
             .WithTags("Setup")

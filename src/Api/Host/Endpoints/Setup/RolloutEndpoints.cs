@@ -17,26 +17,26 @@ internal static class RolloutEndpoints
         rollout.MapPost("", Change).Describe("ChangeRollout", "Switch groups of procedures off, on, or on from a day");
     }
 
-    private static Ok<RolloutView> Board(Asking asking, RolloutQueries queries) =>
-        TypedResults.Ok(queries.Board(apart: [], asking.Language));
+    private static Ok<RolloutView> Board(Asking caller, RolloutQueries queries) =>
+        TypedResults.Ok(queries.Board(apart: [], caller.Language));
 
     private static async Task<Results<Ok<RolloutPreviewView>, ProblemHttpResult>> Preview(
         RolloutChange change,
-        Asking asking,
+        Asking caller,
         RolloutPreviews previews
     )
     {
-        var (preview, refusal) = await previews.OfAsync(change, asking.Language);
-        return refusal is null ? TypedResults.Ok(preview!) : asking.Refuse(refusal);
+        var (preview, refusal) = await previews.OfAsync(change, caller.Language);
+        return refusal is null ? TypedResults.Ok(preview!) : caller.Refuse(refusal);
     }
 
     private static async Task<Results<Ok<RolloutView>, ProblemHttpResult>> Change(
         RolloutChange change,
-        Asking asking,
+        Asking caller,
         RolloutCommands commands,
         RolloutQueries queries
     ) =>
-        await commands.ChangeAsync(ActingUser.Of(asking.Viewer), change) is { } refusal
-            ? asking.Refuse(refusal)
-            : Board(asking, queries);
+        await commands.ChangeAsync(ActingUser.Of(caller.Viewer), change) is { } refusal
+            ? caller.Refuse(refusal)
+            : Board(caller, queries);
 }

@@ -24,113 +24,122 @@ internal static class SetupEndpoints
 
     public static void MapSetup(this IEndpointRouteBuilder routes)
     {
-        var begin = routes.MapGroup("/api/begin").RequireAuthorization(Policies.Administrator).WithTags("Setup");
-        begin
-            .MapGet("", async (Asking asking, SetupQueries reads) =>
-                TypedResults.Ok(await reads.LinesAsync(asking.Viewer, asking.Language))
+        var setup = routes.MapGroup("/api/begin").RequireAuthorization(Policies.Administrator).WithTags("Setup");
+        setup
+            .MapGet("", async (Asking caller, SetupQueries queries) =>
+                TypedResults.Ok(await queries.LinesAsync(caller.Viewer, caller.Language))
             )
             .Describe("GetSetup", "The steps of the setup, and which are done");
-        begin
-            .MapPost("later", async (SetupQueries reads) =>
+        setup
+            .MapPost("later", async (SetupQueries queries) =>
             {
-                await reads.GoOnLaterAsync();
+                await queries.GoOnLaterAsync();
                 return TypedResults.NoContent();
             })
             .Describe("PutSetupOff", "Go on with the setup later");
-        begin.MapPost("trial-mail", Try).Describe("SendTrialMail", "Send a trial mail");
-        begin
-            .MapGet("first-days/{procedure}", Preview)
+        setup.MapPost("trial-mail", SendTestEmail).Describe("SendTrialMail", "Send a trial mail");
+        setup
+            .MapGet("first-days/{procedure}", PreviewFirstDay)
             .Describe("GetFirstDay", "From which day a procedure opens cases by itself");
-        begin.MapPost("first-days/{procedure}", Set).Describe("SetFirstDay", "Set the first day of a procedure");
-        begin
-            .MapGet("switches", (Asking asking, SwitchCommands acts) => TypedResults.Ok(acts.List(asking.Language)))
+        setup
+            .MapPost("first-days/{procedure}", SetFirstDay)
+            .Describe("SetFirstDay", "Set the first day of a procedure");
+        setup
+            .MapGet("switches", (Asking caller, SwitchCommands commands) =>
+                TypedResults.Ok(commands.List(caller.Language))
+            )
             .Describe("ListSwitches", "Procedures that an order switches on");
-        begin.MapPost("switches", SwitchOn).Describe("SwitchProceduresOn", "Switch procedures on");
-        begin
+        setup.MapPost("switches", SwitchOn).Describe("SwitchProceduresOn", "Switch procedures on");
+        setup
             .MapGet("paper-books/{organisation:int}", Books)
             .Describe("GetLastPaperNumbers", "The last numbers in an issuer's books of papers");
-        begin
+        setup
             .MapPost("paper-books/{organisation:int}", SetBooks)
             .Describe("SetLastPaperNumbers", "Say which numbers an issuer has used already");
     }
 
-    private static async Task<Results<Ok<MailTrialView>, ProblemHttpResult>> Try(
+    private static async Task<Results<Ok<MailTrialView>, ProblemHttpResult>> SendTestEmail(
         TrialRequest request,
-        Asking asking,
+        Asking caller,
         MailTrial trial
     )
     {
-        var (answer, refusal) = await trial.SendAsync(asking.Viewer, request.Address, asking.Language);
-        return refusal is null ? TypedResults.Ok(answer!) : asking.Refuse(refusal);
+        var (answer, refusal) = await trial.SendAsync(caller.Viewer, request.Address, caller.Language);
+        return refusal is null ? TypedResults.Ok(answer!) : caller.Refuse(refusal);
     }
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> Books(
         int organisation,
-        Asking asking,
-        PaperBookCommands acts
+        Asking caller,
+        PaperBookCommands commands
     ) =>
-        await acts.ListAsync(new(organisation), asking.Language) is { } found
+        await commands.ListAsync(new(organisation), caller.Language) is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> SetBooks(
         int organisation,
         PaperBooksRequest request,
-        Asking asking,
-        PaperBookCommands acts
+        Asking caller,
+        PaperBookCommands commands
     ) =>
-        await acts.SetAsync(
-            ActingUser.Of(asking.Viewer),
+        await commands.SetAsync(
+            ActingUser.Of(caller.Viewer),
             new(organisation),
             request.Last ?? new Dictionary<string, int>()
         )
             is { } refusal
-            ? asking.Refuse(refusal)
-            : TypedResults.Ok((await acts.ListAsync(new(organisation), asking.Language))!);
+            ? caller.Refuse(refusal)
+            : TypedResults.Ok((await commands.ListAsync(new(organisation), caller.Language))!);
 
     private static async Task<Results<Ok<IReadOnlyList<SwitchView>>, ProblemHttpResult>> SwitchOn(
         SwitchRequest request,
-        Asking asking,
-        SwitchCommands acts
+        Asking caller,
+        SwitchCommands commands
     ) =>
-        await acts.SwitchOnAsync(ActingUser.Of(asking.Viewer), request.Procedures ?? [], request.Number, request.Date)
+        await commands.SwitchOnAsync(
+            ActingUser.Of(caller.Viewer),
+            request.Procedures ?? [],
+            request.Number,
+            request.Date
+        )
             is { } refusal
-            ? asking.Refuse(refusal)
-            : TypedResults.Ok(acts.List(asking.Language));
+            ? caller.Refuse(refusal)
+            : TypedResults.Ok(commands.List(caller.Language));
 
     /// <summary>Counts the cases that a first day would open, and saves nothing.</summary>
-    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Preview(
+    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> PreviewFirstDay(
         string procedure,
         DateOnly? day,
         bool? fromNextPeriod,
         int[]? pilots,
-        Asking asking,
+        Asking caller,
         FirstDayQueries queries
     )
     {
         var isChosen = fromNextPeriod is not null || pilots is { Length: > 0 };
         var choice = isChosen ? new FirstDayChoice(fromNextPeriod ?? false, pilots ?? []) : null;
-        return await queries.PreviewAsync(procedure, day, asking.Language, choice) is { } found
+        return await queries.PreviewAsync(procedure, day, caller.Language, choice) is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
     }
 
     /// <summary>
     /// Without <c>day</c>, the procedure stops opening cases. A first day opens nothing where the procedure's group
     /// is switched off.
     /// </summary>
-    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Set(
+    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> SetFirstDay(
         string procedure,
         FirstDayRequest request,
-        Asking asking,
+        Asking caller,
         RolloutCommands commands,
         FirstDayQueries queries
     )
     {
         var choice = new FirstDayChoice(request.FromNextPeriod, request.Pilots ?? []);
         return
-            await commands.SetFirstDayAsync(ActingUser.Of(asking.Viewer), procedure, request.Day, choice) is { } refusal
-            ? asking.Refuse(refusal)
-            : TypedResults.Ok((await queries.PreviewAsync(procedure, request.Day, asking.Language))!);
+            await commands.SetFirstDayAsync(ActingUser.Of(caller.Viewer), procedure, request.Day, choice) is { } refusal
+            ? caller.Refuse(refusal)
+            : TypedResults.Ok((await queries.PreviewAsync(procedure, request.Day, caller.Language))!);
     }
 }

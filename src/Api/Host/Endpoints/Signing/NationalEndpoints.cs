@@ -24,9 +24,9 @@ internal static class NationalEndpoints
         var work = api.MapGroup("work-items/{id}/national");
         work.MapGet("", Read)
             .Describe("GetNationalPaper", "Where a paper stands that is issued in the national system");
-        work.MapPost("draft", HandOut).Describe("HandOutDraft", "Store the draft, without number and date");
-        work.MapGet("word", Word).Describe("DownloadDraftAsWord", "That draft as a Word file");
-        work.MapPost("signed", TakeBack)
+        work.MapPost("draft", StoreDraft).Describe("HandOutDraft", "Store the draft, without number and date");
+        work.MapGet("word", DownloadDraft).Describe("DownloadDraftAsWord", "That draft as a Word file");
+        work.MapPost("signed", UploadSigned)
             .Describe(
                 "TakeBackSignedPaper",
                 "Check and compare the signed PDF, and issue the paper if the texts are equal"
@@ -34,56 +34,56 @@ internal static class NationalEndpoints
             .WithMetadata(new RequestSizeLimitAttribute(SignedFiles.MaxBytes))
             .Accepts<Stream>("application/pdf", "application/octet-stream");
         work.MapPost("issue", Issue).Describe("IssueAcceptedPaper", "Issue a paper whose differing words are accepted");
-        api.MapGet("signing/drafts/{id}/signed", Differing)
+        api.MapGet("signing/drafts/{id}/signed", DownloadDiffering)
             .Describe("DownloadDifferingPaper", "The signed PDF that waits for the caller's answer");
 
         var pages = routes.MapGroup("").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
-        pages.MapGet("/work-items/{id}/national/word", Word);
-        pages.MapGet("/signing/drafts/{id}/signed", Differing);
+        pages.MapGet("/work-items/{id}/national/word", DownloadDraft);
+        pages.MapGet("/signing/drafts/{id}/signed", DownloadDiffering);
     }
 
     private static async Task<Results<Ok<NationalPaperView>, ProblemHttpResult>> Read(
         string id,
-        Asking asking,
+        Asking caller,
         NationalQueries queries
     ) =>
-        await queries.ReadAsync(asking.Viewer, id, asking.Language) is { } view
+        await queries.ReadAsync(caller.Viewer, id, caller.Language) is { } view
             ? TypedResults.Ok(view)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <summary>Stores the draft from the step's saved form.</summary>
-    private static async Task<Results<Ok<NationalPaperView>, ProblemHttpResult>> HandOut(
+    private static async Task<Results<Ok<NationalPaperView>, ProblemHttpResult>> StoreDraft(
         string id,
-        Asking asking,
+        Asking caller,
         NationalDrafts drafts,
         NationalQueries queries
     ) =>
-        await drafts.HandOutAsync(asking.Viewer, id) is { } refusal
-            ? asking.Refuse(refusal)
-            : await Read(id, asking, queries);
+        await drafts.HandOutAsync(caller.Viewer, id) is { } refusal
+            ? caller.Refuse(refusal)
+            : await Read(id, caller, queries);
 
-    private static async Task<IResult> Word(string id, Asking asking, NationalQueries queries) =>
-        await queries.ReadAsync(asking.Viewer, id, Language.Vietnamese) is { Html: { } html } view
-            ? PaperFiles.Download(asking.Http, $"Dự thảo {view.Name} {view.CaseNumber}", [new(html)])
-            : PaperFileEndpoints.NotFound(asking.Http);
+    private static async Task<IResult> DownloadDraft(string id, Asking caller, NationalQueries queries) =>
+        await queries.ReadAsync(caller.Viewer, id, Language.Vietnamese) is { Html: { } html } view
+            ? PaperFiles.Download(caller.Http, $"Dự thảo {view.Name} {view.CaseNumber}", [new(html)])
+            : PaperFileEndpoints.NotFound(caller.Http);
 
     /// <summary>
     /// Send the PDF file as the body. The answer has <c>issued</c>, or else <c>waiting</c> with the words that
     /// differ. A <c>number</c> or <c>date</c> that differs from the head of the file is refused with
     /// <c>invalid</c>.
     /// </summary>
-    private static async Task<Results<Ok<TakenBackPaper>, ProblemHttpResult>> TakeBack(
+    private static async Task<Results<Ok<TakenBackPaper>, ProblemHttpResult>> UploadSigned(
         string id,
         string? number,
         DateOnly? date,
-        Asking asking,
+        Asking caller,
         NationalReturns returns,
         NationalQueries queries,
         IssueQueries issued
     )
     {
-        var refusal = await returns.TakeBackAsync(asking.Viewer, id, new(number, date), asking.Http.Request.Body);
-        return await AnswerAsync(refusal, id, asking, queries, issued);
+        var refusal = await returns.TakeBackAsync(caller.Viewer, id, new(number, date), caller.Http.Request.Body);
+        return await RespondAsync(refusal, id, caller, queries, issued);
     }
 
     /// <summary>
@@ -93,36 +93,36 @@ internal static class NationalEndpoints
     private static async Task<Results<Ok<TakenBackPaper>, ProblemHttpResult>> Issue(
         string id,
         TakeBackPaperRequest request,
-        Asking asking,
+        Asking caller,
         NationalReturns returns,
         NationalQueries queries,
         IssueQueries issued
     )
     {
-        var refusal = await returns.TakeBackAsync(asking.Viewer, id, request, upload: null);
-        return await AnswerAsync(refusal, id, asking, queries, issued);
+        var refusal = await returns.TakeBackAsync(caller.Viewer, id, request, upload: null);
+        return await RespondAsync(refusal, id, caller, queries, issued);
     }
 
-    private static async Task<IResult> Differing(string id, Asking asking, ApprovalQueries queries) =>
-        await queries.SignedFileAsync(asking.Viewer, id) is { } pdf
-            ? PaperFiles.Download(asking.Http, pdf)
-            : PaperFileEndpoints.NotFound(asking.Http);
+    private static async Task<IResult> DownloadDiffering(string id, Asking caller, ApprovalQueries queries) =>
+        await queries.SignedFileAsync(caller.Viewer, id) is { } pdf
+            ? PaperFiles.Download(caller.Http, pdf)
+            : PaperFileEndpoints.NotFound(caller.Http);
 
-    private static async Task<Results<Ok<TakenBackPaper>, ProblemHttpResult>> AnswerAsync(
+    private static async Task<Results<Ok<TakenBackPaper>, ProblemHttpResult>> RespondAsync(
         Refusal? refusal,
         string id,
-        Asking asking,
+        Asking caller,
         NationalQueries queries,
         IssueQueries issued
     )
     {
         if (refusal is not null)
-            return asking.Refuse(refusal);
-        var papers = await issued.IssuedAsync(asking.Viewer, [WorkItemKey.Parse(id, null)], asking.Language);
+            return caller.Refuse(refusal);
+        var papers = await issued.IssuedAsync(caller.Viewer, [WorkItemKey.Parse(id, null)], caller.Language);
         return TypedResults.Ok(
             papers.Items is [var paper, ..]
                 ? new TakenBackPaper(paper, Waiting: null)
-                : new TakenBackPaper(Issued: null, await queries.ReadAsync(asking.Viewer, id, asking.Language))
+                : new TakenBackPaper(Issued: null, await queries.ReadAsync(caller.Viewer, id, caller.Language))
         );
     }
 }

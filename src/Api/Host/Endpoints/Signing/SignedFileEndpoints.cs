@@ -33,37 +33,37 @@ internal static class SignedFileEndpoints
     private static async Task<Results<Ok<PaperStatusView>, ProblemHttpResult>> Status(
         string id,
         string paper,
-        Asking asking,
+        Asking caller,
         PaperStatusQueries queries
     ) =>
         CaseEndpoints.Id(id) is { } @case
-        && await queries.OfAsync(asking.Viewer, @case, paper, asking.Language) is { } view
+        && await queries.OfAsync(caller.Viewer, @case, paper, caller.Language) is { } view
             ? TypedResults.Ok(view)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <summary>Send the PDF file as the body.</summary>
     private static async Task<Results<Ok<PaperStatusView>, ProblemHttpResult>> Upload(
         string id,
         string paper,
-        Asking asking,
+        Asking caller,
         SignedFiles files,
         PaperStatusQueries queries
     )
     {
         var refusal = CaseEndpoints.Id(id) is { } @case
-            ? await files.UploadAsync(asking.Viewer, @case, paper, asking.Http.Request.Body)
+            ? await files.UploadAsync(caller.Viewer, @case, paper, caller.Http.Request.Body)
             : Refusals.NotFound;
-        return refusal is null ? await Status(id, paper, asking, queries) : asking.Refuse(refusal);
+        return refusal is null ? await Status(id, paper, caller, queries) : caller.Refuse(refusal);
     }
 
     private static async Task<IResult> Download(
         string id,
         string paper,
         string file,
-        Asking asking,
+        Asking caller,
         SignedFiles files
     ) =>
-        CaseEndpoints.Id(id) is { } @case && await files.SignedAsync(asking.Viewer, @case, paper, file) is { } pdf
-            ? PaperFiles.Download(asking.Http, pdf)
-            : PaperFileEndpoints.NotFound(asking.Http);
+        CaseEndpoints.Id(id) is { } @case && await files.SignedAsync(caller.Viewer, @case, paper, file) is { } pdf
+            ? PaperFiles.Download(caller.Http, pdf)
+            : PaperFileEndpoints.NotFound(caller.Http);
 }

@@ -40,12 +40,12 @@ internal static class SigningEndpoints
 
     private static async Task<Results<Ok<SigningSwitchView>, ProblemHttpResult>> ReadSwitch(
         int id,
-        Asking asking,
+        Asking caller,
         SigningSwitch signing
     ) =>
-        await signing.ReadAsync(asking.Viewer, new(id), asking.Language) is { } view
+        await signing.ReadAsync(caller.Viewer, new(id), caller.Language) is { } view
             ? TypedResults.Ok(view)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <summary>
     /// With <c>on</c> and <c>national</c>, the organisation issues its papers in the national system. Completing
@@ -54,49 +54,49 @@ internal static class SigningEndpoints
     private static async Task<Results<NoContent, ProblemHttpResult>> Switch(
         int id,
         SwitchSigningRequest request,
-        Asking asking,
+        Asking caller,
         SigningSwitch signing
     ) =>
-        Done(
+        ResultOf(
             request.On is { } on
-                ? await signing.SetAsync(asking.Viewer, new(id), on, request.National)
+                ? await signing.SetAsync(caller.Viewer, new(id), on, request.National)
                 : Refusals.BadRequest,
-            asking.Http
+            caller.Http
         );
 
-    private static async Task<Ok<PapersToApproveView>> Waiting(Asking asking, ApprovalQueries queries) =>
-        TypedResults.Ok(await queries.WaitingAsync(asking.Viewer, asking.Language));
+    private static async Task<Ok<PapersToApproveView>> Waiting(Asking caller, ApprovalQueries queries) =>
+        TypedResults.Ok(await queries.WaitingAsync(caller.Viewer, caller.Language));
 
     private static async Task<Results<Ok<DraftToReadView>, ProblemHttpResult>> Read(
         string id,
-        Asking asking,
+        Asking caller,
         ApprovalQueries queries
     ) =>
-        await queries.ReadAsync(asking.Viewer, id, asking.Language) is { } view
+        await queries.ReadAsync(caller.Viewer, id, caller.Language) is { } view
             ? TypedResults.Ok(view)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <summary><c>items</c> are ids of work items. Each step's draft is used, so save its form first.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Submit(
         SubmitPapersRequest request,
-        Asking asking,
+        Asking caller,
         SubmitCommands commands
-    ) => Done(await commands.SubmitAsync(asking.Viewer, request.Items ?? []), asking.Http);
+    ) => ResultOf(await commands.SubmitAsync(caller.Viewer, request.Items ?? []), caller.Http);
 
     /// <summary><c>items</c> are the ids that <c>GET /api/signing</c> lists.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Approve(
         ApprovePapersRequest request,
-        Asking asking,
+        Asking caller,
         ApprovalCommands commands
-    ) => Done(await commands.ApproveAsync(asking.Viewer, request.Items ?? [], request.Reason), asking.Http);
+    ) => ResultOf(await commands.ApproveAsync(caller.Viewer, request.Items ?? [], request.Reason), caller.Http);
 
     /// <summary><c>items</c> are the ids that <c>GET /api/signing</c> lists.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Return(
         ReturnPapersRequest request,
-        Asking asking,
+        Asking caller,
         ApprovalCommands commands
-    ) => Done(await commands.ReturnAsync(asking.Viewer, request.Items ?? [], request.Reason), asking.Http);
+    ) => ResultOf(await commands.ReturnAsync(caller.Viewer, request.Items ?? [], request.Reason), caller.Http);
 
-    private static Results<NoContent, ProblemHttpResult> Done(Refusal? refusal, HttpContext http) =>
+    private static Results<NoContent, ProblemHttpResult> ResultOf(Refusal? refusal, HttpContext http) =>
         refusal is null ? TypedResults.NoContent() : Problems.Of(refusal, http);
 }

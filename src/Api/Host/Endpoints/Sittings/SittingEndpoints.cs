@@ -33,14 +33,14 @@ internal static class SittingEndpoints
 
     private static async Task<Results<FileStreamHttpResult, NotFound>> PackAsFile(
         Guid id,
-        Asking asking,
+        Asking caller,
         SittingPacks packs
     )
     {
-        if (await packs.OfAsync(asking.Viewer, new(id)) is not { } pack)
+        if (await packs.OfAsync(caller.Viewer, new(id)) is not { } pack)
             return TypedResults.NotFound();
         return await PaperFiles.DownloadAsync<SittingPack>(
-            asking.Http,
+            caller.Http,
             $"Tài liệu họp {pack.Agenda.Case.Number}",
             new() { [nameof(SittingPack.Pack)] = pack }
         );
@@ -48,30 +48,30 @@ internal static class SittingEndpoints
 
     private static async Task<Results<Ok<SittingAgendaView>, ProblemHttpResult>> Agenda(
         Guid id,
-        Asking asking,
+        Asking caller,
         SittingQueries sittings
     ) =>
-        await sittings.AgendaAsync(asking.Viewer, new(id), asking.Language) is { } agenda
+        await sittings.AgendaAsync(caller.Viewer, new(id), caller.Language) is { } agenda
             ? TypedResults.Ok(agenda)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<WaitingVotesView>, ProblemHttpResult>> Waiting(
         Guid id,
-        Asking asking,
+        Asking caller,
         SittingQueries sittings
     ) =>
-        await sittings.WaitingAsync(asking.Viewer, new(id), asking.Language) is { } waiting
+        await sittings.WaitingAsync(caller.Viewer, new(id), caller.Language) is { } waiting
             ? TypedResults.Ok(waiting)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     private static async Task<Results<Ok<SittingAgendaView>, ProblemHttpResult>> Add(
         Guid id,
         AddItemsRequest request,
-        Asking asking,
+        Asking caller,
         SittingCommands commands,
         SittingQueries sittings
     ) =>
-        await commands.AddAsync(asking.Viewer, new(id), request) is { } refusal
-            ? asking.Refuse(refusal)
-            : await Agenda(id, asking, sittings);
+        await commands.AddAsync(caller.Viewer, new(id), request) is { } refusal
+            ? caller.Refuse(refusal)
+            : await Agenda(id, caller, sittings);
 }

@@ -82,7 +82,7 @@ internal static class ServiceEndpoints
             return true;
         }
         // the library throws ArgumentException for an empty signature
-        catch (Exception wrong) when (wrong is WebhookVerificationException or ArgumentException)
+        catch (Exception exception) when (exception is WebhookVerificationException or ArgumentException)
         {
             return false;
         }

@@ -20,8 +20,8 @@ internal static partial class ClockEndpoints
     public sealed record ClockAnswer(DateTimeOffset Now, Ran Ran);
 
     /// <summary>The hour that is used when a request gives only a day: the start of office hours.</summary>
-    private const int Morning = 8;
-    private const int MostYears = 30;
+    private const int MorningHour = 8;
+    private const int MaxYears = 30;
 
     public static void MapClock(this IEndpointRouteBuilder routes) =>
         routes
@@ -32,20 +32,21 @@ internal static partial class ClockEndpoints
 
     private static async Task<Results<Ok<ClockAnswer>, ProblemHttpResult>> Move(
         ClockRequest request,
-        Asking asking,
+        Asking caller,
         DemoMode demo,
         CaseClock clock,
         [FromServices] IClockAdvance advance
     )
     {
         if (!demo.On || !clock.IsMovable)
-            return asking.Refuse(Refusals.NotFound);
+            return caller.Refuse(Refusals.NotFound);
         // read the clock once: it keeps running, and "today" must mean this exact moment
         var now = clock.Now;
+        var field = request.To is null ? "advance" : "to";
         if (Target(request.Advance, request.To, now) is not { } to)
-            return asking.Refuse(
+            return caller.Refuse(
                 Refusal.At(
-                    request.To is null ? "advance" : "to",
+                    field,
                     "invalid",
                     new(
                         "Đề nghị ghi khoảng thời gian như P3D, P1M hoặc ngày như 2027-01-05.",
@@ -54,25 +55,25 @@ internal static partial class ClockEndpoints
                 )
             );
         if (to < now)
-            return asking.Refuse(
+            return caller.Refuse(
                 Refusal.At(
-                    request.To is null ? "advance" : "to",
+                    field,
                     "clock-goes-forward",
                     new("Đồng hồ chỉ đi tới, không quay lại.", "The clock goes forward only.")
                 )
             );
-        if (to.Day > clock.Today.AddYears(MostYears))
-            return asking.Refuse(
+        if (to.Day > clock.Today.AddYears(MaxYears))
+            return caller.Refuse(
                 Refusal.At(
-                    request.To is null ? "advance" : "to",
+                    field,
                     "invalid",
                     new(
-                        $"Ngày quá xa. Mỗi lần tối đa {MostYears} năm.",
-                        $"That day is too far. At most {MostYears} years at a time."
+                        $"Ngày quá xa. Mỗi lần tối đa {MaxYears} năm.",
+                        $"That day is too far. At most {MaxYears} years at a time."
                     )
                 )
             );
-        var run = await advance.MoveToAsync(to, asking.Aborted);
+        var run = await advance.MoveToAsync(to, caller.Aborted);
         return TypedResults.Ok(
             new ClockAnswer(
                 run.Now.InVietnam,
@@ -84,31 +85,31 @@ internal static partial class ClockEndpoints
     /// <summary>Parses the target time: a duration ("P31D", or "P1Y2M3DT4H5M" with calendar months), a day (its morning) or a time.</summary>
     internal static Instant? Target(string? advance, string? to, Instant now)
     {
-        if (to is not null && advance is null)
+        if (to is not null)
+            return advance is null ? ParseTime(to, now) : null;
+        return advance is null ? null : AddPeriod(advance, now);
+    }
+
+    private static Instant? ParseTime(string to, Instant now)
+    {
+        if (DateOnly.TryParseExact(to, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day))
         {
-            if (
-                DateOnly.TryParseExact(to, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
-            )
-            {
-                var morning = Instant.StartOf(day) + TimeSpan.FromHours(Morning);
-                return day == now.Day && morning < now ? now : morning;
-            }
-            if (
-                DateTime.TryParse(to, CultureInfo.InvariantCulture, DateTimeStyles.None, out var local)
-                && local.Kind == DateTimeKind.Unspecified
-            )
-                return Instant.From(new DateTimeOffset(local, Instant.VietnamOffset));
-            return DateTimeOffset.TryParse(to, CultureInfo.InvariantCulture, DateTimeStyles.None, out var time)
-                ? Instant.From(time)
-                : null;
+            var morning = Instant.StartOf(day) + TimeSpan.FromHours(MorningHour);
+            return day == now.Day && morning < now ? now : morning;
         }
         if (
-            advance is null
-            || to is not null
-            || Period().Match(advance) is not { Success: true } match
-            || advance is "P"
-            || advance.EndsWith('T')
+            DateTime.TryParse(to, CultureInfo.InvariantCulture, DateTimeStyles.None, out var local)
+            && local.Kind == DateTimeKind.Unspecified
         )
+            return Instant.From(new DateTimeOffset(local, Instant.VietnamOffset));
+        return DateTimeOffset.TryParse(to, CultureInfo.InvariantCulture, DateTimeStyles.None, out var time)
+            ? Instant.From(time)
+            : null;
+    }
+
+    private static Instant? AddPeriod(string advance, Instant now)
+    {
+        if (Period().Match(advance) is not { Success: true } match || advance is "P" || advance.EndsWith('T'))
             return null;
         int Part(string name) =>
             match.Groups[name].Success
@@ -121,20 +122,20 @@ internal static partial class ClockEndpoints
                 ? number
                 : 0;
         if (
-            Part("y") > MostYears
-            || Part("m") > 12 * MostYears
-            || Part("w") > 53 * MostYears
-            || Part("d") > 366 * MostYears
+            Part("y") > MaxYears
+            || Part("m") > 12 * MaxYears
+            || Part("w") > 53 * MaxYears
+            || Part("d") > 366 * MaxYears
             || Part("h") > 10_000
             || Part("min") > 1_000_000
         )
             return null;
-        var there = now
+        var target = now
             .InVietnam.AddMonths(12 * Part("y") + Part("m"))
             .AddDays(7 * Part("w") + Part("d"))
             .AddHours(Part("h"))
             .AddMinutes(Part("min"));
-        return Instant.From(there);
+        return Instant.From(target);
     }
 
     [GeneratedRegex(

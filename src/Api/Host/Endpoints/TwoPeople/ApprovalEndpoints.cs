@@ -49,33 +49,33 @@ internal static class ApprovalEndpoints
     }
 
     /// <summary>It also lists the answers of the last 30 days.</summary>
-    private static async Task<Ok<Page<AccessRequestView>>> List(Asking asking, RequestQueries requests) =>
+    private static async Task<Ok<Page<AccessRequestView>>> List(Asking caller, RequestQueries requests) =>
         TypedResults.Ok(
-            new Page<AccessRequestView>([.. await requests.ListAsync(asking.Viewer, asking.Language)], null)
+            new Page<AccessRequestView>([.. await requests.ListAsync(caller.Viewer, caller.Language)], null)
         );
 
     private static async Task<Results<Ok<Page<AuditLogEntryView>>, ProblemHttpResult>> AuditLog(
         string? act,
         string? cursor,
-        Asking asking,
+        Asking caller,
         UserQueries users
     ) =>
-        await users.ConcerningAsync(asking.Viewer, act, cursor, asking.Language) is { } entries
+        await users.ConcerningAsync(caller.Viewer, act, cursor, caller.Language) is { } entries
             ? TypedResults.Ok(entries)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <summary>The answer has any one-time passwords in <c>accounts</c>.</summary>
     private static async Task<Results<Ok<ApprovalAnswer>, ProblemHttpResult>> Approve(
         int number,
-        Asking asking,
+        Asking caller,
         RequestCommands requests
     )
     {
-        var result = await requests.ApproveAsync(asking.Viewer, number);
+        var result = await requests.ApproveAsync(caller.Viewer, number);
         if (result.Refusal is { } refusal)
-            return asking.Refuse(refusal);
+            return caller.Refuse(refusal);
         // passwords stay out of every cache on the way
-        asking.Http.Response.Headers.CacheControl = "no-store";
+        caller.Http.Response.Headers.CacheControl = "no-store";
         var accounts = result.Accounts?.People ?? [];
         return TypedResults.Ok(
             new ApprovalAnswer(
@@ -95,28 +95,28 @@ internal static class ApprovalEndpoints
     private static async Task<Results<NoContent, ProblemHttpResult>> Decline(
         int number,
         DeclineApprovalRequest request,
-        Asking asking,
+        Asking caller,
         RequestCommands requests
     ) =>
-        await requests.DeclineAsync(asking.Viewer, number, request.Reason) is { } refusal
-            ? asking.Refuse(refusal)
+        await requests.DeclineAsync(caller.Viewer, number, request.Reason) is { } refusal
+            ? caller.Refuse(refusal)
             : TypedResults.NoContent();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Withdraw(
         int number,
-        Asking asking,
+        Asking caller,
         RequestCommands requests
     ) =>
-        await requests.WithdrawAsync(asking.Viewer, number) is { } refusal
-            ? asking.Refuse(refusal)
+        await requests.WithdrawAsync(caller.Viewer, number) is { } refusal
+            ? caller.Refuse(refusal)
             : TypedResults.NoContent();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ConfirmAccount(
         ConfirmAccountRequest request,
-        Asking asking,
+        Asking caller,
         Confirmations confirmations
     ) =>
-        await confirmations.ConfirmAsync(ActingUser.Of(asking.Viewer), request.UserName, request.Code) is { } refusal
-            ? asking.Refuse(refusal)
+        await confirmations.ConfirmAsync(ActingUser.Of(caller.Viewer), request.UserName, request.Code) is { } refusal
+            ? caller.Refuse(refusal)
             : TypedResults.NoContent();
 }

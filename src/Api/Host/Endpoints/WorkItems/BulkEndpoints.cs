@@ -33,36 +33,43 @@ internal static class BulkEndpoints
             .Idempotent();
     }
 
-    private static async Task<Answer> Complete(CompleteManyRequest request, Asking asking, BulkCommands acts) =>
-        Fits(request.Items?.Count)
-            ? TypedResults.Ok(await acts.CompleteAsync(asking.Viewer, request, asking.Idempotency(), asking.Language))
-            : asking.Refuse(PickedItems.TooMany);
-
-    private static async Task<Answer> Claim(ReleaseRequest request, Asking asking, BulkCommands acts) =>
-        Fits(request.Items?.Count)
+    private static async Task<Answer> Complete(CompleteManyRequest request, Asking caller, BulkCommands commands) =>
+        IsAllowedCount(request.Items?.Count)
             ? TypedResults.Ok(
-                await acts.ClaimAsync(asking.Viewer, request.Items!, asking.Idempotency(), asking.Language)
+                await commands.CompleteAsync(caller.Viewer, request, caller.Idempotency(), caller.Language)
             )
-            : asking.Refuse(PickedItems.TooMany);
+            : caller.Refuse(PickedItems.TooMany);
 
-    private static async Task<Answer> Release(ReleaseRequest request, Asking asking, BulkCommands acts) =>
-        Fits(request.Items?.Count)
+    private static async Task<Answer> Claim(ReleaseRequest request, Asking caller, BulkCommands commands) =>
+        IsAllowedCount(request.Items?.Count)
             ? TypedResults.Ok(
-                await acts.ReleaseAsync(asking.Viewer, request.Items!, asking.Idempotency(), asking.Language)
+                await commands.ClaimAsync(caller.Viewer, request.Items!, caller.Idempotency(), caller.Language)
             )
-            : asking.Refuse(PickedItems.TooMany);
+            : caller.Refuse(PickedItems.TooMany);
 
-    private static async Task<Answer> HandOver(HandOverRequest request, Asking asking, BulkCommands acts, People people)
+    private static async Task<Answer> Release(ReleaseRequest request, Asking caller, BulkCommands commands) =>
+        IsAllowedCount(request.Items?.Count)
+            ? TypedResults.Ok(
+                await commands.ReleaseAsync(caller.Viewer, request.Items!, caller.Idempotency(), caller.Language)
+            )
+            : caller.Refuse(PickedItems.TooMany);
+
+    private static async Task<Answer> HandOver(
+        HandOverRequest request,
+        Asking caller,
+        BulkCommands commands,
+        People people
+    )
     {
-        if (!Fits(request.Items?.Count))
-            return asking.Refuse(PickedItems.TooMany);
+        if (!IsAllowedCount(request.Items?.Count))
+            return caller.Refuse(PickedItems.TooMany);
         if (await people.FindAsync(request.To) is not { } to)
-            return asking.Refuse(People.Unknown);
-        var key = asking.Idempotency();
+            return caller.Refuse(People.Unknown);
+        var key = caller.Idempotency();
         return TypedResults.Ok(
-            await acts.HandOverAsync(asking.Viewer, request.Items!, to, request.Reason, key, asking.Language)
+            await commands.HandOverAsync(caller.Viewer, request.Items!, to, request.Reason, key, caller.Language)
         );
     }
 
-    private static bool Fits(int? count) => count is > 0 and <= PickedItems.Most;
+    private static bool IsAllowedCount(int? count) => count is > 0 and <= PickedItems.Most;
 }

@@ -40,23 +40,23 @@ internal static class PreviewEndpoints
     private static async Task<Results<Ok<StepPreviewView>, ProblemHttpResult>> Preview(
         string id,
         string? outcome,
-        Asking asking,
+        Asking caller,
         WorkItemQueries work,
-        WorkItemCommands acts,
+        WorkItemCommands commands,
         StepPreviews previews
     )
     {
         if (
             !WorkItemKey.TryParse(id, out var key)
-            || await work.WorkItemAsync(asking.Viewer, key, asking.Language) is not { } item
+            || await work.WorkItemAsync(caller.Viewer, key, caller.Language) is not { } item
         )
-            return asking.Refuse(Refusals.NotFound);
+            return caller.Refuse(Refusals.NotFound);
         if (!item.Mine)
-            return asking.Refuse(item.State is "done" or "closed" ? Refusal.AlreadyDone : Refusal.NotYours);
+            return caller.Refuse(item.State is "done" or "closed" ? Refusal.AlreadyDone : Refusal.NotYours);
 
-        var form = await acts.DraftedAsync(asking.Viewer, key) ?? CompleteRequest.Untouched(item.Form);
+        var form = await commands.DraftedAsync(caller.Viewer, key) ?? CompleteRequest.Untouched(item.Form);
         var request = form with { Outcome = outcome ?? form.Outcome ?? item.UsualOutcome };
-        var preview = await previews.OfAsync(asking.Viewer, key, request, asking.Language);
+        var preview = await previews.OfAsync(caller.Viewer, key, request, caller.Language);
         var papers = preview.Papers.Select(paper => new PreviewedPaperView(
             paper.Printed.Paper.Name,
             paper.Printed.Html,

@@ -21,9 +21,9 @@ internal static class SuggestionEndpoints
             .RequireAuthorization(Policies.SignedIn)
             .WithTags("Suggestions");
         suggestions
-            .MapGet("", async (string? cursor, Asking asking, SuggestedWork reads) =>
+            .MapGet("", async (string? cursor, Asking caller, SuggestedWork suggested) =>
                 TypedResults.Ok(
-                    await reads.WaitingAsync(asking.Viewer, cursor, asking.Language, cancel: asking.Aborted)
+                    await suggested.WaitingAsync(caller.Viewer, cursor, caller.Language, cancel: caller.Aborted)
                 )
             )
             .Describe("ListSuggestions", "Cases that are suggested to the caller");
@@ -34,11 +34,11 @@ internal static class SuggestionEndpoints
                 async Task<Results<NoContent, ProblemHttpResult>> (
                     long id,
                     DismissRequest request,
-                    Asking asking,
-                    SuggestedWork acts
+                    Asking caller,
+                    SuggestedWork commands
                 ) =>
-                    await acts.DismissAsync(asking.Viewer, id, request.Reason, asking.Aborted) is { } refusal
-                        ? asking.Refuse(refusal)
+                    await commands.DismissAsync(caller.Viewer, id, request.Reason, caller.Aborted) is { } refusal
+                        ? caller.Refuse(refusal)
                         : TypedResults.NoContent()
             )
             .Describe("DismissSuggestion", "Dismiss a suggestion with a reason");
@@ -46,16 +46,16 @@ internal static class SuggestionEndpoints
 
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(
         long id,
-        Asking asking,
-        SuggestedWork acts,
-        CaseQueries reads
+        Asking caller,
+        SuggestedWork commands,
+        CaseQueries queries
     )
     {
-        var result = await acts.OpenAsync(asking.Viewer, id, asking.Idempotency(), asking.Aborted);
+        var result = await commands.OpenAsync(caller.Viewer, id, caller.Idempotency(), caller.Aborted);
         if (result.Refusal is { } refusal)
-            return asking.Refuse(refusal);
-        return await reads.CaseAsync(asking.Viewer, result.Case!.Value, asking.Language) is { } opened
+            return caller.Refuse(refusal);
+        return await queries.CaseAsync(caller.Viewer, result.Case!.Value, caller.Language) is { } opened
             ? TypedResults.Created($"/api/cases/{opened.Id}", opened)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
     }
 }

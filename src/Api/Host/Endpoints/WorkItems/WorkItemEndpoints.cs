@@ -18,7 +18,7 @@ namespace Procedures.Api.Host.Endpoints.WorkItems;
 
 using Answer = Results<Ok<WorkItemView>, Ok<CaseView>, NoContent, ProblemHttpResult>;
 
-/// <summary>Work items over HTTP: the boxes, one item with its form, and what its people do with it.</summary>
+/// <summary>Tasks over HTTP: the inbox, one task with its form, and the commands on it.</summary>
 internal static class WorkItemEndpoints
 {
     /// <param name="To">the colleague's id or user name</param>
@@ -35,7 +35,7 @@ internal static class WorkItemEndpoints
         /// The tab: <c>mine</c> (the default), <c>queue</c>, <c>waiting</c>, <c>returned</c> or <c>done</c>.
         /// </summary>
         [FromQuery(Name = "box")]
-        public string? Box { get; init; }
+        public string? GetInbox { get; init; }
 
         [FromQuery(Name = "q")]
         public string? Q { get; init; }
@@ -69,7 +69,7 @@ internal static class WorkItemEndpoints
         public bool? Sheets { get; init; }
 
         internal InboxQuery Query =>
-            new(Box, Q, Only, Step, Organisation, Sort, Group, Cursor, Size ?? 50) { Sheets = Sheets ?? false };
+            new(GetInbox, Q, Only, Step, Organisation, Sort, Group, Cursor, Size ?? 50) { Sheets = Sheets ?? false };
     }
 
     public sealed record ConfirmView(string WorkItem, IReadOnlyList<AssigneeView> Assignees);
@@ -108,16 +108,16 @@ internal static class WorkItemEndpoints
     public static void MapWorkItems(this IEndpointRouteBuilder routes)
     {
         var items = routes.MapGroup("/api/work-items").RequireAuthorization(Policies.SignedIn).WithTags("Work items");
-        items.MapGet("", Box).Describe("GetInbox", "One tab of the caller's inbox");
+        items.MapGet("", GetInbox).Describe("GetInbox", "One tab of the caller's inbox");
         // the search uses POST, so that names appear in no URL
         items
-            .MapPost("search", async (InboxQuery query, Asking asking, InboxQueries reads) =>
-                TypedResults.Ok(await reads.InboxAsync(asking.Viewer, query, asking.Language))
+            .MapPost("search", async (InboxQuery query, Asking caller, InboxQueries queries) =>
+                TypedResults.Ok(await queries.InboxAsync(caller.Viewer, query, caller.Language))
             )
             .Describe("SearchInbox", "Search the caller's inbox");
         items.MapBulk();
         items.MapPreview();
-        items.MapGet("{id}", One).Describe("GetWorkItem", "A work item with its form");
+        items.MapGet("{id}", Get).Describe("GetWorkItem", "A work item with its form");
         items.MapPost("{id}/complete", Complete).Describe("CompleteWorkItem", "Complete a work item").Idempotent();
         items.MapPut("{id}/draft", SaveDraft).Describe("SaveDraft", "Save what is typed into a work item");
         items.MapPost("{id}/claim", Claim).Describe("ClaimWorkItem", "Claim a work item").Idempotent();
@@ -131,7 +131,7 @@ internal static class WorkItemEndpoints
             .Idempotent();
         items.MapPost("{id}/void", Void).Describe("VoidPart", "Void a finished part of a step").Idempotent();
         items
-            .MapPost("{id}/put-off", PutOff)
+            .MapPost("{id}/put-off", Postpone)
             .Describe("PutOffWorkItem", "Put a row of a shared sheet off to another day")
             .Idempotent();
         items.MapGet("sheets/{sheet}", Sheet).Describe("GetSharedSheet", "A shared sheet with its rows");
@@ -144,19 +144,19 @@ internal static class WorkItemEndpoints
     /// <summary>A sheet without rows for the caller is not found.</summary>
     private static async Task<Results<Ok<BulkCompletionView>, ProblemHttpResult>> Sheet(
         string sheet,
-        Asking asking,
-        BulkCompletionQueries reads
+        Asking caller,
+        BulkCompletionQueries queries
     ) =>
         SheetKey.Read(sheet) is { } key
-        && await reads.ReadAsync(asking.Viewer, key, [], asking.Language) is { Rows.Count: > 0 } found
+        && await queries.ReadAsync(caller.Viewer, key, [], caller.Language) is { Rows.Count: > 0 } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<Ok<InboxView>> Box(
+    private static async Task<Ok<InboxView>> GetInbox(
         [AsParameters] InboxFilter filter,
-        Asking asking,
-        InboxQueries reads
-    ) => TypedResults.Ok(await reads.InboxAsync(asking.Viewer, filter.Query, asking.Language));
+        Asking caller,
+        InboxQueries queries
+    ) => TypedResults.Ok(await queries.InboxAsync(caller.Viewer, filter.Query, caller.Language));
 
     /// <summary>
     /// <c>form.fields</c> says what to send as <c>data</c>, and <c>outcomes</c> lists the choices. In the demo, a
@@ -166,15 +166,15 @@ internal static class WorkItemEndpoints
     /// orders the inbox. <c>deadlineWarning</c> says that a statutory limit is at risk or has passed.
     /// </summary>
     /// <param name="id">the id of a work item, from <c>openWorkItems</c> of a case or from the inbox</param>
-    private static async Task<Results<Ok<WorkItemView>, ProblemHttpResult>> One(
+    private static async Task<Results<Ok<WorkItemView>, ProblemHttpResult>> Get(
         string id,
-        Asking asking,
-        WorkItemQueries reads
+        Asking caller,
+        WorkItemQueries queries
     ) =>
         WorkItemKey.TryParse(id, out var key)
-        && await reads.WorkItemAsync(asking.Viewer, key, asking.Language) is { } found
+        && await queries.WorkItemAsync(caller.Viewer, key, caller.Language) is { } found
             ? TypedResults.Ok(found)
-            : asking.Refuse(Refusals.NotFound);
+            : caller.Refuse(Refusals.NotFound);
 
     /// <summary>
     /// Only an assignee may complete a work item. The answer has the case with its next <c>openWorkItems</c>.
@@ -186,28 +186,28 @@ internal static class WorkItemEndpoints
     private static async Task<Results<Ok<CompleteAnswer>, NoContent, ProblemHttpResult>> Complete(
         string id,
         CompleteRequest request,
-        Asking asking,
+        Asking caller,
         AgendaCommands agenda,
         StepPreviews previews,
         BlankQueries blanks,
-        CaseQueries reads
+        CaseQueries queries
     )
     {
         if (!WorkItemKey.TryParse(id, out var key))
-            return asking.Refuse(Refusals.NotFound);
-        if (await previews.RefuseUnknownPassagesAsync(asking.Viewer, key, request) is { } unknown)
-            return asking.Refuse(unknown);
+            return caller.Refuse(Refusals.NotFound);
+        if (await previews.RefuseUnknownPassagesAsync(caller.Viewer, key, request) is { } unknown)
+            return caller.Refuse(unknown);
         var (result, unrecorded) = await agenda.CompleteAsync(
-            asking.Viewer,
+            caller.Viewer,
             key,
             request,
-            asking.Language,
-            asking.Idempotency()
+            caller.Language,
+            caller.Idempotency()
         );
         if (result.Refusal is { } refusal)
-            return asking.Refuse(refusal);
+            return caller.Refuse(refusal);
         // the viewer's access to a restricted case may have ended with this step
-        if (await reads.CaseAsync(asking.Viewer, key.Case, asking.Language) is not { } after)
+        if (await queries.CaseAsync(caller.Viewer, key.Case, caller.Language) is not { } after)
             return TypedResults.NoContent();
         var confirm =
             result.Answer?.ConfirmWorkItem is { } item
@@ -216,10 +216,10 @@ internal static class WorkItemEndpoints
                 ? new ConfirmView(waiting.Id, waiting.Assignees)
                 : null;
         return TypedResults.Ok(
-            new CompleteAnswer(result.Answer?.Outcome, result.Answer?.Explanation?.In(asking.Language), after, confirm)
+            new CompleteAnswer(result.Answer?.Outcome, result.Answer?.Explanation?.In(caller.Language), after, confirm)
             {
-                Unrecorded = [.. unrecorded.Select(line => UnrecordedLineView.Of(line, asking.Language))],
-                Gaps = await blanks.GapsAsync(asking.Viewer, key),
+                Unrecorded = [.. unrecorded.Select(line => UnrecordedLineView.Of(line, caller.Language))],
+                Gaps = await blanks.GapsAsync(caller.Viewer, key),
                 Ignored = request.Unknown?.Keys.ToArray() ?? [],
             }
         );
@@ -228,53 +228,60 @@ internal static class WorkItemEndpoints
     private static async Task<Results<Ok<DraftAnswer>, ProblemHttpResult>> SaveDraft(
         string id,
         DraftRequest request,
-        Asking asking,
-        WorkItemCommands acts
+        Asking caller,
+        WorkItemCommands commands
     )
     {
         if (!WorkItemKey.TryParse(id, out var key))
-            return asking.Refuse(Refusals.NotFound);
-        var saving = await acts.SaveDraftAsync(asking.Viewer, key, request);
-        return saving.Saved is { } saved
+            return caller.Refuse(Refusals.NotFound);
+        var result = await commands.SaveDraftAsync(caller.Viewer, key, request);
+        return result.Saved is { } saved
             ? TypedResults.Ok(new DraftAnswer(saved.Version, saved.At.InVietnam))
-            : asking.Refuse(saving.Refusal!);
+            : caller.Refuse(result.Refusal!);
     }
 
-    private static Task<Answer> Claim([AsParameters] OnWorkItem on, WorkItemCommands acts) =>
-        on.DoAsync(acts.ClaimAsync);
+    private static Task<Answer> Claim([AsParameters] OnWorkItem target, WorkItemCommands commands) =>
+        target.DoAsync(commands.ClaimAsync);
 
-    private static Task<Answer> Release([AsParameters] OnWorkItem on, WorkItemCommands acts) =>
-        on.DoAsync(acts.ReleaseAsync);
+    private static Task<Answer> Release([AsParameters] OnWorkItem target, WorkItemCommands commands) =>
+        target.DoAsync(commands.ReleaseAsync);
 
     /// <summary>It also takes back a count that waits for its second person.</summary>
-    private static Task<Answer> TakeBack([AsParameters] OnWorkItem on, WorkItemCommands acts) =>
-        on.DoAsync(acts.TakeBackAsync);
+    private static Task<Answer> TakeBack([AsParameters] OnWorkItem target, WorkItemCommands commands) =>
+        target.DoAsync(commands.TakeBackAsync);
 
-    private static Task<Answer> Void([AsParameters] OnWorkItem on, VoidRequest request, WorkItemCommands acts) =>
-        on.DoAsync(
-            (viewer, key, idempotency) => acts.VoidPartAsync(viewer, key, request.Part, request.Reason, idempotency)
+    private static Task<Answer> Void(
+        [AsParameters] OnWorkItem target,
+        VoidRequest request,
+        WorkItemCommands commands
+    ) =>
+        target.DoAsync(
+            (viewer, key, idempotency) => commands.VoidPartAsync(viewer, key, request.Part, request.Reason, idempotency)
         );
 
-    private static Task<Answer> PutOff([AsParameters] OnWorkItem on, PutOffRequest request, WorkItemCommands acts) =>
-        on.DoAsync((viewer, key, idempotency) => acts.PutOffAsync(viewer, key, request, idempotency));
+    private static Task<Answer> Postpone(
+        [AsParameters] OnWorkItem target,
+        PutOffRequest request,
+        WorkItemCommands commands
+    ) => target.DoAsync((viewer, key, idempotency) => commands.PutOffAsync(viewer, key, request, idempotency));
 
     private static async Task<Answer> Delegate(
-        [AsParameters] OnWorkItem on,
+        [AsParameters] OnWorkItem target,
         DelegateRequest request,
-        WorkItemCommands acts,
+        WorkItemCommands commands,
         People people
     ) =>
         await people.FindAsync(request.To) is { } to
-            ? await on.DoAsync(
-                (viewer, key, idempotency) => acts.DelegateAsync(viewer, key, to, request.Reason, idempotency)
+            ? await target.DoAsync(
+                (viewer, key, idempotency) => commands.DelegateAsync(viewer, key, to, request.Reason, idempotency)
             )
-            : on.Asking.Refuse(People.Unknown);
+            : target.Caller.Refuse(People.Unknown);
 }
 
 /// <summary>The work item that a route names, with what every act on it needs.</summary>
 internal sealed record OnWorkItem(
     [FromRoute(Name = "id")] string Id,
-    Asking Asking,
+    Asking Caller,
     [FromServices] WorkItemQueries Items,
     [FromServices] CaseQueries Cases
 )
@@ -283,13 +290,13 @@ internal sealed record OnWorkItem(
     public async Task<Answer> DoAsync(Func<Viewer, WorkItemKey, Idempotency?, Task<ActResult>> act)
     {
         if (!WorkItemKey.TryParse(Id, out var key))
-            return Asking.Refuse(Refusals.NotFound);
-        var result = await act(Asking.Viewer, key, Asking.Idempotency());
+            return Caller.Refuse(Refusals.NotFound);
+        var result = await act(Caller.Viewer, key, Caller.Idempotency());
         if (result.Refusal is { } refusal)
-            return Asking.Refuse(refusal);
-        if (await Items.WorkItemAsync(Asking.Viewer, key, Asking.Language) is { } item)
+            return Caller.Refuse(refusal);
+        if (await Items.WorkItemAsync(Caller.Viewer, key, Caller.Language) is { } item)
             return TypedResults.Ok(item);
-        return await Cases.CaseAsync(Asking.Viewer, key.Case, Asking.Language) is { } @case
+        return await Cases.CaseAsync(Caller.Viewer, key.Case, Caller.Language) is { } @case
             ? TypedResults.Ok(@case)
             : TypedResults.NoContent();
     }

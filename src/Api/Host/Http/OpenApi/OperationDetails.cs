@@ -7,7 +7,10 @@ using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Http.OpenApi;
 
-/// <summary>Adds to an operation the comments of its handler, who may call it, the header Idempotency-Key and its true answers.</summary>
+/// <summary>
+/// Adds to an operation the comments of its handler, who may call it, the header Idempotency-Key and its response
+/// types.
+/// </summary>
 internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperationTransformer
 {
     private static readonly Dictionary<string, string> WhoMayCall = new()
@@ -51,7 +54,7 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
             operation.Security = [Introduction.Requirement(Introduction.ServiceToken, context.Document)];
         if (metadata.OfType<IdempotencyKeys.Honoured>().Any())
             (operation.Parameters ??= []).Add(IdempotencyKey());
-        CompleteAnswer(operation, context);
+        CompleteResponse(operation, context);
         return Task.CompletedTask;
     }
 
@@ -88,15 +91,15 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
         };
 
     /// <summary>The framework gives a download no content, and keeps only one of several types of an answer.</summary>
-    private static void CompleteAnswer(OpenApiOperation operation, OpenApiOperationTransformerContext context)
+    private static void CompleteResponse(OpenApiOperation operation, OpenApiOperationTransformerContext context)
     {
-        if (operation.Responses!.GetValueOrDefault("200") is not OpenApiResponse answer)
+        if (operation.Responses!.GetValueOrDefault("200") is not OpenApiResponse response)
             return;
-        if (answer.Content is not { Count: > 0 })
+        if (response.Content is not { Count: > 0 })
         {
             var bytes = new OpenApiSchema { Type = JsonSchemaType.String, Format = "binary" };
-            answer.Description = "A file";
-            answer.Content = new Dictionary<string, OpenApiMediaType> { ["*/*"] = new() { Schema = bytes } };
+            response.Description = "A file";
+            response.Content = new Dictionary<string, OpenApiMediaType> { ["*/*"] = new() { Schema = bytes } };
             return;
         }
         var types = context
@@ -108,6 +111,6 @@ internal sealed class OperationDetails(CodeComments comments) : IOpenApiOperatio
         if (types.Length < 2)
             return;
         var choices = types.Select(type => new OpenApiSchemaReference(SchemaNames.Of(type.Name), context.Document));
-        answer.Content["application/json"].Schema = new OpenApiSchema { AnyOf = [.. choices] };
+        response.Content["application/json"].Schema = new OpenApiSchema { AnyOf = [.. choices] };
     }
 }

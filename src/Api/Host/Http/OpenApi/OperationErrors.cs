@@ -26,33 +26,35 @@ internal sealed class OperationErrors : IOpenApiOperationTransformer
     {
         var metadata = context.Description.ActionDescriptor.EndpointMetadata;
         var needsSignIn = !metadata.OfType<IAllowAnonymous>().Any();
-        var refuses = CanRefuse(metadata.OfType<MethodInfo>().First().ReturnType);
-        var acts = !HttpMethods.IsGet(context.Description.HttpMethod!);
+        var canRefuse = CanRefuse(metadata.OfType<MethodInfo>().First().ReturnType);
+        var isWrite = !HttpMethods.IsGet(context.Description.HttpMethod!);
         var hasBody = operation.RequestBody is not null;
-        var places = (operation.Parameters ?? []).Select(parameter => parameter.In).ToArray();
-        var hasQuery = places.Contains(ParameterLocation.Query);
+        var locations = (operation.Parameters ?? []).Select(parameter => parameter.In).ToArray();
+        var hasQuery = locations.Contains(ParameterLocation.Query);
 
         if (hasBody || hasQuery)
             yield return StatusCodes.Status400BadRequest;
         // signing in needs no sign-in, and can fail
-        if (needsSignIn || acts)
+        if (needsSignIn || isWrite)
             yield return StatusCodes.Status401Unauthorized;
         if (needsSignIn)
             yield return StatusCodes.Status403Forbidden;
-        if (needsSignIn && (refuses || places.Contains(ParameterLocation.Path)))
+        if (needsSignIn && (canRefuse || locations.Contains(ParameterLocation.Path)))
             yield return StatusCodes.Status404NotFound;
-        if (needsSignIn && refuses && acts)
+        if (needsSignIn && canRefuse && isWrite)
             yield return StatusCodes.Status409Conflict;
         if (hasBody)
         {
             yield return StatusCodes.Status413PayloadTooLarge;
             yield return StatusCodes.Status415UnsupportedMediaType;
         }
-        if (needsSignIn && refuses && (acts || hasQuery))
+        if (needsSignIn && canRefuse && (isWrite || hasQuery))
             yield return StatusCodes.Status422UnprocessableEntity;
         yield return StatusCodes.Status429TooManyRequests;
     }
 
-    private static bool CanRefuse(Type answer) =>
-        answer == typeof(ProblemHttpResult) || answer == typeof(NotFound) || answer.GenericTypeArguments.Any(CanRefuse);
+    private static bool CanRefuse(Type returnType) =>
+        returnType == typeof(ProblemHttpResult)
+        || returnType == typeof(NotFound)
+        || returnType.GenericTypeArguments.Any(CanRefuse);
 }

@@ -12,7 +12,7 @@ internal sealed class ProblemComponents : IOpenApiDocumentTransformer
     private const string ProblemCode = "ProblemCode";
 
     /// <summary>A response names its codes up to this number. The introduction lists them all.</summary>
-    private const int MostCodesInPlace = 10;
+    private const int MaxInlineCodes = 10;
 
     private static readonly SortedDictionary<int, (string Name, string Meaning)> Statuses = new()
     {
@@ -56,7 +56,7 @@ internal sealed class ProblemComponents : IOpenApiDocumentTransformer
         foreach (var (status, (name, meaning)) in Statuses)
         {
             var codes = Codes.Where(word => Problems.StatusOf(word) == status).ToArray();
-            var description = codes.Length <= MostCodesInPlace ? $"{meaning} Codes: {Listed(codes)}." : meaning;
+            var description = codes.Length <= MaxInlineCodes ? $"{meaning} Codes: {Listed(codes)}." : meaning;
             document.AddComponent(name, Response(description, codes[0], document));
         }
         const string other =

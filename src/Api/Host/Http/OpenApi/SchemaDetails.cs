@@ -14,7 +14,7 @@ namespace Procedures.Api.Host.Http.OpenApi;
 internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTransformer
 {
     /// <summary>These types write their JSON themselves, so the framework cannot know it.</summary>
-    private static readonly Dictionary<string, OpenApiSchema> SelfWritten = new()
+    private static readonly Dictionary<string, OpenApiSchema> CustomSchemas = new()
     {
         [nameof(CaseId)] = new() { Type = JsonSchemaType.String, Description = "The id of a case." },
         [nameof(WorkItemKey)] = new() { Type = JsonSchemaType.String, Description = "The id of a work item." },
@@ -41,19 +41,19 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
     )
     {
         var schemas = document.Components!.Schemas!;
-        var sent = SchemasOfRequests(document);
+        var requestSchemas = SchemasOfRequests(document);
         foreach (var (name, type) in types)
         {
             if (schemas.TryGetValue(name, out var found) && found is OpenApiSchema { Properties: not null } schema)
-                Complete(schema, type, isSent: sent.Contains(name));
+                Complete(schema, type, isRequest: requestSchemas.Contains(name));
         }
-        foreach (var (name, schema) in SelfWritten)
+        foreach (var (name, schema) in CustomSchemas)
             schemas[name] = schema;
         schemas.Remove(nameof(FieldType));
         return Task.CompletedTask;
     }
 
-    private void Complete(OpenApiSchema schema, JsonTypeInfo type, bool isSent)
+    private void Complete(OpenApiSchema schema, JsonTypeInfo type, bool isRequest)
     {
         schema.Description = comments.Of(type.Type);
         if (comments.ExampleOf(type.Type) is { } example)
@@ -69,7 +69,7 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
             // a plain string, so that a new type of field does not break generated clients
             if (property.PropertyType == typeof(FieldType))
                 value = schema.Properties[property.Name] = new OpenApiSchema { Type = JsonSchemaType.String };
-            var isRequired = isSent ? MustBeSent(property) : IsAlwaysWritten(property);
+            var isRequired = isRequest ? MustBeSent(property) : IsAlwaysWritten(property);
             if (isRequired)
                 schema.Required.Add(property.Name);
             value.Description = comments.Of((MemberInfo)property.AttributeProvider!);
@@ -77,11 +77,11 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
                 continue;
             AllowAnyProperties(inline);
             AllowNullElements(inline, (PropertyInfo)property.AttributeProvider!);
-            if (isSent)
+            if (isRequest)
                 MoveDefaultIntoDescription(inline);
             else
                 inline.Default = null;
-            if (isSent && isRequired)
+            if (isRequest && isRequired)
                 inline.Type &= ~JsonSchemaType.Null;
         }
     }
@@ -122,8 +122,8 @@ internal sealed class SchemaDetails(CodeComments comments) : IOpenApiDocumentTra
     /// <summary>Generators read a property with a default as one that is always there, and would demand it of the sender.</summary>
     private static void MoveDefaultIntoDescription(OpenApiSchema schema)
     {
-        var isTelling = schema.Default?.ToJsonString() is not (null or "false" or "0");
-        if (isTelling)
+        var isWorthStating = schema.Default?.ToJsonString() is not (null or "false" or "0");
+        if (isWorthStating)
             schema.Description = CodeComments.Paragraphs(schema.Description, $"The default is `{schema.Default}`.");
         schema.Default = null;
     }
