@@ -11,7 +11,7 @@ import { showDevicePage } from './device/devicePage';
 import { guardSignOut } from './device/signOut';
 import { showConflicts } from './forms/conflicts';
 import { DraftForm } from './forms/draftForm';
-import { offerUsualAnswers } from './forms/entries';
+import { offerDefaultAnswers } from './forms/entries';
 import { guardPlainForms } from './forms/plainForms';
 import { importEarlierDrafts } from './outbox/earlierDrafts';
 import { showOutbox } from './outbox/list';
@@ -29,7 +29,7 @@ async function load(): Promise<void> {
 const loading = load();
 const form = document.querySelector<HTMLFormElement>('form[data-save]');
 const draftForm = form && new DraftForm(form, loading);
-if (form) offerUsualAnswers(form);
+if (form) offerDefaultAnswers(form);
 guardPlainForms();
 guardSignOut();
 

@@ -16,7 +16,7 @@ export const language = document.documentElement.lang;
 /** The step or sheet of this page. A step's preview and its check page belong to it. */
 export const work = location.pathname.replace(/\/(check|preview)$/, '');
 
-export const say = (vietnamese: string, english: string): string => (language === 'en' ? english : vietnamese);
+export const translate = (vietnamese: string, english: string): string => (language === 'en' ? english : vietnamese);
 
 export function element<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,

@@ -6,14 +6,14 @@ export const TOKEN_FIELD = '__RequestVerificationToken';
 const SESSION_TIMEOUT_SECONDS = 10;
 const TRY_AGAIN_LATER = [408, 429, 502, 503, 504];
 const SIGN_IN_FIRST = ['form-expired', 'password-to-choose', 'second-factor-to-set-up'];
-const MOST_KEEPALIVE_BYTES = 30_000;
+const MAX_KEEPALIVE_BYTES = 30_000;
 
 export interface Reply {
   response: Response;
   text: string;
 }
 
-/** Why nothing can be sent now. */
+/** Why nothing can be sent now. "away" means that the server cannot be reached. */
 export type Obstacle = 'away' | 'signed-out';
 
 export interface Session {
@@ -89,12 +89,12 @@ export async function post(
   if (obstacle) return obstacle;
 
   // a small draft still goes out if its page is closed
-  const keepalive = body instanceof URLSearchParams && body.toString().length < MOST_KEEPALIVE_BYTES;
+  const keepalive = body instanceof URLSearchParams && body.toString().length < MAX_KEEPALIVE_BYTES;
   const init = { method: 'POST', body, keepalive, headers: { ...headers, RequestVerificationToken: token ?? '' } };
   const reply = await request(address, init, seconds);
   if (reply && !needsSignIn(reply)) return reply;
 
-  // the next attempt begins with the small request for a token, and so notices a dead signal soon
+  // the next attempt begins with the small request for a token, and so notices a lost connection soon
   token = undefined;
   if (!reply) return 'away';
   return needsToken ? 'signed-out' : post(address, body, headers, seconds);

@@ -1,7 +1,7 @@
 // Keeps copies of a person's open work on the device that they have marked as their own.
 import { inTransaction } from '../database';
 import { isUnsent } from '../outbox/items';
-import { itemsOfEverybody, notify, ownItems, remove } from '../outbox/outbox';
+import { allItems, notify, ownItems, remove } from '../outbox/outbox';
 import { isCopy, language, mayStore, person } from '../page';
 import { jsonOf, readSession, request, type Reply } from '../server';
 import { CACHE, DEVICE_PAGE } from '../worker/cache';
@@ -34,7 +34,7 @@ export interface Copy extends OfferedPage {
 
 export interface Device {
   person: string;
-  /** Lets the server say, without a sign-in, that the owner's account is closed. */
+  /** Lets the server translate, without a sign-in, that the owner's account is closed. */
   ticket: string;
   copies: Copy[];
   leftOut: number;
@@ -66,10 +66,10 @@ export async function loadDevice(): Promise<void> {
 }
 
 /** Changes nothing if another window has cleared the device meanwhile. */
-async function change(changed: (device: Device) => Device): Promise<void> {
+async function updateDevice(change: (device: Device) => Device): Promise<void> {
   await inTransaction(async ({ device: store }) => {
     const stored = await store.get('own');
-    device = stored?.person === person ? changed(stored) : undefined;
+    device = stored?.person === person ? change(stored) : undefined;
     if (device) await store.put(device, 'own');
   });
   if (!device) await caches.delete(CACHE);
@@ -98,7 +98,7 @@ export async function forgetDevice(): Promise<void> {
 export async function dropCopy(address: string): Promise<void> {
   if (!ownDevice()) return;
   await (await caches.open(CACHE)).delete(address);
-  await change((device) => ({ ...device, copies: device.copies.filter((copy) => copy.address !== address) }));
+  await updateDevice((device) => ({ ...device, copies: device.copies.filter((copy) => copy.address !== address) }));
 }
 
 /** @param all fetches even the copies that seem current */
@@ -118,7 +118,7 @@ export function refreshCopies(all = false): Promise<void> {
 async function refresh(marked: Device, all: boolean): Promise<boolean> {
   const session = await readSession(marked.ticket);
   if (!session) return false;
-  if (session.owner === 'closed') await remove(itemsOfEverybody().filter((item) => item.person === marked.person));
+  if (session.owner === 'closed') await remove(allItems().filter((item) => item.person === marked.person));
   const isOwnerHere = session.person === marked.person;
   const isDisowned = !isOwnerHere && (session.person !== null || session.owner !== 'valid');
   if (isDisowned || !session.mayStore) {
@@ -129,21 +129,21 @@ async function refresh(marked: Device, all: boolean): Promise<boolean> {
 
   const offer = jsonOf<Offer>(await request(`/api/device/pages?lang=${language}`, {}, TIMEOUT_SECONDS));
   if (offer?.person !== person) return false;
-  await change((device) => ({ ...device, ticket: offer.ticket, leftOut: offer.leftOut }));
+  await updateDevice((device) => ({ ...device, ticket: offer.ticket, leftOut: offer.leftOut }));
   await navigator.serviceWorker.register('/portal-app/worker.js', { scope: '/' });
   await navigator.serviceWorker.ready;
-  const isComplete = await follow(offer, all);
-  const placeOf = (copy: Copy): number => offer.pages.findIndex((page) => page.address === copy.address);
-  await change((device) => ({
+  const isComplete = await syncCopies(offer, all);
+  const indexOf = (copy: Copy): number => offer.pages.findIndex((page) => page.address === copy.address);
+  await updateDevice((device) => ({
     ...device,
-    copies: [...device.copies].sort((left, right) => placeOf(left) - placeOf(right)),
+    copies: [...device.copies].sort((left, right) => indexOf(left) - indexOf(right)),
     checkedAt: isComplete ? Date.now() : device.checkedAt,
   }));
   return isComplete;
 }
 
 /** Returns false if a page could not be fetched. */
-async function follow(offer: Offer, all: boolean): Promise<boolean> {
+async function syncCopies(offer: Offer, all: boolean): Promise<boolean> {
   const wanted = [{ address: DEVICE_PAGE, title: '', stamp: language }, ...offer.pages];
   const copies = ownDevice()?.copies ?? [];
   for (const { address } of copies) if (!wanted.some((page) => page.address === address)) await dropCopy(address);
@@ -178,7 +178,7 @@ async function fetchCopy(page: OfferedPage): Promise<boolean> {
   }
   await (isStored ? cache.put(page.address, storable(reply)) : cache.delete(page.address));
   const copy = { ...page, title: isStored ? page.title : '', fetchedAt, isStored, assets };
-  await change((device) => ({
+  await updateDevice((device) => ({
     ...device,
     copies: [...device.copies.filter(({ address }) => address !== page.address), copy],
   }));

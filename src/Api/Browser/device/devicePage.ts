@@ -1,61 +1,64 @@
 // The part of the page "Offline work" that only the device knows.
 import { watchOutbox } from '../outbox/outbox';
-import { button, element, formatTime, render, say } from '../page';
+import { button, element, formatTime, render, translate } from '../page';
 import { DEVICE_PAGE } from '../worker/cache';
 import { canKeepCopies, forgetDevice, markAsOwn, ownDevice, refreshCopies, refreshState, type Device } from './copies';
 
 export function showDevicePage(): void {
-  const place = document.querySelector<HTMLElement>('[data-device]');
-  if (!place) return;
+  const container = document.querySelector<HTMLElement>('[data-device]');
+  if (!container) return;
   watchOutbox(() => {
     const device = ownDevice();
-    render(place, device ? copiesOf(device) : invitation());
+    render(container, device ? copiesOf(device) : invitation());
   });
 }
 
 function invitation(): HTMLElement[] {
-  const impossible = say(
+  const unsupported = translate(
     'Trình duyệt này không mang việc theo được. Cần dùng địa chỉ https, và không dùng cửa sổ ẩn danh.',
     'This browser cannot keep work offline. It needs an https address, and a window that is not private.',
   );
-  if (!canKeepCopies) return [element('p', { className: 'note soon' }, impossible)];
-  const warning = say(
+  if (!canKeepCopies) return [element('p', { className: 'note soon' }, unsupported)];
+  const warning = translate(
     'Chỉ bật trên máy riêng có khóa màn hình. Khi mất mạng, ai mở được máy cũng xem được việc mang theo.',
     'Use this only on your own device, with a screen lock. Without a signal, whoever unlocks it can read this work.',
   );
-  const mark = button(say('Đây là máy riêng của tôi', 'This is my own device'), markAsOwn);
-  mark.className = 'button main';
-  return [element('p', {}, warning), element('p', {}, mark)];
+  const markButton = button(translate('Đây là máy riêng của tôi', 'This is my own device'), markAsOwn);
+  markButton.className = 'button main';
+  return [element('p', {}, warning), element('p', {}, markButton)];
 }
 
 function statusOf({ checkedAt }: Device): string {
   const time = checkedAt === undefined ? undefined : formatTime(checkedAt);
-  const last = time ? say(`Tải đủ lần cuối lúc ${time}.`, `Last fetched in full at ${time}.`) : '';
+  const last = time ? translate(`Tải đủ lần cuối lúc ${time}.`, `Last fetched in full at ${time}.`) : '';
   return {
-    running: `${say('Đang tải…', 'Fetching…')} ${last}`,
-    failed: `${say('Chưa kết nối được. Việc dưới đây vẫn mở và ghi được.', 'No connection. The work below still opens.')} ${last}`,
-    done: `${say('Đã sẵn sàng dùng khi mất mạng.', 'Ready for work without a signal.')} ${last}`,
+    running: `${translate('Đang tải…', 'Fetching…')} ${last}`,
+    failed: `${translate('Chưa kết nối được. Việc dưới đây vẫn mở và ghi được.', 'No connection. The work below still opens.')} ${last}`,
+    done: `${translate('Đã sẵn sàng dùng khi mất mạng.', 'Ready for work without a signal.')} ${last}`,
   }[refreshState()];
 }
 
 function copiesOf(device: Device): HTMLElement[] {
-  const ofWork = device.copies.filter((copy) => copy.address !== DEVICE_PAGE);
-  const stored = ofWork.filter((copy) => copy.isStored);
+  const taskCopies = device.copies.filter((copy) => copy.address !== DEVICE_PAGE);
+  const stored = taskCopies.filter((copy) => copy.isStored);
   const lines = stored.map((copy) => element('li', {}, element('a', { href: copy.address }, copy.title)));
-  const leftOut = device.leftOut + ofWork.length - stored.length;
-  const others = say(`${leftOut} việc khác chỉ mở được khi có mạng.`, `Other tasks that need a signal: ${leftOut}.`);
+  const leftOut = device.leftOut + taskCopies.length - stored.length;
+  const others = translate(
+    `${leftOut} việc khác chỉ mở được khi có mạng.`,
+    `Other tasks that need a signal: ${leftOut}.`,
+  );
   return [
     element('p', {}, element('strong', {}, statusOf(device))),
     lines.length > 0
       ? element('ul', { className: 'list copies' }, ...lines)
-      : element('p', {}, say('Chưa có việc nào trên máy.', 'There is no work on this device.')),
+      : element('p', {}, translate('Chưa có việc nào trên máy.', 'There is no work on this device.')),
     ...(leftOut > 0 ? [element('p', { className: 'soft' }, others)] : []),
     element(
       'div',
       { className: 'acts' },
-      button(say('Tải lại', 'Fetch again'), () => refreshCopies(true)),
-      button(say('Thôi mang theo', 'Remove the copies'), async () => {
-        const question = say(
+      button(translate('Tải lại', 'Fetch again'), () => refreshCopies(true)),
+      button(translate('Thôi mang theo', 'Remove the copies'), async () => {
+        const question = translate(
           'Khi mất mạng sẽ không mở được việc nào. Việc chưa gửi vẫn được giữ. Thôi mang theo?',
           'No work will open without a signal. Unsent work is kept. Remove the copies?',
         );

@@ -2,19 +2,19 @@
 import { onSubmit, submitNatively } from '../forms/submitting';
 import { isUnsent } from '../outbox/items';
 import { loadOutbox, ownItems, remove } from '../outbox/outbox';
-import { say } from '../page';
+import { translate } from '../page';
 import { forgetDevice } from './copies';
 
 export function guardSignOut(): void {
   for (const form of document.querySelectorAll<HTMLFormElement>('form[action$="/sign-out"]')) {
-    onSubmit(form, (event, pressed) => {
+    onSubmit(form, (event, clicked) => {
       event.preventDefault();
-      void signOut(form, pressed);
+      void signOut(form, clicked);
     });
   }
 }
 
-async function signOut(form: HTMLFormElement, pressed: HTMLButtonElement): Promise<void> {
+async function signOut(form: HTMLFormElement, clicked: HTMLButtonElement): Promise<void> {
   await loadOutbox();
   const unsent = new Set(
     ownItems()
@@ -22,9 +22,9 @@ async function signOut(form: HTMLFormElement, pressed: HTMLButtonElement): Promi
       .map((item) => `• ${item.title}`),
   );
   const warning = [
-    say('Máy này còn việc CHƯA GỬI:', 'This device has UNSENT work:'),
+    translate('Máy này còn việc CHƯA GỬI:', 'This device has UNSENT work:'),
     ...unsent,
-    say('Đăng xuất sẽ xóa hẳn nội dung đó. Vẫn đăng xuất?', 'Signing out deletes it for good. Sign out anyway?'),
+    translate('Đăng xuất sẽ xóa hẳn nội dung đó. Vẫn đăng xuất?', 'Signing out deletes it for good. Sign out anyway?'),
   ];
   if (unsent.size > 0 && !confirm(warning.join('\n'))) return;
   try {
@@ -32,6 +32,6 @@ async function signOut(form: HTMLFormElement, pressed: HTMLButtonElement): Promi
     sessionStorage.clear();
     await forgetDevice();
   } finally {
-    submitNatively(form, pressed);
+    submitNatively(form, clicked);
   }
 }

@@ -2,8 +2,8 @@
 import { isFileId, newFileId, type Entry, type FileItem } from '../outbox/items';
 import { addFile, find, ownFiles, remove, watchOutbox } from '../outbox/outbox';
 import { sendIfIdle } from '../outbox/sender';
-import { element, person, render, say, work } from '../page';
-import { fieldsOf, permitOf, unfold } from './entries';
+import { element, person, render, translate, work } from '../page';
+import { fieldsOf, permitOf, expandParents } from './entries';
 import { shrink } from './photos';
 
 /** The input "upload.x" chooses files for the field "f.x". */
@@ -17,7 +17,7 @@ export class Attachments {
 
   constructor(private readonly form: HTMLFormElement) {
     form.addEventListener('change', ({ target }) => {
-      if (target instanceof HTMLInputElement && target.name.startsWith(UPLOAD)) this.take(target);
+      if (target instanceof HTMLInputElement && target.name.startsWith(UPLOAD)) this.enqueueFiles(target);
     });
     form.addEventListener('click', (event) => {
       const camera = event.target instanceof Element && event.target.closest<HTMLElement>('[data-photo]');
@@ -49,13 +49,13 @@ export class Attachments {
   private chooseScans(camera: HTMLElement): void {
     const accept = 'image/jpeg,image/png,application/pdf';
     const chooser = element('input', { type: 'file', accept, multiple: true, hidden: true });
-    chooser.addEventListener('change', () => this.take(chooser, camera.dataset['photo']));
+    chooser.addEventListener('change', () => this.enqueueFiles(chooser, camera.dataset['photo']));
     // iOS can lose the photo of an input that is not on the page
     document.body.append(chooser);
     chooser.click();
   }
 
-  private take(input: HTMLInputElement, scanAddress?: string): void {
+  private enqueueFiles(input: HTMLInputElement, scanAddress?: string): void {
     const files = [...(input.files ?? [])];
     // the pages of a paper keep their order
     this.stored = this.stored.then(async () => {
@@ -90,10 +90,10 @@ export class Attachments {
       name: file.name,
       scanAddress,
     };
-    // the server refuses an unreadable file as an empty one, and so its author hears of it
+    // the server refuses an unreadable file as an empty one, and so its author is notified
     const content = await new Response(await shrink(file)).arrayBuffer().catch(() => new ArrayBuffer(0));
     if (!scanAddress) {
-      // the form names the file first, so a file that is lost in between is missed
+      // the form names the file first, so a file that is lost in between is reported as missing
       this.addLine(input, item.id, file.name);
       this.form.dispatchEvent(new Event('input'));
     }
@@ -102,10 +102,10 @@ export class Attachments {
 
   private addLine(input: HTMLInputElement, id: string, name = find<FileItem>(id)?.name): void {
     const box = element('input', { type: 'checkbox', id, name: fieldOf(input), value: id, checked: true });
-    const label = element('label', { htmlFor: id }, name ?? say('Tệp đính kèm', 'Attached file'));
+    const label = element('label', { htmlFor: id }, name ?? translate('Tệp đính kèm', 'Attached file'));
     const status = element('small', {});
     input.before(element('div', { className: 'choice attachment' }, box, label, status));
-    unfold(input);
+    expandParents(input);
     this.statuses.set(id, status);
   }
 
@@ -116,7 +116,7 @@ export class Attachments {
       const links = camera?.parentElement?.querySelector('.photos');
       if (links && file.state !== 'arrived' && !this.statuses.get(file.id)?.isConnected) {
         this.statuses.set(file.id, links.appendChild(element('small', {})));
-        unfold(links);
+        expandParents(links);
       }
     }
     for (const [id, status] of this.statuses) {
@@ -131,7 +131,8 @@ const fieldOf = (input: HTMLInputElement): string => input.name.replace(UPLOAD, 
 
 function statusOf(file: FileItem): Node | string {
   if (file.state === 'failed') return file.reason ?? '';
-  if (file.state === 'waiting') return file.isDelayed ? say('Chưa gửi', 'Not sent') : say('Đang gửi…', 'Sending…');
-  const label = file.scanAddress ? say('Ảnh mới', 'New photo') : say('Đã tải lên', 'Uploaded');
+  if (file.state === 'waiting')
+    return file.isDelayed ? translate('Chưa gửi', 'Not sent') : translate('Đang gửi…', 'Sending…');
+  const label = file.scanAddress ? translate('Ảnh mới', 'New photo') : translate('Đã tải lên', 'Uploaded');
   return element('a', { href: `/files/${file.fileId}`, target: '_blank' }, label);
 }

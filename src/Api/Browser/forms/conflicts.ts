@@ -3,63 +3,65 @@ import { fileIdsOf, isUnsent, missedRowsOf, rebased, type Entry, type FormItem }
 import { discardButton, downloadButton } from '../outbox/list';
 import { find, ownFiles, ownForms, update, watchOutbox } from '../outbox/outbox';
 import { send } from '../outbox/sender';
-import { button, element, formatTime, isCopy, main, navigate, render, say } from '../page';
+import { button, element, formatTime, isCopy, main, navigate, render, translate } from '../page';
 import { answersOf } from './answers';
 import type { DraftForm } from './draftForm';
 import { entriesOf } from './entries';
 
-/** @param open null if this page has no form any more */
-export function showConflicts(open: DraftForm | null): void {
-  const place = element('div', { className: 'conflicts', hidden: true });
-  main.prepend(place);
+/** @param openForm null if this page has no form any more */
+export function showConflicts(openForm: DraftForm | null): void {
+  const container = element('div', { className: 'conflicts', hidden: true });
+  main.prepend(container);
   let shown: FormItem[] = [];
 
   // The server drops a draft when somebody else does its step. A check page then leads to the step's page.
   const isInConflict = (item: FormItem): boolean =>
-    open
-      ? item.page === location.pathname && item.id !== open.id && isUnsent(item)
+    openForm
+      ? item.page === location.pathname && item.id !== openForm.id && isUnsent(item)
       : [item.page, item.work].includes(location.pathname) && (isUnsent(item) || item.state === 'unfinished');
 
   watchOutbox(() => {
     const conflicts = ownForms().filter(isInConflict);
     const sent = shown.map(({ id }) => find<FormItem>(id)).find((item) => item && !isInConflict(item));
-    const isUntouched = open === null || !find<FormItem>(open.id)?.revision;
+    const isUntouched = openForm === null || !find<FormItem>(openForm.id)?.revision;
     if (sent && isUntouched) navigate(sent.next ?? `${location.pathname}?done=restored`);
     render(
-      place,
-      conflicts.map((item) => panelOf(item, open)),
+      container,
+      conflicts.map((item) => panelOf(item, openForm)),
     );
-    if (conflicts.length > shown.length) place.scrollIntoView();
+    if (conflicts.length > shown.length) container.scrollIntoView();
     shown = conflicts;
   });
 }
 
-function panelOf(item: FormItem, open: DraftForm | null): HTMLElement {
+function panelOf(item: FormItem, openForm: DraftForm | null): HTMLElement {
   const time = formatTime(item.changedAt);
   const files = ownFiles().filter((file) => fileIdsOf(item).includes(file.id));
-  const actions = [...linksToDoneRows(item, open), ...files.map(downloadButton), discardButton(item)];
-  if (open && !isCopy && item.state === 'failed' && item.draftAddress)
-    actions.unshift(button(say('Dùng nội dung trên máy', 'Use what this device has'), () => use(item, open)));
-  const explanation = say(
+  const actions = [...linksToDoneRows(item, openForm), ...files.map(downloadButton), discardButton(item)];
+  if (openForm && !isCopy && item.state === 'failed' && item.draftAddress)
+    actions.unshift(
+      button(translate('Dùng nội dung trên máy', 'Use what this device has'), () => useDeviceVersion(item, openForm)),
+    );
+  const explanation = translate(
     `Máy này còn nội dung lúc ${time}. Đề nghị so với bản của máy chủ ở phía dưới.`,
     `This device has content of ${time}. Compare it with the server's version below.`,
   );
   return element(
     'section',
     { className: 'note soon' },
-    element('h2', {}, say('Nội dung đồng chí đã nhập', 'What you typed')),
+    element('h2', {}, translate('Nội dung đồng chí đã nhập', 'What you typed')),
     element('p', {}, `${item.reason ?? ''} ${explanation}`),
-    tableOf(item.answers, open && answersOf(open.form)),
+    tableOf(item.answers, openForm && answersOf(openForm.form)),
     element('div', { className: 'acts' }, ...actions),
   );
 }
 
 /** A sheet shows only its open rows. What was recorded for another row is on that row's own page. */
-function linksToDoneRows(item: FormItem, open: DraftForm | null): HTMLElement[] {
-  const gone = item.entries.filter(([name]) => name.startsWith('take.') && !open?.form.elements.namedItem(name));
+function linksToDoneRows(item: FormItem, openForm: DraftForm | null): HTMLElement[] {
+  const gone = item.entries.filter(([name]) => name.startsWith('take.') && !openForm?.form.elements.namedItem(name));
   const rows = missedRowsOf(item) ?? gone.map(([name]) => name.replace('take.', ''));
-  return rows.map((row, at) =>
-    element('a', { href: `/work-items/${row}` }, say(`Dòng đã ghi ${at + 1}`, `Recorded row ${at + 1}`)),
+  return rows.map((row, index) =>
+    element('a', { href: `/work-items/${row}` }, translate(`Dòng đã ghi ${index + 1}`, `Recorded row ${index + 1}`)),
   );
 }
 
@@ -76,8 +78,8 @@ function tableOf(ofDevice: Entry[], ofServer: Entry[] | null): HTMLElement {
   const server = byQuestion(ofServer ?? []);
   const questions = [...new Set([...device.keys(), ...server.keys()])];
   const differing = questions.filter((question) => device.get(question) !== server.get(question));
-  const headings = [say('Mục', 'Field'), say('Trên máy này', 'On this device')];
-  if (ofServer) headings.push(say('Trên máy chủ', 'On the server'));
+  const headings = [translate('Mục', 'Field'), translate('Trên máy này', 'On this device')];
+  if (ofServer) headings.push(translate('Trên máy chủ', 'On the server'));
   const versions = ofServer ? [device, server] : [device];
 
   const head = element('tr', {}, ...headings.map((heading) => element('th', { scope: 'col' }, heading)));
@@ -89,10 +91,10 @@ function tableOf(ofDevice: Entry[], ofServer: Entry[] | null): HTMLElement {
 }
 
 /** Saves the device's content as the draft of the step as it is now. */
-async function use({ id, work }: FormItem, open: DraftForm): Promise<void> {
-  const versions = new Map(entriesOf(open.form).filter(([name]) => name.startsWith('version')));
+async function useDeviceVersion({ id, work }: FormItem, openForm: DraftForm): Promise<void> {
+  const versions = new Map(entriesOf(openForm.form).filter(([name]) => name.startsWith('version')));
   await update<FormItem>(id, (item) => ({
-    ...rebased(item, open.draftVersion),
+    ...rebased(item, openForm.draftVersion),
     entries: item.entries.map(([name, value]): Entry => [name, versions.get(name) ?? value]),
   }));
   await send(work);

@@ -1,18 +1,18 @@
 // The form of a step or a sheet. Whatever is typed or pressed goes into the outbox, and is sent from there.
 import { copiedAt } from '../device/copies';
-import { moveDays } from '../device/copyNote';
+import { updateDates } from '../device/copyNote';
 import { isUnsent, newId, rebased, type Entry, type FormItem } from '../outbox/items';
 import { add, find, ownForms, ownItems, remove, update, watchOutbox } from '../outbox/outbox';
 import { obstacleOf, PAUSE_IN_TYPING_MILLISECONDS, privateEntries, send, sendIfIdle } from '../outbox/sender';
-import { button, isCopy, navigate, person, say, signInAddress, work } from '../page';
+import { button, isCopy, navigate, person, translate, signInAddress, work } from '../page';
 import { connect } from '../server';
 import { answersOf } from './answers';
 import { Attachments } from './attachments';
-import { carryOthers, entriesOf, fill, fits, permitOf, type StoragePermit } from './entries';
+import { addHiddenFields, entriesOf, fill, matchesForm, permitOf, type StoragePermit } from './entries';
 import { needsOpenPage, noConnection, noteOf, showNote, signInAgain, type Note } from './notes';
 import { onSubmit, submitNatively } from './submitting';
 
-/** Only these wait for a signal. Any other button asks for a page, which is of no use later. */
+/** Only these are queued while offline. Any other button asks for a page, which is of no use later. */
 const FINISHING_ACTS = ['send', 'submit', 'hand-out'];
 
 export class DraftForm {
@@ -27,7 +27,7 @@ export class DraftForm {
   private pauseTimer: number | undefined;
   private notice: Note | undefined;
   /** The button whose answer this page waits for. */
-  private pressed: HTMLButtonElement | 'earlier' | undefined;
+  private clicked: HTMLButtonElement | 'earlier' | undefined;
   private hasUnwrittenInput = false;
   private isFilling = false;
   private isLeaving = false;
@@ -41,19 +41,19 @@ export class DraftForm {
     this.permit = permitOf(form);
     this.attachments = new Attachments(form);
     this.draftField = form.elements.namedItem('draft') as HTMLInputElement;
-    privateEntries.set(this.id, this.split().withheld);
-    this.ready = loading.then(() => this.restore()).then(() => watchOutbox(() => this.follow()));
+    privateEntries.set(this.id, this.splitEntries().withheld);
+    this.ready = loading.then(() => this.restore()).then(() => watchOutbox(() => this.syncWithItem()));
     this.writing = this.ready;
 
-    // the browser's own memory of fields would lay older words over the draft
+    // the browser's own memory of fields would overwrite the draft
     form.autocomplete = 'off';
     form.addEventListener('input', () => this.onInput());
     form.addEventListener('change', () => void this.writing.then(() => needsOpenPage() && sendIfIdle(work)));
-    onSubmit(form, (event, pressed) => {
+    onSubmit(form, (event, clicked) => {
       // a file that is made of what was typed leaves the page as it is
-      if (pressed.hasAttribute('formaction')) return;
+      if (clicked.hasAttribute('formaction')) return;
       event.preventDefault();
-      void this.onPress(pressed);
+      void this.onPress(clicked);
     });
     addEventListener('beforeunload', (event) => {
       const isStuck = obstacleOf(work) !== undefined || this.item?.state === 'failed';
@@ -69,7 +69,7 @@ export class DraftForm {
     return find<FormItem>(this.id);
   }
 
-  private split(): { entries: Entry[]; withheld: Entry[] } {
+  private splitEntries(): { entries: Entry[]; withheld: Entry[] } {
     const all = entriesOf(this.form);
     return {
       entries: all.filter(([name]) => !this.permit.isPrivate(name)),
@@ -93,7 +93,7 @@ export class DraftForm {
       action: this.form.getAttribute('action') ?? location.pathname,
       draftAddress: this.form.hasAttribute('data-typed') ? this.form.dataset['save'] : undefined,
       draft: this.draftVersion,
-      entries: this.split().entries,
+      entries: this.splitEntries().entries,
       answers: answersOf(this.form),
       revision: 0,
       savedRevision: 0,
@@ -109,7 +109,7 @@ export class DraftForm {
       isCopy
         ? item.state === 'waiting' || (item.state !== 'failed' && item.changedAt > (copyTime ?? 0))
         : item.state === 'waiting' && (item.request !== undefined || Number(item.draft) >= Number(this.draftVersion));
-    const earlier = ofPage.filter((item) => isNewer(item) && fits(this.form, item.entries)).at(-1);
+    const earlier = ofPage.filter((item) => isNewer(item) && matchesForm(this.form, item.entries)).at(-1);
 
     if (earlier && this.permit.isGranted && !this.hasUnwrittenInput) {
       await this.takeOver(earlier);
@@ -120,18 +120,18 @@ export class DraftForm {
       // if the signal goes now, the older copy of this page must show today's draft
       if (copyTime !== undefined && this.draftVersion !== '0') await add(this.snapshot());
     }
-    if (isCopy) moveDays(this.form, !earlier && this.draftVersion === '0');
+    if (isCopy) updateDates(this.form, !earlier && this.draftVersion === '0');
   }
 
   private async takeOver(earlier: FormItem): Promise<void> {
     this.isFilling = true;
     this.attachments.restore(earlier.entries);
     fill(this.form, earlier.entries);
-    this.lacksFields = carryOthers(this.form, earlier.entries);
+    this.lacksFields = addHiddenFields(this.form, earlier.entries);
     this.isFilling = false;
-    if (earlier.press) this.pressed = 'earlier';
+    if (earlier.press) this.clicked = 'earlier';
     if (earlier.needsPrivate) privateEntries.delete(this.id);
-    const restored = say('Đã lấy lại nội dung đồng chí gõ trước đó.', 'What you typed before is back.');
+    const restored = translate('Đã lấy lại nội dung đồng chí gõ trước đó.', 'What you typed before is back.');
     if (!isCopy && !earlier.press && !earlier.needsPrivate) this.notice = { when: 'notice', content: [restored] };
     await update<FormItem>(earlier.id, (item) => ({ ...item, id: this.id }));
   }
@@ -139,15 +139,15 @@ export class DraftForm {
   private onInput(): void {
     if (this.isFilling || !this.form.hasAttribute('data-typed')) return;
     // a script that only recounts a sum must not cancel the press
-    if (this.pressed && this.isUnchanged()) return;
-    // whoever types has not finished after all
-    const again = say(
+    if (this.clicked && this.isUnchanged()) return;
+    // typing cancels a submission that is still waiting
+    const resendAdvice = translate(
       'Nội dung đã sửa. Xong thì bấm gửi lại.',
       'You have changed it. Press the button again to send it.',
     );
-    if (this.pressed) this.notice = { when: 'refused', content: [again] };
-    else if (this.notice?.content[0] !== again) this.notice = undefined;
-    this.pressed = undefined;
+    if (this.clicked) this.notice = { when: 'refused', content: [resendAdvice] };
+    else if (this.notice?.content[0] !== resendAdvice) this.notice = undefined;
+    this.clicked = undefined;
     if (!this.hasUnwrittenInput) this.writing = this.writing.then(() => this.write());
     this.hasUnwrittenInput = true;
     clearTimeout(this.pauseTimer);
@@ -155,22 +155,22 @@ export class DraftForm {
   }
 
   private isUnchanged(): boolean {
-    const { entries, withheld } = this.split();
+    const { entries, withheld } = this.splitEntries();
     return JSON.stringify([entries, withheld]) === JSON.stringify([this.item?.entries, privateEntries.get(this.id)]);
   }
 
   private async write(press?: Entry): Promise<void> {
     this.hasUnwrittenInput = false;
-    const now = this.snapshot();
-    const { withheld } = this.split();
+    const snapshot = this.snapshot();
+    const { withheld } = this.splitEntries();
     const hasNewPrivate = JSON.stringify(withheld) !== JSON.stringify(privateEntries.get(this.id) ?? withheld);
     privateEntries.set(this.id, withheld);
     const change = (item: FormItem): FormItem => {
       const typed = {
         ...item,
-        entries: now.entries,
-        answers: now.answers,
-        changedAt: now.changedAt,
+        entries: snapshot.entries,
+        answers: snapshot.answers,
+        changedAt: snapshot.changedAt,
         revision: item.revision + 1,
         needsPrivate: item.needsPrivate || hasNewPrivate,
       };
@@ -179,54 +179,54 @@ export class DraftForm {
       const isDelayed = item.isDelayed || item.press !== undefined;
       return { ...typed, state: 'waiting', press, request, isDelayed, reason: undefined, next: undefined };
     };
-    await update(this.id, change, now);
+    await update(this.id, change, snapshot);
   }
 
-  private async onPress(pressed: HTMLButtonElement): Promise<void> {
+  private async onPress(clicked: HTMLButtonElement): Promise<void> {
     // a double tap must not replace a press that may have arrived
-    if (this.isLeaving || (this.pressed === pressed && this.item?.state !== 'failed')) return;
+    if (this.isLeaving || (this.clicked === clicked && this.item?.state !== 'failed')) return;
     this.notice = undefined;
     await this.attachments.stored;
     const hasOtherFiles = [...this.form.querySelectorAll('input')].some((input) => input.files?.length);
-    const finishes = pressed.name !== 'act' || FINISHING_ACTS.includes(pressed.value);
-    if (!finishes || hasOtherFiles) return this.askServer(pressed);
+    const finishes = clicked.name !== 'act' || FINISHING_ACTS.includes(clicked.value);
+    if (!finishes || hasOtherFiles) return this.submitIfOnline(clicked);
 
-    const press: Entry = [pressed.name || '_button', pressed.value];
+    const press: Entry = [clicked.name || '_button', clicked.value];
     const isWaitingAlready = (): boolean => String(this.item?.press) === String(press);
     this.writing = this.writing.then(() => (isWaitingAlready() ? undefined : this.write(press)));
     await this.writing;
-    this.pressed = pressed;
+    this.clicked = clicked;
     await send(work);
     if (obstacleOf(work) === 'signed-out' && !needsOpenPage()) this.leave(`${signInAddress()}&old=1`);
   }
 
   /** Posts the form as it does without script, once the server is known to answer. */
-  private async askServer(pressed: HTMLButtonElement): Promise<void> {
-    this.notice = { when: 'sending', content: [say('Đang kết nối…', 'Connecting…')] };
+  private async submitIfOnline(clicked: HTMLButtonElement): Promise<void> {
+    this.notice = { when: 'sending', content: [translate('Đang kết nối…', 'Connecting…')] };
     await this.writing;
-    this.follow();
+    this.syncWithItem();
     const isWaiting = ownItems().some((item) => item.work === work && item.state === 'waiting');
     const obstacle = isWaiting ? await send(work).then(() => obstacleOf(work)) : await connect();
-    if (!obstacle) return this.handToBrowser(pressed);
+    if (!obstacle) return this.handToBrowser(clicked);
 
-    const ownPage = pressed.value.replace(/^(record|open):/, '/work-items/');
+    const ownPage = clicked.value.replace(/^(record|open):/, '/work-items/');
     if (copiedAt(ownPage) !== undefined && !needsOpenPage()) return this.leave(ownPage);
-    const away = [
+    const offlineMessage = [
       noConnection(),
-      say('Nút này cần có mạng. Nội dung vẫn còn.', 'This button needs a signal. Nothing is lost.'),
+      translate('Nút này cần có mạng. Nội dung vẫn còn.', 'This button needs a signal. Nothing is lost.'),
     ];
-    this.notice = { when: obstacle, content: obstacle === 'away' ? away : signInAgain(needsOpenPage()) };
-    this.follow();
+    this.notice = { when: obstacle, content: obstacle === 'away' ? offlineMessage : signInAgain(needsOpenPage()) };
+    this.syncWithItem();
   }
 
-  private async handToBrowser(pressed: HTMLButtonElement): Promise<void> {
+  private async handToBrowser(clicked: HTMLButtonElement): Promise<void> {
     if (this.isLeaving) return;
     this.isLeaving = true;
     this.attachments.useServerIds();
     // the page that answers will show this content, and then removes the item
     if (!this.item?.isConflict)
       await update<FormItem>(this.id, (item) => ({ ...item, next: item.action, isDelayed: false }));
-    submitNatively(this.form, pressed);
+    submitNatively(this.form, clicked);
     this.allowPressesSoon();
   }
 
@@ -242,14 +242,14 @@ export class DraftForm {
   }
 
   /** Follows the item, whichever window has sent it. */
-  private follow(): void {
-    const { item, pressed } = this;
+  private syncWithItem(): void {
+    const { item, clicked } = this;
     if (this.isLeaving) return;
-    if (item && pressed && item.state !== 'waiting') {
-      this.pressed = undefined;
+    if (item && clicked && item.state !== 'waiting') {
+      this.clicked = undefined;
       if (item.next) return this.leave(item.next);
       // the server answers this form with a page, which only the browser's own sending can show
-      if (!item.reason && pressed !== 'earlier') return void this.handToBrowser(pressed);
+      if (!item.reason && clicked !== 'earlier') return void this.handToBrowser(clicked);
       if (!item.reason) return this.leave(location.pathname);
     }
     const hasNewDraft = item !== undefined && item.draft !== this.draftVersion;
@@ -269,11 +269,11 @@ export class DraftForm {
 
   private conflictNote({ reason = '', otherDraft }: FormItem): Note {
     // a new page shows the server's version, beside whatever the device has stored
-    const compare = button(say('Xem bản kia', 'Look at the other'), () =>
+    const compare = button(translate('Xem bản kia', 'Look at the other'), () =>
       needsOpenPage() ? open(location.pathname) : this.leave(location.pathname),
     );
     if (otherDraft === undefined) return { when: 'refused', content: [reason, ' ', compare] };
-    const overwrite = button(say('Lưu nội dung ở đây', 'Save what is here'), async () => {
+    const overwrite = button(translate('Lưu nội dung ở đây', 'Save what is here'), async () => {
       await update<FormItem>(this.id, (item) => rebased(item, otherDraft));
       await send(work);
     });

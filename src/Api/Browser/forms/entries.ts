@@ -41,13 +41,13 @@ function byName(entries: Entry[]): Map<string, string[]> {
 }
 
 /** False if the step has changed, or if a row is now about somebody else. */
-export function fits(form: HTMLFormElement, entries: Entry[]): boolean {
+export function matchesForm(form: HTMLFormElement, entries: Entry[]): boolean {
   const typed = byName(entries);
   const fixed = fieldsOf(form).filter((field) => field.type === 'hidden' && /^(version|f\.|packed\.)/.test(field.name));
   return fixed.every((field) => typed.get(field.name)?.includes(field.value) ?? true);
 }
 
-export function unfold(field: Element): void {
+export function expandParents(field: Element): void {
   for (let fold = field.closest('details'); fold; fold = fold.parentElement?.closest('details') ?? null)
     fold.open = true;
 }
@@ -76,7 +76,7 @@ export function fill(form: HTMLFormElement, entries: Entry[]): void {
     fields = fieldsOf(form);
     for (const field of fields) {
       if (isPrivate(field.name) || !setField(field, typed.get(field.name) ?? [])) continue;
-      if (!field.closest('table')) unfold(field);
+      if (!field.closest('table')) expandParents(field);
       field.dispatchEvent(new Event('input', { bubbles: true }));
     }
   }
@@ -85,7 +85,7 @@ export function fill(form: HTMLFormElement, entries: Entry[]): void {
 }
 
 /** Keeps the values for which this page has no field in hidden ones. Returns whether there are any. */
-export function carryOthers(form: HTMLFormElement, entries: Entry[]): boolean {
+export function addHiddenFields(form: HTMLFormElement, entries: Entry[]): boolean {
   const names = new Set(fieldsOf(form).map((field) => field.name));
   const others = entries.filter(([name, value]) => !names.has(name) && value !== '');
   for (const [name, value] of others) form.append(element('input', { type: 'hidden', name, value }));
@@ -93,7 +93,7 @@ export function carryOthers(form: HTMLFormElement, entries: Entry[]): boolean {
 }
 
 /** On the copy of a sheet, such a button carries what the server would put into the empty fields. */
-export function offerUsualAnswers(form: HTMLFormElement): void {
+export function offerDefaultAnswers(form: HTMLFormElement): void {
   for (const button of form.querySelectorAll<HTMLElement>('[data-answers]')) {
     button.addEventListener('click', (event) => {
       event.preventDefault();

@@ -2,7 +2,7 @@
 import { isUnsent, type FormItem } from '../outbox/items';
 import { ownItems } from '../outbox/outbox';
 import { obstacleOf } from '../outbox/sender';
-import { element, isCopy, render, say, signInAddress, work } from '../page';
+import { element, isCopy, render, translate, signInAddress, work } from '../page';
 import type { Obstacle } from '../server';
 
 type Content = (Node | string)[];
@@ -19,29 +19,29 @@ export const needsOpenPage = (): boolean =>
   );
 
 const keepOpen = (): string =>
-  say(
+  translate(
     'Có nội dung không lưu trên máy này. Đừng đóng trang trước khi gửi được.',
     'Some of this is not stored on the device. Keep the page open until it is sent.',
   );
 
-export const noConnection = (): string => say('Chưa kết nối được. ', 'No connection. ');
+export const noConnection = (): string => translate('Chưa kết nối được. ', 'No connection. ');
 
 /** @param inNewTab the page must stay open, because nothing else holds what was typed */
 export function signInAgain(inNewTab: boolean): Content {
   const advice = inNewTab
-    ? say('Đăng nhập ở thẻ mới rồi quay lại đây.', 'Sign in on a new tab, and come back here.')
-    : say('Nội dung đã gõ được giữ lại.', 'What you typed is kept.');
+    ? translate('Đăng nhập ở thẻ mới rồi quay lại đây.', 'Sign in on a new tab, and come back here.')
+    : translate('Nội dung đã gõ được giữ lại.', 'What you typed is kept.');
   const link = inNewTab ? { href: '/sign-in', target: '_blank' } : { href: signInAddress() };
   return [
-    `${say('Đồng chí không còn đăng nhập ở máy này.', 'You are no longer signed in here.')} ${advice} `,
-    element('a', link, say('Đăng nhập lại', 'Sign in again')),
+    `${translate('Đồng chí không còn đăng nhập ở máy này.', 'You are no longer signed in here.')} ${advice} `,
+    element('a', link, translate('Đăng nhập lại', 'Sign in again')),
   ];
 }
 
-function whereItWaits(item: FormItem | undefined): string {
+function offlineAdvice(item: FormItem | undefined): string {
   if (needsOpenPage()) return keepOpen();
-  if (!item?.press) return say('Đã giữ trên máy này.', 'It is kept on this device.');
-  return say(
+  if (!item?.press) return translate('Đã giữ trên máy này.', 'It is kept on this device.');
+  return translate(
     'Việc đang chờ gửi trên máy này; đóng trang cũng không mất. Khi có mạng, mở lại để gửi và xác nhận.',
     'It waits on this device, also if you close the page. When you have a signal, open any page to send and confirm it.',
   );
@@ -51,28 +51,31 @@ export function noteOf(item: FormItem | undefined): Note | undefined {
   const obstacle = obstacleOf(work);
   if (obstacle === 'signed-out') return { when: obstacle, content: signInAgain(needsOpenPage()) };
   if (obstacle || (isCopy && item?.state === 'waiting' && item.status === undefined))
-    return { when: 'away', content: [noConnection(), whereItWaits(item)] };
+    return { when: 'away', content: [noConnection(), offlineAdvice(item)] };
   if (item?.press) {
-    const advice = needsOpenPage() ? keepOpen() : say('Đã giữ trên máy này.', 'It is kept on this device.');
-    return { when: 'sending', content: [say('Đang gửi… ', 'Sending… '), advice] };
+    const advice = needsOpenPage() ? keepOpen() : translate('Đã giữ trên máy này.', 'It is kept on this device.');
+    return { when: 'sending', content: [translate('Đang gửi… ', 'Sending… '), advice] };
   }
   if (item?.reason) return { when: 'refused', content: [item.reason] };
   if (item?.state !== 'unfinished' || !(item.isDelayed || isCopy)) return undefined;
-  const check = element('a', { href: item.next }, say('Kiểm tra và gửi', 'Check and send'));
-  const words = say('Máy chủ đã lưu nháp. Việc này chưa gửi. ', 'The server has the draft. The step is not sent yet. ');
-  return { when: 'notice', content: item.next ? [words, check] : [words] };
+  const check = element('a', { href: item.next }, translate('Kiểm tra và gửi', 'Check and send'));
+  const text = translate(
+    'Máy chủ đã lưu nháp. Việc này chưa gửi. ',
+    'The server has the draft. The step is not sent yet. ',
+  );
+  return { when: 'notice', content: item.next ? [text, check] : [text] };
 }
 
 export function showNote(form: HTMLFormElement, note: Note | undefined, status: string | undefined): void {
-  const place = form.querySelector<HTMLElement>('[data-typing]');
-  const box = place?.querySelector<HTMLElement>('.note');
-  const line = place?.querySelector<HTMLElement>('[data-said]');
-  if (!place || !box || !line) return;
+  const container = form.querySelector<HTMLElement>('[data-typing]');
+  const box = container?.querySelector<HTMLElement>('.note');
+  const line = container?.querySelector<HTMLElement>('[data-said]');
+  if (!container || !box || !line) return;
   render(box, note ? [element('p', {}, ...note.content)] : []);
   box.dataset['when'] = note?.when ?? '';
   line.hidden = note !== undefined;
   if (status && line.textContent !== status) line.textContent = status;
-  place.classList.toggle('has-note', note !== undefined);
+  container.classList.toggle('has-note', note !== undefined);
   // a button that stays in view moves above the note
   if (note || form.style.length > 0) form.style.setProperty('--note-height', `${note ? box.offsetHeight : 0}px`);
 }

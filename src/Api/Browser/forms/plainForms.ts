@@ -1,19 +1,19 @@
 // Forms without a draft on the server. The browser sends them itself, unless that would lose what was typed.
 import type { Entry } from '../outbox/items';
-import { element, isCopy, person, render, say } from '../page';
+import { element, isCopy, person, render, translate } from '../page';
 import { connect } from '../server';
 import { entriesOf, fill, permitOf } from './entries';
 import { noConnection, signInAgain } from './notes';
 import { shrinkInPlace } from './photos';
 import { onSubmit, submitNatively } from './submitting';
 
-/** A page this young has just proved its signal and its session. */
+/** A page that loaded this recently needs no check of the connection and the session. */
 const FRESH_MILLISECONDS = 20_000;
 
 const openedAt = Date.now();
 const prefix = `typed:${person}:`;
 
-interface Typed {
+interface StoredForm {
   entries: Entry[];
   submitted: boolean;
 }
@@ -39,24 +39,27 @@ function checkBeforeSending(form: HTMLFormElement): void {
     if (target instanceof HTMLInputElement && [...(target.files ?? [])].some((file) => file.type === 'image/jpeg'))
       shrinking = Promise.all([shrinking, shrinkInPlace(target)]);
   });
-  onSubmit(form, (event, pressed) => {
+  onSubmit(form, (event, clicked) => {
     if (!isCopy && !shrinking && Date.now() - openedAt < FRESH_MILLISECONDS) return;
     event.preventDefault();
     note.remove();
     void Promise.all([connect(), shrinking]).then(([obstacle]) => {
-      // the forms of the frame have nothing to lose on the way through the sign-in
-      const mayGo = !obstacle || (obstacle === 'signed-out' && !form.closest('main'));
-      if (mayGo) return submitNatively(form, pressed);
-      const away = [noConnection(), say('Giữ trang này, có mạng thì bấm lại.', 'Keep this page open, and try again.')];
-      render(note, obstacle === 'away' ? away : signInAgain(true));
+      // forms outside the main content hold no input that a sign-in would lose
+      const canSubmit = !obstacle || (obstacle === 'signed-out' && !form.closest('main'));
+      if (canSubmit) return submitNatively(form, clicked);
+      const offlineMessage = [
+        noConnection(),
+        translate('Giữ trang này, có mạng thì bấm lại.', 'Keep this page open, and try again.'),
+      ];
+      render(note, obstacle === 'away' ? offlineMessage : signInAgain(true));
       document.querySelector('main')?.append(note);
     });
   });
 }
 
-const read = (key: string): Typed | null => JSON.parse(sessionStorage.getItem(key) ?? 'null') as Typed | null;
+const read = (key: string): StoredForm | null => JSON.parse(sessionStorage.getItem(key) ?? 'null') as StoredForm | null;
 
-/** A form that led to another page has acted. */
+/** A form that led to another page was accepted. */
 function forgetSentForms(): void {
   const ofOtherPages = Object.keys(sessionStorage).filter(
     (key) => key.startsWith(prefix) && key !== prefix + location.pathname,
@@ -68,12 +71,12 @@ function forgetSentForms(): void {
 function keepInTab(form: HTMLFormElement): void {
   const key = prefix + location.pathname;
   const { isPrivate } = permitOf(form);
-  const keep = (submitted: boolean): void => {
+  const save = (submitted: boolean): void => {
     const entries = entriesOf(form).filter(([name]) => !isPrivate(name));
-    sessionStorage.setItem(key, JSON.stringify({ entries, submitted } satisfies Typed));
+    sessionStorage.setItem(key, JSON.stringify({ entries, submitted } satisfies StoredForm));
   };
   const earlier = read(key);
   if (earlier) fill(form, earlier.entries);
-  form.addEventListener('input', () => keep(false));
-  form.addEventListener('submit', (event) => keep(!event.defaultPrevented));
+  form.addEventListener('input', () => save(false));
+  form.addEventListener('submit', (event) => save(!event.defaultPrevented));
 }

@@ -11,7 +11,7 @@ document.addEventListener(
   { capture: true },
 );
 
-export function onSubmit(form: HTMLFormElement, handle: (event: Event, pressed: HTMLButtonElement) => void): void {
+export function onSubmit(form: HTMLFormElement, handle: (event: Event, clicked: HTMLButtonElement) => void): void {
   form.addEventListener('submit', (event) => {
     if (released === form || event.defaultPrevented) return;
     handle(event, lastClicked?.form === form ? lastClicked : element('button', {}));
@@ -19,14 +19,14 @@ export function onSubmit(form: HTMLFormElement, handle: (event: Event, pressed: 
 }
 
 /** Lets the browser send the form as it does without script. */
-export function submitNatively(form: HTMLFormElement, pressed: HTMLButtonElement): void {
+export function submitNatively(form: HTMLFormElement, clicked: HTMLButtonElement): void {
   // a form cannot be sent again while its first submit event is still running
   setTimeout(() => {
     // the pressed button may have left the page since
-    const twin = form.appendChild(pressed.cloneNode() as HTMLButtonElement);
+    const clone = form.appendChild(clicked.cloneNode() as HTMLButtonElement);
     released = form;
-    twin.click();
+    clone.click();
     released = undefined;
-    twin.remove();
+    clone.remove();
   });
 }

@@ -1,5 +1,5 @@
 // Earlier releases kept unsent drafts in localStorage, under "typed:PERSON:PAGE".
-import { person, say } from '../page';
+import { person, translate } from '../page';
 import type { Entry } from './items';
 import { add, find } from './outbox';
 import { privateEntries } from './sender';
@@ -31,7 +31,7 @@ export async function importEarlierDrafts(): Promise<void> {
       person,
       work: earlier.path.replace(/\/(check|preview)$/, ''),
       page: earlier.path,
-      title: say('Bản nháp trên máy', 'A draft on this device'),
+      title: translate('Bản nháp trên máy', 'A draft on this device'),
       state: 'waiting',
       changedAt: earlier.at,
       isDelayed: true,

@@ -43,13 +43,13 @@ export interface FormItem extends Common {
   savedRevision: number;
   /** A private field has changed, and only the open page knows its value. */
   needsPrivate: boolean;
-  /** The button that was pressed. */
+  /** The name and value of the submit button. A "press" is a submission, as opposed to saving a draft. */
   press?: Entry;
   /** It may have arrived, so it is repeated until it is answered. */
   request?: FormRequest;
   /** Where the server led after the press. */
   next?: string;
-  /** The server's words about the saved draft. */
+  /** The server's message about the saved draft. */
   status?: string;
   isConflict?: boolean;
   /** The version of a draft that was saved elsewhere meanwhile. */
@@ -137,7 +137,7 @@ export function afterPress(item: FormItem, { result, next, reason }: PressAnswer
   return { ...answered, state: 'unfinished', draft, needsPrivate: false };
 }
 
-/** Nothing more can be sent. Whoever may believe that the step is done is told that it is only a draft. */
+/** Nothing more can be sent. If the author may think that the step is done, it is shown as unfinished. */
 export function asDraft(item: FormItem): FormItem {
   const isDelayed = item.isDelayed || item.press !== undefined || item.needsPrivate;
   return { ...item, state: isDelayed ? 'unfinished' : 'saved', isDelayed, press: undefined };

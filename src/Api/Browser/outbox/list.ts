@@ -1,17 +1,17 @@
 // Shows at the top of every page what is unsent, and what has become of work that had to wait.
-import { button, element, formatTime, main, person, render, say, signInAddress, work } from '../page';
+import { button, element, formatTime, main, person, render, translate, signInAddress, work } from '../page';
 import { awaitsCheck, fileIdsOf, isUnsent, type FileItem, type FormItem, type Item } from './items';
-import { contentOf, itemsOfEverybody, notify, ownForms, ownItems, remove, update, watchOutbox } from './outbox';
+import { contentOf, allItems, notify, ownForms, ownItems, remove, update, watchOutbox } from './outbox';
 import { obstacleOf, send } from './sender';
 
 /** A draft that goes out at once should not flash up on the next page. */
 const QUIET_MILLISECONDS = 3000;
 
 export function showOutbox(): void {
-  const place = element('div', { className: 'unsent no-print', hidden: true });
-  place.setAttribute('aria-live', 'polite');
-  main.prepend(place);
-  watchOutbox(() => render(place, person ? ownItems().filter(isListed).map(noteOf) : noteForStranger()));
+  const container = element('div', { className: 'unsent no-print', hidden: true });
+  container.setAttribute('aria-live', 'polite');
+  main.prepend(container);
+  watchOutbox(() => render(container, person ? ownItems().filter(isListed).map(noteOf) : signedOutNote()));
   setTimeout(notify, QUIET_MILLISECONDS);
 }
 
@@ -27,20 +27,20 @@ function isListed(item: Item): boolean {
 }
 
 /** Nobody is signed in, so the note says nothing about the work itself. */
-function noteForStranger(): HTMLElement[] {
-  if (!itemsOfEverybody().some(isUnsent)) return [];
-  const words = say(
+function signedOutNote(): HTMLElement[] {
+  if (!allItems().some(isUnsent)) return [];
+  const text = translate(
     'Máy này còn việc chưa gửi. Người đã nhập đăng nhập thì việc sẽ được gửi.',
     'This device has unsent work. It is sent when its author signs in.',
   );
   const signIn =
-    location.pathname === '/sign-in' ? '' : element('a', { href: '/sign-in' }, say('Đăng nhập', 'Sign in'));
-  return [element('div', { className: 'note soon' }, element('p', {}, words, ' ', signIn))];
+    location.pathname === '/sign-in' ? '' : element('a', { href: '/sign-in' }, translate('Đăng nhập', 'Sign in'));
+  return [element('div', { className: 'note soon' }, element('p', {}, text, ' ', signIn))];
 }
 
 function noteOf(item: Item): HTMLElement {
   const tone = { waiting: 'soon', saved: '', unfinished: 'soon', arrived: 'done', failed: 'late' }[item.state];
-  const [heading, advice] = wordsOf(item);
+  const [heading, advice] = messageOf(item);
   const note = element(
     'div',
     { className: `note ${tone}` },
@@ -55,22 +55,25 @@ function noteOf(item: Item): HTMLElement {
 function titleOf(item: Item): string {
   if (item.kind === 'file') return `${item.name} · ${item.title}`;
   const files = fileIdsOf(item).length;
-  return files === 0 ? item.title : `${item.title} · ${say(`${files} ảnh, tệp`, `photos or files: ${files}`)}`;
+  return files === 0 ? item.title : `${item.title} · ${translate(`${files} ảnh, tệp`, `photos or files: ${files}`)}`;
 }
 
-function wordsOf(item: Item): [heading: string, advice: string] {
+function messageOf(item: Item): [heading: string, advice: string] {
   const time = formatTime(item.changedAt);
   if (item.state === 'arrived')
-    return [say('Đã gửi xong:', 'Sent:'), say(`Máy chủ đã ghi nhận, ${time}.`, `The server recorded it at ${time}.`)];
+    return [
+      translate('Đã gửi xong:', 'Sent:'),
+      translate(`Máy chủ đã ghi nhận, ${time}.`, `The server recorded it at ${time}.`),
+    ];
   if (item.state === 'failed')
     return [
-      say('Không gửi được:', 'Could not be sent:'),
-      say('Nội dung vẫn còn trên máy. Đề nghị mở ra xem.', 'It is still on this device. Open it to see why.'),
+      translate('Không gửi được:', 'Could not be sent:'),
+      translate('Nội dung vẫn còn trên máy. Đề nghị mở ra xem.', 'It is still on this device. Open it to see why.'),
     ];
   if (item.state === 'unfinished')
     return [
-      say('Chưa xong:', 'Not finished:'),
-      say(
+      translate('Chưa xong:', 'Not finished:'),
+      translate(
         'Máy chủ đã lưu nháp. Đồng chí cần kiểm tra rồi bấm gửi.',
         'The server has the draft. Check it, and send it.',
       ),
@@ -78,11 +81,11 @@ function wordsOf(item: Item): [heading: string, advice: string] {
   const obstacle = obstacleOf(item.work);
   const advice =
     obstacle === 'signed-out'
-      ? say('Đăng nhập lại để gửi.', 'Sign in again to send it.')
-      : say('Khi có mạng, mở trang này để gửi.', 'Open this page when you have a signal, and it is sent.');
+      ? translate('Đăng nhập lại để gửi.', 'Sign in again to send it.')
+      : translate('Khi có mạng, mở trang này để gửi.', 'Open this page when you have a signal, and it is sent.');
   return [
-    obstacle ? say('Chưa gửi:', 'Not sent:') : say('Đang gửi:', 'Sending:'),
-    `${say(`Giữ trên máy từ ${time}.`, `On this device since ${time}.`)} ${advice}`,
+    obstacle ? translate('Chưa gửi:', 'Not sent:') : translate('Đang gửi:', 'Sending:'),
+    `${translate(`Giữ trên máy từ ${time}.`, `On this device since ${time}.`)} ${advice}`,
   ];
 }
 
@@ -90,9 +93,9 @@ const link = (label: string, href: string): HTMLElement => element('a', { classN
 
 function actionsOf(item: Item): HTMLElement[] {
   if (item.state === 'waiting' && obstacleOf(item.work) === 'signed-out')
-    return [link(say('Đăng nhập lại', 'Sign in again'), signInAddress())];
+    return [link(translate('Đăng nhập lại', 'Sign in again'), signInAddress())];
   if (item.kind === 'form') return actionsOfForm(item);
-  const retry = button(say('Gửi lại', 'Try again'), async () => {
+  const retry = button(translate('Gửi lại', 'Try again'), async () => {
     await update<FileItem>(item.id, (file) => ({ ...file, state: 'waiting', reason: undefined }));
     await send(item.work);
   });
@@ -101,13 +104,13 @@ function actionsOf(item: Item): HTMLElement[] {
 }
 
 function actionsOfForm(item: FormItem): HTMLElement[] {
-  if (isUnsent(item)) return [link(say('Mở', 'Open'), item.page)];
-  const label = awaitsCheck(item) ? say('Kiểm tra và gửi', 'Check and send') : say('Mở', 'Open');
-  return [link(label, item.next ?? item.page), button(say('Ẩn lời nhắc', 'Dismiss'), () => remove([item]))];
+  if (isUnsent(item)) return [link(translate('Mở', 'Open'), item.page)];
+  const label = awaitsCheck(item) ? translate('Kiểm tra và gửi', 'Check and send') : translate('Mở', 'Open');
+  return [link(label, item.next ?? item.page), button(translate('Ẩn lời nhắc', 'Dismiss'), () => remove([item]))];
 }
 
 export function downloadButton(file: FileItem): HTMLElement {
-  return button(say(`Tải ${file.name} về máy`, `Download ${file.name}`), async () => {
+  return button(translate(`Tải ${file.name} về máy`, `Download ${file.name}`), async () => {
     const content = await contentOf(file);
     const href = content ? URL.createObjectURL(new Blob([content])) : `/files/${file.fileId}`;
     element('a', { href, download: file.name }).click();
@@ -115,8 +118,8 @@ export function downloadButton(file: FileItem): HTMLElement {
 }
 
 export function discardButton(item: Item): HTMLElement {
-  return button(say('Xóa khỏi máy', 'Delete from this device'), async () => {
-    const question = say('Xóa rồi không lấy lại được. Vẫn xóa?', 'This cannot be undone. Delete it?');
+  return button(translate('Xóa khỏi máy', 'Delete from this device'), async () => {
+    const question = translate('Xóa rồi không lấy lại được. Vẫn xóa?', 'This cannot be undone. Delete it?');
     const files = item.kind === 'form' ? fileIdsOf(item).map((id) => ({ id })) : [];
     if (confirm(question)) await remove([item, ...files]);
   });

@@ -8,11 +8,11 @@ const known = new Map<string, Item>();
 const filesInMemory = new Map<string, ArrayBuffer>();
 const listeners: (() => void)[] = [];
 
-export const itemsOfEverybody = (): Item[] => [...known.values()];
+export const allItems = (): Item[] => [...known.values()];
 
 /** The oldest comes first. */
 export const ownItems = (): Item[] =>
-  itemsOfEverybody()
+  allItems()
     .filter((item) => item.person === person)
     .sort((left, right) => left.changedAt - right.changedAt);
 
@@ -35,7 +35,7 @@ export function notify(): void {
 export async function loadOutbox(): Promise<void> {
   const stored = await inTransaction(({ outbox }) => outbox.getAll());
   if (!stored) return;
-  for (const item of itemsOfEverybody()) if (!item.isInMemory) known.delete(item.id);
+  for (const item of allItems()) if (!item.isInMemory) known.delete(item.id);
   for (const item of stored) if (!known.has(item.id)) known.set(item.id, item);
   notify();
 }

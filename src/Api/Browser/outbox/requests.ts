@@ -1,5 +1,5 @@
 // The requests that send an item, and what their answers mean.
-import { language, say } from '../page';
+import { language, translate } from '../page';
 import { jsonOf, post, type Obstacle, type Problem, type Reply } from '../server';
 import type { DraftAnswer, Entry, PressAnswer } from './items';
 
@@ -12,7 +12,9 @@ export type FileAnswer = { id: string } | { reason: string };
 
 function reasonOf(reply: Reply): string {
   const { status } = reply.response;
-  return jsonOf<Problem>(reply)?.detail ?? say(`Máy chủ báo lỗi ${status}.`, `The server reported error ${status}.`);
+  return (
+    jsonOf<Problem>(reply)?.detail ?? translate(`Máy chủ báo lỗi ${status}.`, `The server reported error ${status}.`)
+  );
 }
 
 export async function postDraft(address: string, entries: Entry[]): Promise<DraftAnswer | Obstacle> {
@@ -30,13 +32,16 @@ export async function postPress(address: string, entries: Entry[], key: string):
   if (typeof reply === 'string') return reply;
   const { ok, status, headers } = reply.response;
   if (status === 409) {
-    const reason = say('Chưa rõ đã ghi hay chưa. Đề nghị mở ra xem.', 'It may or may not be recorded. Open it to see.');
+    const reason = translate(
+      'Chưa rõ đã ghi hay chưa. Đề nghị mở ra xem.',
+      'It may or may not be recorded. Open it to see.',
+    );
     return { result: 'refused', reason };
   }
   if (!ok) return { result: 'refused', reason: reasonOf(reply) };
   const result = headers.get('Form-Result') as PressAnswer['result'] | null;
   const next = headers.get('Location')?.replace(/^https?:\/\/[^/]+/, '');
-  const missed = say('Có dòng người khác đã ghi trước.', 'Somebody else had already recorded some of the rows.');
+  const missed = translate('Có dòng người khác đã ghi trước.', 'Somebody else had already recorded some of the rows.');
   return result ? { result, next, reason: next?.includes('missed=') ? missed : undefined } : 'away';
 }
 

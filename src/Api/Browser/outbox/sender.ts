@@ -1,6 +1,6 @@
 // Sends the outbox while any page is open. iOS and Android's WebView cannot send in the background.
 import { dropCopy, refreshCopies } from '../device/copies';
-import { say, work as workOfPage } from '../page';
+import { translate, work as workOfPage } from '../page';
 import type { Obstacle } from '../server';
 import { afterDraft, afterPress, asDraft, fileIdsOf, isFileId, isUnsent, newId, withRequest } from './items';
 import type { DraftAnswer, Entry, FileItem, FormItem, FormRequest, Item, PressAnswer } from './items';
@@ -10,11 +10,11 @@ import { postDraft, postFile, postPress, postScan, type FileAnswer } from './req
 export const PAUSE_IN_TYPING_MILLISECONDS = 1500;
 const RETRY_MILLISECONDS = 4000;
 
-const LOST_FILE = say(
+const LOST_FILE = translate(
   'Có tệp không gửi được. Đề nghị bỏ dấu ở tệp đó, hoặc chọn lại.',
   'A file could not be sent. Untick it, or choose it again.',
 );
-const LOST_PRIVATE = say(
+const LOST_PRIVATE = translate(
   'Máy không lưu mục riêng tư, như số định danh. Đề nghị nhập lại mục đó.',
   'Private fields, such as identity numbers, are not stored on a device. Enter them again.',
 );
@@ -44,7 +44,7 @@ export function send(work: string): Promise<void> {
   return sending;
 }
 
-/** Leaves the work to an attempt that is running, so that attempts do not pile up behind a dead signal. */
+/** Leaves the work to an attempt that is running, so that attempts do not pile up while offline. */
 export function sendIfIdle(work: string): void {
   if (!running.has(work)) void send(work);
 }
@@ -92,8 +92,8 @@ async function sendForm(id: string): Promise<Obstacle | undefined> {
 
 /** Gives a form its next request, or its final state if there is nothing more to send. */
 function prepare(item: FormItem): FormItem {
-  const named = fileIdsOf(item).map((id) => find<FileItem>(id));
-  const hasLostFile = named.some((file) => file === undefined || file.state === 'failed');
+  const files = fileIdsOf(item).map((id) => find<FileItem>(id));
+  const hasLostFile = files.some((file) => file === undefined || file.state === 'failed');
   const awaitsFiles = ownFiles().some((file) => file.work === item.work && isWaiting(file));
   const lacksPrivate = item.needsPrivate && !privateEntries.has(item.id);
   const mayPress = !hasLostFile && !awaitsFiles && !lacksPrivate;
@@ -166,5 +166,5 @@ async function upload(file: FileItem): Promise<FileAnswer | Obstacle> {
   // another window may have sent it, and dropped its content
   await loadOutbox();
   const id = find<FileItem>(file.id)?.fileId;
-  return id ? { id } : { reason: say('Máy không đọc được tệp này.', 'The device cannot read this file.') };
+  return id ? { id } : { reason: translate('Máy không đọc được tệp này.', 'The device cannot read this file.') };
 }

@@ -5,13 +5,13 @@ import { awaitsCheck, fileIdsOf, isUnsent, missedRowsOf, type FormItem } from '.
 import { dropContent, ownFiles, ownForms, remove, update } from './outbox';
 
 /** For this long, a window that is still open may ask what has become of its item. */
-const KEPT_MILLISECONDS = 24 * 3600 * 1000;
+const RETENTION_MILLISECONDS = 24 * 3600 * 1000;
 
-const isOld = (item: { changedAt: number }): boolean => Date.now() - item.changedAt > KEPT_MILLISECONDS;
+const isOld = (item: { changedAt: number }): boolean => Date.now() - item.changedAt > RETENTION_MILLISECONDS;
 
 const isNewerThanCopy = (item: FormItem): boolean => item.changedAt > (copiedAt(item.page) ?? Infinity);
 
-/** This page tells the author all about it. */
+/** This page already shows the item's result. */
 function isAnsweredHere(item: FormItem): boolean {
   if (isCopy) return false;
   const isNextPage = item.next?.split('#')[0] === location.pathname + location.search;
