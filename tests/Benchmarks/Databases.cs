@@ -22,13 +22,13 @@ internal abstract class Databases : IAsyncDisposable
     /// <summary>A database that takes minutes to make. It is made once, and stays for later runs where the options say so.</summary>
     public abstract Task<Database> PreparedAsync(string name, Func<Task<Database>> make);
 
-    /// <summary>An equal one; nobody is connected to either.</summary>
-    public abstract Task<Database> CopyAsync(Database of);
+    /// <summary>Copies a database that has no open connections.</summary>
+    public abstract Task<Database> CopyAsync(Database source);
 
-    /// <summary>After many rows were written: statistics, and nothing left for later.</summary>
+    /// <summary>Updates the statistics and writes a checkpoint, after many rows were written.</summary>
     public abstract Task SettleAsync(Database database);
 
-    /// <summary>What the server has computed so far; nothing where the database is in our own process.</summary>
+    /// <summary>The server's processor time so far; zero if the database is in our own process.</summary>
     public abstract TimeSpan Cpu();
 
     /// <summary>The part of <see cref="Cpu"/> that the sessions of one database have taken.</summary>

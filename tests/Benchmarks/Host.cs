@@ -37,11 +37,11 @@ internal sealed class Host : IAsyncDisposable
     public T Get<T>()
         where T : notnull => services.GetRequiredService<T>();
 
-    /// <param name="around">a store around the real one, to look at what it is given</param>
-    /// <param name="settings">what else the host is told</param>
+    /// <param name="wrapStore">a store around the real one, to look at what it is given</param>
+    /// <param name="settings">further settings</param>
     public static async Task<Host> StartAsync(
         Database database,
-        Func<IStore, IStore>? around = null,
+        Func<IStore, IStore>? wrapStore = null,
         IReadOnlyDictionary<string, string?>? settings = null
     )
     {
@@ -68,25 +68,28 @@ internal sealed class Host : IAsyncDisposable
             .AddOrganisations()
             .AddImports(configuration)
             .AddLists();
-        if (around is not null)
+        if (wrapStore is not null)
         {
             var real = collection.Last(service => service.ServiceType == typeof(IStore));
-            collection.AddSingleton(provider => around((IStore)real.ImplementationFactory!(provider)));
+            collection.AddSingleton(provider => wrapStore((IStore)real.ImplementationFactory!(provider)));
         }
         var host = new Host(collection.BuildServiceProvider());
         await host.services.PrepareStorageAsync();
         return host;
     }
 
-    /// <summary>The organisations and posts of a whole province, and the drawn approval. Of the members only those who hold a post, unless all are asked for.</summary>
-    /// <param name="beside">who else belongs to it, none of them with a post</param>
-    public async Task SeedAsync(bool allMembers = false, IReadOnlyCollection<MemberRow>? beside = null)
+    /// <summary>
+    /// The organisations and posts of a whole province, and the approval procedure. By default, it seeds only members
+    /// who hold a post.
+    /// </summary>
+    /// <param name="extraMembers">further members, who hold no post</param>
+    public async Task SeedAsync(bool allMembers = false, IReadOnlyCollection<MemberRow>? extraMembers = null)
     {
         var province = Province;
         var holders = province.Positions.Select(position => position.Person).ToHashSet();
         var members = allMembers
             ? province.Members()
-            : province.Members().Where(member => holders.Contains(member.Person)).Concat(beside ?? []);
+            : province.Members().Where(member => holders.Contains(member.Person)).Concat(extraMembers ?? []);
         await Get<BulkRegister>().WriteAsync(RegisterOf(province, () => members));
         await Get<DefinitionStore>().ImportAsync(await File.ReadAllTextAsync(ApprovalWork.File), publish: true);
     }

@@ -1,31 +1,30 @@
 namespace Procedures.Benchmarks;
 
-/// <summary>What may not take longer than it is allowed to, in one table for both databases.</summary>
+/// <summary>Prints measurements with their limits, in one table for both databases.</summary>
 internal static class Limits
 {
     private static Table? table;
 
-    /// <param name="most">null: it has no limit of its own</param>
-    /// <param name="beside">what else was seen</param>
+    /// <param name="maximum">null: it has no limit of its own</param>
+    /// <param name="remark">what else was seen</param>
     public static void Row(
         string what,
         Databases databases,
         double measured,
-        double? most,
+        double? maximum,
         string unit,
-        string beside = ""
+        string remark = ""
     )
     {
         table ??= new Table("What has a limit", "what", "database", "measured", "at most", "", "beside");
+        var verdict = measured <= maximum ? "kept" : "**over**";
         table.Row(
             what,
             databases.Name,
             $"{Text(measured)} {unit}",
-            most is { } limit ? $"{Text(limit)} {unit}" : "",
-            most is null ? ""
-                : measured <= most ? "kept"
-                : "**over**",
-            beside
+            maximum is { } limit ? $"{Text(limit)} {unit}" : "",
+            maximum is null ? "" : verdict,
+            remark
         );
     }
 

@@ -26,7 +26,7 @@ internal static class Machine
         return (double)(idleThen - idle) / Math.Max(1, allThen - all);
     }
 
-    /// <summary>What a process and its children have computed so far.</summary>
+    /// <summary>The processor time of a process and its children so far.</summary>
     public static TimeSpan CpuOfTree(int root)
     {
         var parents = Processes().ToDictionary(process => process.Id, process => process);
@@ -42,17 +42,17 @@ internal static class Machine
         }
     }
 
-    /// <summary>The children that have a word in their title, each with what it has computed so far.</summary>
+    /// <summary>The children that have a word in their title, each with its processor time so far.</summary>
     public static IEnumerable<(int Id, TimeSpan Cpu)> ChildrenTitled(int parent, string word) =>
         from process in Processes()
         where process.Parent == parent && TitleOf(process.Id).Split(' ', '\0').Contains(word)
         select (process.Id, TimeSpan.FromMilliseconds(process.Ticks * 10));
 
-    public static int ChildOf(int process) => Processes().First(one => one.Parent == process).Id;
+    public static int ChildOf(int process) => Processes().First(child => child.Parent == process).Id;
 
     public static int ParentOf(int process) => Stat(process)?.Parent ?? 0;
 
-    /// <summary>Memory of a process that lies in RAM, in bytes.</summary>
+    /// <summary>Memory of a process that is in RAM, in bytes.</summary>
     public static long Resident(int process) =>
         long.Parse(Value($"/proc/{process}/status", "VmRSS").Split(' ')[0], CultureInfo.InvariantCulture) * 1024;
 
@@ -68,7 +68,7 @@ internal static class Machine
     {
         try
         {
-            // the name stands in brackets and may hold anything; times of children that have ended count too
+            // the name is in brackets and may hold anything; times of children that have ended count too
             var text = File.ReadAllText($"/proc/{process}/stat");
             var fields = text[(text.LastIndexOf(')') + 2)..].Split(' ');
             return (

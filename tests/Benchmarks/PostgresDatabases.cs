@@ -18,18 +18,18 @@ internal sealed class PostgresDatabases(string? runningServer) : Databases
 
     public override Task<Database> NewAsync() => CreateAsync("template0");
 
-    public override Task<Database> CopyAsync(Database of) => CreateAsync(NameOf(of));
+    public override Task<Database> CopyAsync(Database source) => CreateAsync(NameOf(source));
 
     public override async Task<Database> PreparedAsync(string name, Func<Task<Database>> make)
     {
-        var kept = $"benchmark_{name}";
-        if (await MaintainAsync($"select 1 from pg_database where datname = '{kept}'") is null)
+        var preparedName = $"benchmark_{name}";
+        if (await MaintainAsync($"select 1 from pg_database where datname = '{preparedName}'") is null)
         {
             var database = await make();
             await SettleAsync(database);
-            await MaintainAsync($"alter database {NameOf(database)} rename to {kept}");
+            await MaintainAsync($"alter database {NameOf(database)} rename to {preparedName}");
         }
-        return Named(kept);
+        return Named(preparedName);
     }
 
     public override async Task SettleAsync(Database database)

@@ -72,7 +72,7 @@ try
             if (options.Measure is "size" or "all")
                 await SizeBenchmark.RunAsync(databases, options.Cases ?? 5_000);
             if (options.Measure is "steps" or "all")
-                foreach (var cases in options.Cases is { } asked ? new[] { asked } : [1_000, 100_000])
+                foreach (var cases in options.Cases is { } count ? new[] { count } : [1_000, 100_000])
                     await StepsBenchmark.RunAsync(databases, cases, lap);
         }
     }

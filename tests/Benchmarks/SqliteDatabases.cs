@@ -7,11 +7,11 @@ namespace Procedures.Benchmarks;
 internal sealed class SqliteDatabases(string? keptFolder) : Databases
 {
     private readonly TemporaryFolder folder = TemporaryFolder.OnDisk();
-    private int made;
+    private int count;
 
     public override string Name => "SQLite";
 
-    public override Task<Database> NewAsync() => Task.FromResult(Named());
+    public override Task<Database> NewAsync() => Task.FromResult(NextDatabase());
 
     public override async Task<Database> PreparedAsync(string name, Func<Task<Database>> make)
     {
@@ -25,11 +25,11 @@ internal sealed class SqliteDatabases(string? keptFolder) : Databases
         return At(file);
     }
 
-    public override async Task<Database> CopyAsync(Database of)
+    public override async Task<Database> CopyAsync(Database source)
     {
-        Execute(of, "pragma wal_checkpoint(truncate)");
-        var copy = Named();
-        File.Copy(of.Connection, copy.Connection);
+        Execute(source, "pragma wal_checkpoint(truncate)");
+        var copy = NextDatabase();
+        File.Copy(source.Connection, copy.Connection);
         return copy;
     }
 
@@ -56,7 +56,8 @@ internal sealed class SqliteDatabases(string? keptFolder) : Databases
 
     private static Database At(string file) => new("Database:Sqlite", file);
 
-    private Database Named() => At(folder.File(string.Create(CultureInfo.InvariantCulture, $"store{++made}.db")));
+    private Database NextDatabase() =>
+        At(folder.File(string.Create(CultureInfo.InvariantCulture, $"store{++count}.db")));
 
     private static void Execute(Database database, string sql)
     {

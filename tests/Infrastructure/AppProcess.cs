@@ -4,7 +4,7 @@ namespace Procedures.Tests;
 public sealed class AppProcess : IAsyncDisposable
 {
     /// <summary>A start takes a few seconds, and some more on cores that other tests use too.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
 
     private readonly ChildProcess _process;
     private readonly TemporaryFolder? _folder;
@@ -18,7 +18,7 @@ public sealed class AppProcess : IAsyncDisposable
     public bool HasEnded => _process.HasEnded;
 
     /// <summary>Starts the program and waits until it is ready to work. Without a database in the settings it gets a prepared SQLite file.</summary>
-    /// <param name="program">what dotnet runs; the built program when not told</param>
+    /// <param name="program">what dotnet runs; the built program by default</param>
     public static async Task<AppProcess> StartAsync(
         IReadOnlyDictionary<string, string?>? settings = null,
         int? port = null,
@@ -91,17 +91,17 @@ public sealed class AppProcess : IAsyncDisposable
     private async Task WaitAsync(string ready)
     {
         using var http = new HttpClient { BaseAddress = new Uri(Url) };
-        using var patience = new CancellationTokenSource(Patience);
+        using var timeout = new CancellationTokenSource(StartTimeout);
         for (var lines = 0; ; )
         {
-            // a demo that lives through its past says how far it is
+            // a demo prints its progress while it generates its past
             if (Output.Count > lines)
-                patience.CancelAfter(Patience);
+                timeout.CancelAfter(StartTimeout);
             lines = Output.Count;
             try
             {
-                using var answer = await http.GetAsync(new Uri(ready, UriKind.Relative), patience.Token);
-                if (answer.IsSuccessStatusCode)
+                using var response = await http.GetAsync(new Uri(ready, UriKind.Relative), timeout.Token);
+                if (response.IsSuccessStatusCode)
                     return;
             }
             catch (HttpRequestException)

@@ -2,21 +2,21 @@ using System.Diagnostics;
 
 namespace Procedures.Tests;
 
-/// <summary>A program beside the tests. It sees its input end when the test program goes, however that goes, and leaves no orphan.</summary>
+/// <summary>A child process of the tests. Its input closes when they end or crash, so it is never orphaned.</summary>
 public sealed class ChildProcess : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(60);
 
     private readonly Process _process;
     private readonly List<string> _lines = [];
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private TaskCompletionSource _more = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private TaskCompletionSource _nextLine = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private ChildProcess(ProcessStartInfo start)
     {
         _process = new Process { StartInfo = start, EnableRaisingEvents = true };
-        _process.OutputDataReceived += Heard;
-        _process.ErrorDataReceived += Heard;
+        _process.OutputDataReceived += OnOutput;
+        _process.ErrorDataReceived += OnOutput;
         _process.Exited += (_, _) => _ended.TrySetResult();
         _process.Start();
         _process.BeginOutputReadLine();
@@ -77,28 +77,31 @@ public sealed class ChildProcess : IAsyncDisposable
         return Start("/bin/sh", ["-c", guard, "sh", program, .. arguments], folder, environment);
     }
 
-    /// <summary>Waits until so many lines fit, and returns them. Throws with all that was written when the program ends first or time runs out.</summary>
-    public async Task<IReadOnlyList<string>> LinesAsync(Func<string, bool> fits, int count = 1)
+    /// <summary>
+    /// Waits until enough lines match, and returns them. Throws with all that was written when the program ends first
+    /// or time runs out.
+    /// </summary>
+    public async Task<IReadOnlyList<string>> LinesAsync(Func<string, bool> matches, int count = 1)
     {
-        using var patience = new CancellationTokenSource(Patience);
+        using var timeout = new CancellationTokenSource(MaxWait);
         while (true)
         {
-            Task more;
+            Task nextLine;
             lock (_lines)
             {
-                var found = _lines.Where(fits).ToArray();
+                var found = _lines.Where(matches).ToArray();
                 if (found.Length >= count)
                     return found;
-                more = _more.Task;
+                nextLine = _nextLine.Task;
             }
             try
             {
-                if (await Task.WhenAny(more, _ended.Task).WaitAsync(patience.Token) == _ended.Task)
+                if (await Task.WhenAny(nextLine, _ended.Task).WaitAsync(timeout.Token) == _ended.Task)
                 {
-                    await _process.WaitForExitAsync(patience.Token); // the last lines are read by then
+                    await _process.WaitForExitAsync(timeout.Token); // the last lines are read by then
                     lock (_lines)
                     {
-                        if (_lines.Where(fits).ToArray() is var found && found.Length >= count)
+                        if (_lines.Where(matches).ToArray() is var found && found.Length >= count)
                             return found;
                     }
                     throw Failed($"has ended with {ExitCode}");
@@ -114,10 +117,10 @@ public sealed class ChildProcess : IAsyncDisposable
     /// <summary>Waits until it ends by itself.</summary>
     public async Task EndAsync()
     {
-        using var patience = new CancellationTokenSource(Patience);
+        using var timeout = new CancellationTokenSource(MaxWait);
         try
         {
-            await _process.WaitForExitAsync(patience.Token);
+            await _process.WaitForExitAsync(timeout.Token);
         }
         catch (OperationCanceledException)
         {
@@ -130,9 +133,9 @@ public sealed class ChildProcess : IAsyncDisposable
     {
         lock (_lines)
         {
-            string[] taken = [.. _lines];
+            string[] lines = [.. _lines];
             _lines.Clear();
-            return taken;
+            return lines;
         }
     }
 
@@ -157,8 +160,8 @@ public sealed class ChildProcess : IAsyncDisposable
         try
         {
             _process.StandardInput.Close();
-            using var patience = new CancellationTokenSource(Patience);
-            await _process.WaitForExitAsync(patience.Token);
+            using var timeout = new CancellationTokenSource(MaxWait);
+            await _process.WaitForExitAsync(timeout.Token);
         }
         catch (OperationCanceledException)
         {
@@ -172,15 +175,15 @@ public sealed class ChildProcess : IAsyncDisposable
         _process.Dispose();
     }
 
-    private void Heard(object sender, DataReceivedEventArgs line)
+    private void OnOutput(object sender, DataReceivedEventArgs line)
     {
         if (line.Data is null)
             return;
         lock (_lines)
         {
             _lines.Add(line.Data);
-            _more.TrySetResult();
-            _more = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            _nextLine.TrySetResult();
+            _nextLine = new(TaskCreationOptions.RunContinuationsAsynchronously);
         }
     }
 

@@ -17,7 +17,7 @@ public static class Costs
     /// <summary>Names the class of the running test.</summary>
     public static Func<string> CurrentPayer { get; set; } = () => "";
 
-    /// <summary>Separated by tabs: cost, count, payer.</summary>
+    /// <summary>Separated by tabs: cost, count, and the test class that caused it.</summary>
     public static IEnumerable<string> Lines =>
         Counts.Select(count => $"{count.Key.Cost}\t{count.Value}\t{count.Key.Payer}");
 

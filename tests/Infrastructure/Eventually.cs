@@ -3,20 +3,20 @@ using System.Runtime.CompilerServices;
 
 namespace Procedures.Tests;
 
-/// <summary>Waits for a state that something beside the test brings about.</summary>
+/// <summary>Polls until background work has made a condition true.</summary>
 public static class Eventually
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(90);
 
     public static async Task TrueAsync(
-        Func<Task<bool>> holds,
-        [CallerArgumentExpression(nameof(holds))] string what = ""
+        Func<Task<bool>> condition,
+        [CallerArgumentExpression(nameof(condition))] string what = ""
     )
     {
         var waited = Stopwatch.StartNew();
-        while (!await holds())
+        while (!await condition())
         {
-            if (waited.Elapsed > Patience)
+            if (waited.Elapsed > MaxWait)
                 throw new TimeoutException($"This never came true: {what}");
             await Task.Delay(100);
         }

@@ -4,8 +4,8 @@ using System.Net.Sockets;
 namespace Procedures.Tests;
 
 /// <summary>
-/// Exim, the mail server of Debian, with a configuration of its own on this machine. It keeps in its queue what it has taken and sends nothing on. It asks
-/// nobody for a password, and takes the one of <see cref="SmtpPeer"/> once the connection is protected.
+/// Exim, the mail server of Debian, with a configuration of its own on this machine. It queues emails and delivers
+/// none. A password is optional. It accepts that of <see cref="SmtpPeer"/> once the connection is protected.
 /// </summary>
 public sealed class EximPeer : IAsyncDisposable
 {
@@ -24,7 +24,7 @@ public sealed class EximPeer : IAsyncDisposable
     {
         File.Copy(_certificates.CertificateFile, _folder.File("server.pem"));
         File.Copy(_certificates.KeyFile, _folder.File("server.key"));
-        // it reads its settings from nobody but root, and writes as a user of its own
+        // it reads its settings only from a file that root owns, and writes as a user of its own
         using (var chown = Process.Start("chown", ["-R", User, _folder.Path]))
             chown.WaitForExit();
         File.WriteAllText(_folder.File("exim.conf"), Settings());
@@ -42,8 +42,8 @@ public sealed class EximPeer : IAsyncDisposable
         {
             try
             {
-                using var knock = new TcpClient();
-                await knock.ConnectAsync("127.0.0.1", server._ports.Tls);
+                using var probe = new TcpClient();
+                await probe.ConnectAsync("127.0.0.1", server._ports.Tls);
                 return server;
             }
             catch (SocketException) when (!server._process.HasEnded && started.Elapsed < TimeSpan.FromSeconds(30))
@@ -69,7 +69,7 @@ public sealed class EximPeer : IAsyncDisposable
         return settings;
     }
 
-    /// <summary>What the server has written down of a mail: how it came, its envelope and its headers.</summary>
+    /// <summary>What the server has written down of an email: how it came, its envelope and its headers.</summary>
     /// <param name="answer">the server's answer to the mail: "OK id=…"</param>
     public string HeadOf(string answer) =>
         File.ReadAllText(Path.Combine(_folder.Path, "input", answer.Split("id=")[1].Trim() + "-H"));

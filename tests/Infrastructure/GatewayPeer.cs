@@ -7,7 +7,7 @@ public sealed class GatewayPeer(ChildProcess process, int port) : IAsyncDisposab
 {
     private static readonly string Secret = $"whsec_{Convert.ToBase64String("a secret that only the tests use"u8)}";
 
-    private int told;
+    private int commandsSent;
 
     public int Port => port;
 
@@ -38,7 +38,7 @@ public sealed class GatewayPeer(ChildProcess process, int port) : IAsyncDisposab
     public async Task AnswerAsync(string answer)
     {
         await process.TellAsync(answer);
-        await process.LinesAsync(line => line == "heard", ++told);
+        await process.LinesAsync(line => line == "heard", ++commandsSent);
     }
 
     /// <summary>It forgets the requests so far, and takes the next ones.</summary>
@@ -46,7 +46,7 @@ public sealed class GatewayPeer(ChildProcess process, int port) : IAsyncDisposab
     {
         await AnswerAsync("204");
         process.TakeLines();
-        told = 0;
+        commandsSent = 0;
     }
 
     /// <summary>Waits for so many requests. Each has an id, and a payload where the signature was right.</summary>

@@ -2,13 +2,13 @@ using System.Text.Json;
 
 namespace Procedures.Tests;
 
-/// <summary>A certified OpenID provider (npm oidc-provider) with two people who share one e-mail address.</summary>
+/// <summary>A certified OpenID provider (npm oidc-provider) with two people who share one email address.</summary>
 public sealed class OidcPeer : IAsyncDisposable
 {
     public const string First = "dang-vien-0123",
         Second = "dang-vien-0456";
 
-    /// <summary>His many groups make his id_token longer than 3,000 characters.</summary>
+    /// <summary>This person's many groups make the id_token longer than 3,000 characters.</summary>
     public const string InManyGroups = "dang-vien-0789";
 
     private readonly ChildProcess _process;
@@ -38,18 +38,18 @@ public sealed class OidcPeer : IAsyncDisposable
         };
 
     /// <summary>It signs with new keys from now on, and knows the old ones no more.</summary>
-    public Task ChangeKeysAsync() => TellAsync("keys");
+    public Task ChangeKeysAsync() => SendCommandAsync("keys");
 
     /// <summary>Its token endpoint gives everybody the tokens that it gave out last.</summary>
-    public Task RepeatTokensAsync() => TellAsync("repeat");
+    public Task RepeatTokensAsync() => SendCommandAsync("repeat");
 
     /// <summary>Its token endpoint takes the signature off.</summary>
-    public Task UnsignTokensAsync() => TellAsync("unsign");
+    public Task UnsignTokensAsync() => SendCommandAsync("unsign");
 
     /// <summary>Its token endpoint refuses, with a description that has an email address.</summary>
-    public Task RefuseTokensAsync() => TellAsync("refuse");
+    public Task RefuseTokensAsync() => SendCommandAsync("refuse");
 
-    public Task BeHonestAsync() => TellAsync("honest");
+    public Task BeHonestAsync() => SendCommandAsync("honest");
 
     /// <summary>Returns a token of any content with a true signature of the provider.</summary>
     public Task<string> SignAsync(object header, object claims) =>
@@ -60,18 +60,18 @@ public sealed class OidcPeer : IAsyncDisposable
 
     private async Task<string> NextAsync(string property, Func<Task> cause)
     {
-        bool HasIt(string line) => line.StartsWith($"{{\"{property}\"", StringComparison.Ordinal);
-        var before = _process.Lines.Count(HasIt);
+        bool HasProperty(string line) => line.StartsWith($"{{\"{property}\"", StringComparison.Ordinal);
+        var before = _process.Lines.Count(HasProperty);
         await cause();
-        var lines = await _process.LinesAsync(HasIt, before + 1);
+        var lines = await _process.LinesAsync(HasProperty, before + 1);
         return JsonDocument.Parse(lines[before]).RootElement.GetProperty(property).GetString()!;
     }
 
-    private async Task TellAsync(string what)
+    private async Task SendCommandAsync(string command)
     {
-        var before = _process.Lines.Count(line => line == what);
-        await _process.TellAsync(what);
-        await _process.LinesAsync(line => line == what, before + 1);
+        var before = _process.Lines.Count(line => line == command);
+        await _process.TellAsync(command);
+        await _process.LinesAsync(line => line == command, before + 1);
     }
 
     public ValueTask DisposeAsync() => _process.DisposeAsync();

@@ -12,7 +12,7 @@ internal static class OpeningProcedures
     public static async Task SwitchOffAllButAsync(this IServiceProvider services, params string[] procedures)
     {
         var firstDays = services.GetRequiredService<FirstDayStore>();
-        var published = services.GetRequiredService<DefinitionStore>().Published.Select(drawing => drawing.Id);
+        var published = services.GetRequiredService<DefinitionStore>().Published.Select(definition => definition.Id);
         await firstDays.SetAsync(published.Except(procedures), null);
     }
 }

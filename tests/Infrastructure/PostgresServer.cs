@@ -12,7 +12,7 @@ public sealed class PostgresServer : IAsyncDisposable
     private static readonly bool IsRoot = Environment.UserName == "root";
 
     /// <summary>Hundreds of short-lived databases need neither durability nor a vacuum.</summary>
-    private static readonly string[] Hasty =
+    private static readonly string[] FastSettings =
     [
         "fsync=off",
         "synchronous_commit=off",
@@ -21,7 +21,7 @@ public sealed class PostgresServer : IAsyncDisposable
         "shared_buffers=64MB",
     ];
 
-    private readonly Lazy<Task<Running>> _running;
+    private readonly Lazy<Task<RunningServer>> _running;
     private int _databases;
 
     public PostgresServer() => _running = new(StartAsync);
@@ -66,7 +66,9 @@ public sealed class PostgresServer : IAsyncDisposable
             Address(database),
         ]);
 
-    /// <summary>Is gone for a while, with everybody's connections, and comes back where it was. Only for a server of one's own.</summary>
+    /// <summary>
+    /// Stops the server during the action, and restarts it on the same port. Never use it on a shared server.
+    /// </summary>
     public async Task BeAwayAsync(Func<Task> meanwhile)
     {
         var running = await _running.Value;
@@ -98,7 +100,7 @@ public sealed class PostgresServer : IAsyncDisposable
         return standby;
     }
 
-    /// <summary>Ends all its processes at once, without a last word to clients or to a standby.</summary>
+    /// <summary>Ends all its processes at once, without notifying clients or a standby.</summary>
     public async Task CrashAsync() => await (await _running.Value).Process.KillAsync();
 
     /// <summary>Makes a standby the primary.</summary>
@@ -106,7 +108,7 @@ public sealed class PostgresServer : IAsyncDisposable
 
     public async Task<string> HostAndPortAsync() => $"127.0.0.1:{(await _running.Value).Port}";
 
-    private async Task<Running> StartAsync()
+    private async Task<RunningServer> StartAsync()
     {
         var folder = TemporaryFolder.OnDisk();
         if (IsRoot)
@@ -138,7 +140,7 @@ public sealed class PostgresServer : IAsyncDisposable
                 )
         );
         var port = Repository.FreePort();
-        var running = new Running(Serve(folder, port), folder, port);
+        var running = new RunningServer(Serve(folder, port), folder, port);
         await running.WaitAsync();
         return running;
     }
@@ -152,11 +154,11 @@ public sealed class PostgresServer : IAsyncDisposable
             $"unix_socket_directories={folder.Path}",
             "max_connections=400",
             "log_min_messages=warning",
-            .. IsDurable ? Array.Empty<string>() : Hasty,
+            .. IsDurable ? Array.Empty<string>() : FastSettings,
         ];
         var command = AsPostgres(
             "postgres",
-            ["-D", folder.File("data"), .. settings.SelectMany(s => new[] { "-c", s })]
+            ["-D", folder.File("data"), .. settings.SelectMany(setting => new[] { "-c", setting })]
         );
         return ChildProcess.StartGuarded(command[0], command[1..], folder: "/", signal: "INT");
     }
@@ -175,8 +177,8 @@ public sealed class PostgresServer : IAsyncDisposable
             Directory.Exists("/usr/lib/postgresql")
                 ? Directory
                     .GetDirectories("/usr/lib/postgresql")
-                    .OrderByDescending(d => int.TryParse(Path.GetFileName(d), out var version) ? version : 0)
-                    .Select(d => Path.Combine(d, "bin"))
+                    .OrderByDescending(folder => int.TryParse(Path.GetFileName(folder), out var version) ? version : 0)
+                    .Select(folder => Path.Combine(folder, "bin"))
                     .FirstOrDefault()
                 : null
         )
@@ -187,8 +189,8 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>A connection string as PostgreSQL's own programs take it.</summary>
     private static string Address(string database)
     {
-        var at = new NpgsqlConnectionStringBuilder(database);
-        return $"postgresql://{at.Username}@{at.Host}:{at.Port}/{at.Database}";
+        var connection = new NpgsqlConnectionStringBuilder(database);
+        return $"postgresql://{connection.Username}@{connection.Host}:{connection.Port}/{connection.Database}";
     }
 
     private static void Run(params string[] command)
@@ -215,7 +217,7 @@ public sealed class PostgresServer : IAsyncDisposable
         await (await _running.Value).StopAsync();
     }
 
-    private sealed class Running(ChildProcess process, TemporaryFolder folder, int port)
+    private sealed class RunningServer(ChildProcess process, TemporaryFolder folder, int port)
     {
         public ChildProcess Process { get; set; } = process;
         public TemporaryFolder Folder => folder;
@@ -238,11 +240,11 @@ public sealed class PostgresServer : IAsyncDisposable
                 {
                     // it is still starting
                 }
-                catch (NpgsqlException e)
+                catch (NpgsqlException exception)
                 {
                     throw new InvalidOperationException(
                         $"PostgreSQL does not start:\n{string.Join('\n', Process.Lines)}",
-                        e
+                        exception
                     );
                 }
             }

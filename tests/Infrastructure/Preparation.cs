@@ -27,7 +27,7 @@ internal sealed class Preparation(IServiceProvider services)
 
     public PersonId Holder(string role, OrganisationId at) => Tree.Holders(role, at, Today)[0].Person;
 
-    public Task PublishAsync(OwnVote drawing) => Get<DefinitionStore>().ImportAsync(drawing.Json, publish: true);
+    public Task PublishAsync(OwnVote procedure) => Get<DefinitionStore>().ImportAsync(procedure.Json, publish: true);
 
     public async Task<FoundCase> ReadAsync(CaseId id) => (await Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!;
 
@@ -70,8 +70,8 @@ internal sealed class Preparation(IServiceProvider services)
     {
         for (var moves = 0; moves < 60; moves++)
         {
-            if ((await ReadAsync(id)).State.WorkItems.Values.FirstOrDefault(item => item.Step == step) is { } there)
-                return new(id, there.Id);
+            if ((await ReadAsync(id)).State.WorkItems.Values.FirstOrDefault(item => item.Step == step) is { } task)
+                return new(id, task.Id);
             await StepAsync(id);
         }
         throw new InvalidOperationException($"The case does not come to {step}.");
@@ -98,21 +98,21 @@ internal sealed class Preparation(IServiceProvider services)
         return await BringAsync(agenda.Case, "sit");
     }
 
-    /// <summary>The first holder does the first open work, with these values over the examples.</summary>
+    /// <summary>The first assignee completes the first open task, with these values over the examples.</summary>
     public async Task StepAsync(CaseId id, object? typed = null, string? outcome = null)
     {
         var state = (await ReadAsync(id)).State;
         var item = state.WorkItems.Values.First();
-        var holder = item.Assignees[0];
+        var assignee = item.Assignees[0];
         var offer = await Get<CaseDryRun>()
-            .OfferAsync(state, item.Id, new(holder.Person, holder.Name, holder.Role, holder.Organisation));
+            .OfferAsync(state, item.Id, new(assignee.Person, assignee.Name, assignee.Role, assignee.Organisation));
         var papers = offer.Step!.Dossier.ToDictionary(
             line => line.Code,
             _ => new DossierTickRequest(DossierState.Checked, Today)
         );
         outcome ??= offer.FindsOutcome ? null : offer.Outcomes[0].Outcome.Id;
         var request = new CompleteRequest(outcome, Merged(offer.Examples, typed), papers, null, null, null);
-        ShouldBeDone(await Get<WorkItemCommands>().CompleteAsync(Viewer(holder.Person), new(id, item.Id), request));
+        ShouldBeDone(await Get<WorkItemCommands>().CompleteAsync(Viewer(assignee.Person), new(id, item.Id), request));
     }
 
     /// <summary>One form of several objects. Later values win.</summary>

@@ -22,8 +22,10 @@ public static class PreparedDatabases
     private const string Sqlite = "Database:Sqlite",
         Postgres = "Database:Postgres";
 
-    /// <summary>The settings that decide what the first start of a demo writes. Of any other host only the first one does.</summary>
-    private static readonly string[] Deciding =
+    /// <summary>
+    /// The settings that decide what the first start of a demo writes. Outside a demo, only the first one matters.
+    /// </summary>
+    private static readonly string[] SeedSettings =
     [
         "Workflows",
         "Demo:Enabled",
@@ -63,15 +65,15 @@ public static class PreparedDatabases
             return;
         var original = await OriginalAsync(Sqlite, recipe, async () =>
         {
-            var made = Folder.File($"{Guid.NewGuid():N}.db");
-            await MakeAsync(new(recipe) { [Sqlite] = made });
+            var created = Folder.File($"{Guid.NewGuid():N}.db");
+            await CreateAsync(new(recipe) { [Sqlite] = created });
             // a copy takes the file alone: nothing may be left in its log
-            await ExecuteAsync(OnSqlite(made), $"{Tidying}; pragma wal_checkpoint(truncate)");
-            return made;
+            await ExecuteAsync(OnSqlite(created), $"{CleanUpSql}; pragma wal_checkpoint(truncate)");
+            return created;
         });
         Directory.CreateDirectory(Path.GetDirectoryName(file)!);
         File.Copy(original.Database, file);
-        await ExecuteAsync(OnSqlite(file), Rewinding(original));
+        await ExecuteAsync(OnSqlite(file), RewindClockSql(original));
     }
 
     private static async Task FillPostgresAsync(string database, Dictionary<string, string?> recipe)
@@ -81,13 +83,13 @@ public static class PreparedDatabases
         var target = new NpgsqlConnectionStringBuilder(database);
         var original = await OriginalAsync($"{Postgres} {target.Port}", recipe, async () =>
         {
-            var made = new NpgsqlConnectionStringBuilder(database)
+            var created = new NpgsqlConnectionStringBuilder(database)
             {
                 Database = $"original_{Guid.NewGuid():N}",
             }.ConnectionString;
-            await MakeAsync(new(recipe) { [Postgres] = made });
-            await ExecuteAsync(OnPostgres(made), Tidying);
-            return made;
+            await CreateAsync(new(recipe) { [Postgres] = created });
+            await ExecuteAsync(OnPostgres(created), CleanUpSql);
+            return created;
         });
         var server = new NpgsqlConnectionStringBuilder(database) { Database = "postgres" }.ConnectionString;
         await ExecuteAsync(OnPostgres(server), $"drop database {target.Database}");
@@ -95,15 +97,15 @@ public static class PreparedDatabases
             OnPostgres(server),
             $"create database {target.Database} template {new NpgsqlConnectionStringBuilder(original.Database).Database}"
         );
-        await ExecuteAsync(OnPostgres(database), Rewinding(original));
+        await ExecuteAsync(OnPostgres(database), RewindClockSql(original));
     }
 
     /// <summary>Each copy makes its own keys of cookies.</summary>
-    private static string Tidying =>
+    private static string CleanUpSql =>
         $"delete from data_protection_keys; update accounts set password_hash = '{QuickHash}'";
 
     /// <summary>The case clock runs with real time. In a copy it goes on from where the original was left.</summary>
-    private static string Rewinding(Original original)
+    private static string RewindClockSql(Original original)
     {
         var age = (long)(TimeProvider.System.GetUtcNow() - original.MadeAt).TotalMilliseconds;
         return $"update settings set value = cast(cast(value as bigint) - {age} as text) where name = '{CaseClock.OffsetSetting}'";
@@ -112,7 +114,7 @@ public static class PreparedDatabases
     private static Dictionary<string, string?> Recipe(IReadOnlyDictionary<string, string?> settings)
     {
         var isDemo = settings.GetValueOrDefault("Demo:Enabled") == "true";
-        var recipe = (isDemo ? Deciding : Deciding[..1]).ToDictionary(name => name, settings.GetValueOrDefault);
+        var recipe = (isDemo ? SeedSettings : SeedSettings[..1]).ToDictionary(name => name, settings.GetValueOrDefault);
         recipe["Workflows"] ??= Repository.Workflows;
         if (isDemo)
             recipe["Clock:Start"] ??= DemoMode.Begins;
@@ -130,7 +132,7 @@ public static class PreparedDatabases
             )
             .Value;
 
-    private static async Task MakeAsync(Dictionary<string, string?> settings)
+    private static async Task CreateAsync(Dictionary<string, string?> settings)
     {
         if (settings.ContainsKey("Demo:Enabled"))
         {

@@ -11,7 +11,7 @@ public sealed class ProxyPeer : IAsyncDisposable
     private readonly TemporaryFolder _folder = new();
     private ChildProcess? _process;
 
-    /// <param name="location">what stands in the server block</param>
+    /// <param name="location">the content of the server block</param>
     public static async Task<ProxyPeer> NginxAsync(int port, string location, TestCertificates certificates)
     {
         var proxy = new ProxyPeer();
@@ -49,13 +49,13 @@ public sealed class ProxyPeer : IAsyncDisposable
     public static async Task<ProxyPeer> PgBouncerAsync(int port, string database, string mode)
     {
         var proxy = new ProxyPeer();
-        var behind = new NpgsqlConnectionStringBuilder(database);
+        var upstream = new NpgsqlConnectionStringBuilder(database);
         var settings = proxy._folder.File("pgbouncer.ini");
         await File.WriteAllTextAsync(
             settings,
             $"""
             [databases]
-            {behind.Database} = host={behind.Host} port={behind.Port} user={behind.Username}
+            {upstream.Database} = host={upstream.Host} port={upstream.Port} user={upstream.Username}
             [pgbouncer]
             listen_addr = 127.0.0.1
             listen_port = {port}
@@ -83,12 +83,12 @@ public sealed class ProxyPeer : IAsyncDisposable
         if (!File.Exists(program))
             throw new InvalidOperationException($"This test needs the package '{package}'.");
         _process = ChildProcess.StartGuarded(program, arguments, folder: "/");
-        await Eventually.TrueAsync(async () => _process.HasEnded || await ListensAsync(port));
+        await Eventually.TrueAsync(async () => _process.HasEnded || await IsListeningAsync(port));
         if (_process.HasEnded)
             throw new InvalidOperationException($"{package} does not start:\n{string.Join('\n', _process.Lines)}");
     }
 
-    private static async Task<bool> ListensAsync(int port)
+    private static async Task<bool> IsListeningAsync(int port)
     {
         try
         {

@@ -1,8 +1,8 @@
 namespace Procedures.Tests;
 
 /// <summary>
-/// The shipped procedures but the badges: these ask the cells by themselves, in the background of the demo's first minutes. Who counts commands, kills a launch
-/// or compares two hosts leaves them out.
+/// The shipped procedures without the badge procedure, which opens cases automatically in the demo's first minutes. For
+/// tests that count commands, kill a launch or compare two hosts.
 /// </summary>
 internal static class QuietProcedures
 {

@@ -13,9 +13,9 @@ internal static class RatingProcedures
     public static string OrganisationJson =>
         Json(Organisation, "organisation", "Xếp loại tổ chức (thử)", "XCT", "organisation-vote", "result-report");
 
-    private static string Json(string id, string subject, string name, string prefix, params string[] own)
+    private static string Json(string id, string subject, string name, string prefix, params string[] cellSteps)
     {
-        string[] steps = [.. own, "appraisal", "decision-vote"];
+        string[] steps = [.. cellSteps, "appraisal", "decision-vote"];
         var tasks = string.Join(
             ",\n",
             steps.Select(step =>
@@ -23,7 +23,7 @@ internal static class RatingProcedures
                     step,
                     step is "appraisal" or "decision-vote" ? "organisation-officer" : "cell-secretary",
                     step is "appraisal" or "decision-vote" ? "grassroots" : "cell",
-                    step == own[0] ? """{ "id": "group", "type": "text", "vi": "Nhóm", "en": "Group" }"""
+                    step == cellSteps[0] ? """{ "id": "group", "type": "text", "vi": "Nhóm", "en": "Group" }"""
                         : step == "decision-vote"
                             ? """{ "id": "grade", "type": "text", "vi": "Mức", "en": "Grade", "required": true }"""
                         : ""
@@ -39,7 +39,7 @@ internal static class RatingProcedures
         return $$"""
             {
               "id": "{{id}}-short", "definitionId": "{{id}}", "name": "{{name}}", "version": 99, "isLatest": true, "isPublished": true,
-              "customProperties": { "procedure": { "en": { "name": "{{id}}" }, "prefix": "{{prefix}}", "subject": "{{subject}}", "class": "B", "start": { "who": [{ "role": "organisation-officer", "of": "grassroots" }] }, "terms": { "group": "{{own[
+              "customProperties": { "procedure": { "en": { "name": "{{id}}" }, "prefix": "{{prefix}}", "subject": "{{subject}}", "class": "B", "start": { "who": [{ "role": "organisation-officer", "of": "grassroots" }] }, "terms": { "group": "{{cellSteps[
                 0
             ]}}.group" } } },
               "root": { "id": "root", "type": "Elsa.Flowchart", "version": 1, "activities": [

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace Procedures.Tests;
 
-/// <summary>Where things lie beside the tests.</summary>
+/// <summary>Paths in the repository, and free ports.</summary>
 public static class Repository
 {
     private const int FirstPort = 20_000,
@@ -20,7 +20,8 @@ public static class Repository
     public static string Configuration { get; } = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
 
     /// <summary>
-    /// One that nobody else here gets, and below those that the system hands out: a host may take a minute before it listens, and whoever came between would answer in its place.
+    /// Returns a port that no other test gets. It is below the system's ephemeral range, because a host may take a
+    /// minute to listen, and another program must not get the port meanwhile.
     /// </summary>
     public static int FreePort()
     {
@@ -33,7 +34,7 @@ public static class Repository
                 listener.Start();
                 return port;
             }
-            catch (SocketException taken) when (taken.SocketErrorCode == SocketError.AddressAlreadyInUse)
+            catch (SocketException exception) when (exception.SocketErrorCode == SocketError.AddressAlreadyInUse)
             {
                 // another program has it
             }

@@ -19,11 +19,11 @@ public sealed class SmtpPeer : IAsyncDisposable
 
     private readonly ChildProcess _process;
     private readonly TestCertificates _certificates;
-    private readonly string? _tokens;
+    private readonly string? _tokenEndpoint;
     private IReadOnlyList<string>? _linesAtStop;
 
     private SmtpPeer(ChildProcess process, TestCertificates certificates, int port, string? tokens) =>
-        (_process, _certificates, Port, _tokens) = (process, certificates, port, tokens);
+        (_process, _certificates, Port, _tokenEndpoint) = (process, certificates, port, tokens);
 
     /// <summary>The server's name, as in its certificate.</summary>
     public const string Host = "localhost";
@@ -53,18 +53,18 @@ public sealed class SmtpPeer : IAsyncDisposable
             keyFile = certificates.KeyFile,
             certificateFile = certificates.CertificateFile,
         };
-        await TellAsync(process, new { start });
+        await SendCommandAsync(process, new { start });
         var ready = process.Lines.Single(line => line.StartsWith(ReadyMark, StringComparison.Ordinal));
-        var says = JsonDocument.Parse(ready).RootElement;
+        var greeting = JsonDocument.Parse(ready).RootElement;
         return new(
             process,
             certificates,
-            says.GetProperty("ready").GetInt32(),
-            says.TryGetProperty("tokens", out var tokens) ? tokens.GetString() : null
+            greeting.GetProperty("ready").GetInt32(),
+            greeting.TryGetProperty("tokens", out var tokens) ? tokens.GetString() : null
         );
     }
 
-    /// <summary>Waits until so many mails have arrived.</summary>
+    /// <summary>Waits until so many emails have arrived.</summary>
     public async Task<IReadOnlyList<ReceivedMail>> MailsAsync(int count) =>
         [.. (await _process.LinesAsync(IsMail, count)).Select(Read)];
 
@@ -74,10 +74,10 @@ public sealed class SmtpPeer : IAsyncDisposable
             .Where(line => line.StartsWith(ConnectMark, StringComparison.Ordinal))
             .Max(line => JsonDocument.Parse(line).RootElement.GetProperty("open").GetInt32());
 
-    /// <summary>From now on it takes so many mails in any such time of its own clock, and gives the reply to more.</summary>
+    /// <summary>Limits the emails that it accepts in a period of its own clock. Further emails get the reply.</summary>
     /// <param name="at">sender, recipient or content</param>
     public Task LimitAsync(int mails, TimeSpan within, string at, string reply) =>
-        TellAsync(
+        SendCommandAsync(
             new
             {
                 limit = new
@@ -92,19 +92,19 @@ public sealed class SmtpPeer : IAsyncDisposable
 
     public Task RefuseAllAsync(string at, string reply) => LimitAsync(0, TimeSpan.Zero, at, reply);
 
-    public Task TakeAllAsync() => TellAsync(new { limit = (object?)null });
+    public Task TakeAllAsync() => SendCommandAsync(new { limit = (object?)null });
 
     /// <summary>Moves its clock, which stands still otherwise.</summary>
-    public Task PassAsync(TimeSpan time) => TellAsync(new { pass = time.TotalMilliseconds });
+    public Task PassAsync(TimeSpan time) => SendCommandAsync(new { pass = time.TotalMilliseconds });
 
-    private Task TellAsync(object change) => TellAsync(_process, change);
+    private Task SendCommandAsync(object change) => SendCommandAsync(_process, change);
 
-    private static async Task TellAsync(ChildProcess process, object change)
+    private static async Task SendCommandAsync(ChildProcess process, object change)
     {
-        const string heard = """{"heard":true}""";
-        var before = process.Lines.Count(line => line == heard);
+        const string acknowledgement = """{"heard":true}""";
+        var before = process.Lines.Count(line => line == acknowledgement);
         await process.TellAsync(JsonSerializer.Serialize(change));
-        await process.LinesAsync(line => line == heard, before + 1);
+        await process.LinesAsync(line => line == acknowledgement, before + 1);
     }
 
     /// <summary>The settings with which the host sends through this server.</summary>
@@ -129,7 +129,7 @@ public sealed class SmtpPeer : IAsyncDisposable
     public Dictionary<string, string?> TokenSettings() =>
         new(Settings().Where(setting => setting.Key is not "Smtp:Password"))
         {
-            ["Smtp:OAuth:TokenEndpoint"] = _tokens,
+            ["Smtp:OAuth:TokenEndpoint"] = _tokenEndpoint,
             ["Smtp:OAuth:ClientId"] = "procedures",
             ["Smtp:OAuth:ClientSecret"] = "a-secret-for-tests-0123456789-0123456789",
             ["Smtp:OAuth:Scope"] = "smtp.send",
@@ -139,10 +139,10 @@ public sealed class SmtpPeer : IAsyncDisposable
     {
         if (_linesAtStop is not null)
             return;
-        await TellAsync(new { stop = true });
+        await SendCommandAsync(new { stop = true });
         _linesAtStop = _process.TakeLines();
         // the provider of tokens keeps its state as long as its process lives
-        if (_tokens is null)
+        if (_tokenEndpoint is null)
             Idle.Add(_process);
         else
             await _process.DisposeAsync();
@@ -155,7 +155,7 @@ public sealed class SmtpPeer : IAsyncDisposable
         JsonDocument.Parse(line).RootElement.GetProperty("mail").Deserialize<ReceivedMail>(Json)!;
 }
 
-/// <summary>A mail as a stranger's parser understood it.</summary>
+/// <summary>An email as an independent parser read it.</summary>
 /// <param name="Raw">Its octets, one character each.</param>
 public sealed record ReceivedMail(
     bool Secure,

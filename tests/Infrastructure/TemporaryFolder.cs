@@ -1,6 +1,6 @@
 namespace Procedures.Tests;
 
-/// <summary>A new folder that goes away with its owner. It lies in memory where the machine has room for that.</summary>
+/// <summary>A new folder that is deleted on disposal. It is in memory if the machine has room.</summary>
 public sealed class TemporaryFolder : IDisposable
 {
     private const string Memory = "/dev/shm";

@@ -17,33 +17,33 @@ internal sealed class ApprovalWork
     public const string Procedure = "benchmark-approval";
     public const int Commits = 4;
 
-    /// <summary>The drawing.</summary>
+    /// <summary>The workflow.</summary>
     public static string File { get; } = Path.Combine(AppContext.BaseDirectory, "Approval", "approval.json");
 
     private static readonly ImmutableSortedDictionary<string, DossierTick> NoTicks = ImmutableSortedDictionary<
         string,
         DossierTick
     >.Empty;
-    private static readonly JsonElement Nothing = Parse("{}");
-    private static readonly JsonElement Examined = Parse(
+    private static readonly JsonElement EmptyForm = Parse("{}");
+    private static readonly JsonElement ExaminationForm = Parse(
         """
         {"opinion":"Đề nghị đúng thẩm quyền, đủ thành phần hồ sơ, nguồn kinh phí đã được bố trí trong dự toán. Kính trình đồng chí xem xét.","examinedOn":"2026-03-02"}
         """
     );
-    private static readonly JsonElement Approved = Parse("""{"signedOn":"2026-03-02"}""");
+    private static readonly JsonElement ApprovalForm = Parse("""{"signedOn":"2026-03-02"}""");
 
     private readonly OrganisationId[] cells;
     private readonly Actor[] secretaries;
     private int opened;
 
-    public ApprovalWork(ReferenceData register, DateOnly today)
+    public ApprovalWork(ReferenceData referenceData, DateOnly today)
     {
-        var directory = register.Directory;
+        var directory = referenceData.Directory;
         cells =
         [
             .. directory
-                .All.Where(one => OrganisationTypes.IsCell(directory.TypeAt(one.Id, today)))
-                .Select(one => one.Id),
+                .All.Where(organisation => OrganisationTypes.IsCell(directory.TypeAt(organisation.Id, today)))
+                .Select(organisation => organisation.Id),
         ];
         secretaries =
         [
@@ -60,7 +60,7 @@ internal sealed class ApprovalWork
     public OpenCase Open()
     {
         var number = Interlocked.Increment(ref opened);
-        var at = number % cells.Length;
+        var cellIndex = number % cells.Length;
         var subject = new Subject(
             Subject.Applicant,
             new PersonId(10_000_000 + number),
@@ -70,16 +70,16 @@ internal sealed class ApprovalWork
         {
             Facts = new() { BirthDate = new DateOnly(1990, 1, 1) },
         };
-        return new OpenCase(CaseIds.New(), cells[at], subject, Nothing) { By = secretaries[at] };
+        return new OpenCase(CaseIds.New(), cells[cellIndex], subject, EmptyForm) { By = secretaries[cellIndex] };
     }
 
     public static OpenCase OpenFor(MemberRow member, Actor by) =>
-        new(CaseIds.New(), member.Cell, new Subject(Subject.Member, member.Person, null, member.Record.Name), Nothing)
+        new(CaseIds.New(), member.Cell, new Subject(Subject.Member, member.Person, null, member.Record.Name), EmptyForm)
         {
             By = by,
         };
 
-    /// <summary>What the one with the work does next; null when nobody has any.</summary>
+    /// <summary>The command that completes the next task; null if there is none.</summary>
     public static CompleteWorkItem? Next(CaseState @case)
     {
         if (@case.WorkItems.IsEmpty)
@@ -88,8 +88,8 @@ internal sealed class ApprovalWork
         var (outcome, data) = item.Step switch
         {
             "request" => ("submit", Request(@case.Subject.Name)),
-            "examine" => ("propose", Examined),
-            "approve" => ("agree", Approved),
+            "examine" => ("propose", ExaminationForm),
+            "approve" => ("agree", ApprovalForm),
             _ => throw new InvalidOperationException($"The approval has no step {item.Step}."),
         };
         var by = item.Assignees[0];

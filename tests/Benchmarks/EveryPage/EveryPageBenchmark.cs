@@ -17,7 +17,7 @@ internal static class EveryPageBenchmark
     private const int HopelessMs = 1_000;
 
     private const int Slowest = 10;
-    private const int MostBytes = 300 * 1024;
+    private const int MaxBytes = 300 * 1024;
 
     private static readonly string[] People =
     [
@@ -72,14 +72,14 @@ internal static class EveryPageBenchmark
         await MeasureAsync([.. visits.Where(visit => visit.ProvinceMs > visit.LimitMs(median) / 2)], FurtherRounds);
         visitors.ForEach(visitor => visitor.Dispose());
         Console.WriteLine($"\n## Every page, {databases.Name} (idle before: {Table.Percent(idle)})");
-        var everyPageHolds = Report([.. visits.OrderByDescending(visit => visit.ProvinceMs)], median);
-        return await LeaderPages.RunAsync(province) && everyPageHolds;
+        var areAllWithinLimits = Report([.. visits.OrderByDescending(visit => visit.ProvinceMs)], median);
+        return await LeaderPages.RunAsync(province) && areAllWithinLimits;
     }
 
     private static IEnumerable<string> Starts()
     {
-        var drawings = Directory.GetFiles(Repository.Workflows, "workflow.json", SearchOption.AllDirectories);
-        var startPages = drawings.Select(file => $"/cases/start/{Directory.GetParent(file)!.Name}");
+        var workflowFiles = Directory.GetFiles(Repository.Workflows, "workflow.json", SearchOption.AllDirectories);
+        var startPages = workflowFiles.Select(file => $"/cases/start/{Directory.GetParent(file)!.Name}");
         return
         [
             "/organisations/1",
@@ -106,7 +106,7 @@ internal static class EveryPageBenchmark
     private static bool Report(Visit[] visits, double median)
     {
         Visit[] slow = [.. visits.Where(visit => visit.ProvinceMs > visit.LimitMs(median))];
-        Visit[] oversized = [.. visits.Where(visit => visit.Bytes > MostBytes)];
+        Visit[] oversized = [.. visits.Where(visit => visit.Bytes > MaxBytes)];
         string[] unvisited = [.. PageRoutes.All.Except(visits.Select(visit => visit.Route))];
         Console.WriteLine(
             $"\n{visits.Length} visits to {PageRoutes.All.Count - unvisited.Length} of {PageRoutes.All.Count} routes. "
@@ -115,7 +115,7 @@ internal static class EveryPageBenchmark
         );
         Print("The slowest routes", [.. visits.DistinctBy(visit => visit.Route).Take(Slowest)], median);
         Print("Over their limit", slow, median);
-        Print($"Larger than {Table.Size(MostBytes)}", oversized, median);
+        Print($"Larger than {Table.Size(MaxBytes)}", oversized, median);
         Console.WriteLine($"\n### Not visited\n\n{string.Join('\n', unvisited.Select(route => $"* `{route}`"))}");
         return slow.Length == 0 && oversized.Length == 0;
     }

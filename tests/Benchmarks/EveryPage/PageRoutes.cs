@@ -38,7 +38,7 @@ internal static partial class PageRoutes
     public static string? Of(string address)
     {
         var segments = SegmentsOf(address);
-        return All.FirstOrDefault(route => Fits(route.Split('/'), segments));
+        return All.FirstOrDefault(route => Matches(route.Split('/'), segments));
     }
 
     /// <summary>The address without its ids: "/cases/{Id}?tab=history". One address of each name is measured.</summary>
@@ -46,11 +46,11 @@ internal static partial class PageRoutes
     {
         var parts = route.Split('/');
         var segments = SegmentsOf(address);
-        for (var at = 1; at < parts.Length; at++)
+        for (var index = 1; index < parts.Length; index++)
         {
-            var place = $"{parts[at - 1]}/{parts[at]}";
+            var place = $"{parts[index - 1]}/{parts[index]}";
             if (Distinguishing.Any(end => place.EndsWith(end, StringComparison.Ordinal)))
-                parts[at] = segments[at];
+                parts[index] = segments[index];
         }
         var query = QueryHelpers
             .ParseQuery(address.Split('?').ElementAtOrDefault(1))
@@ -67,7 +67,7 @@ internal static partial class PageRoutes
         var parts = route.Split('/');
         var length = Array.FindLastIndex(parts, IsParameter) + 1;
         string[] beginning = [.. SegmentsOf(address).Take(length)];
-        return Fits(parts[..length], beginning) ? string.Join('/', [.. beginning, .. parts[length..]]) : null;
+        return Matches(parts[..length], beginning) ? string.Join('/', [.. beginning, .. parts[length..]]) : null;
     }
 
     [GeneratedRegex("[0-9]+")]
@@ -77,7 +77,7 @@ internal static partial class PageRoutes
 
     private static bool IsParameter(string part) => part.StartsWith('{');
 
-    private static bool Fits(string[] parts, string[] segments) =>
+    private static bool Matches(string[] parts, string[] segments) =>
         parts.Length == segments.Length
         && parts.Zip(segments).All(pair => IsParameter(pair.First) || pair.First == pair.Second);
 }

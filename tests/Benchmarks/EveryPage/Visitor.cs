@@ -9,7 +9,7 @@ namespace Procedures.Benchmarks.EveryPage;
 internal sealed partial class Visitor(string userName, HttpClient small, HttpClient province, Regex only) : IDisposable
 {
     /// <summary>How many addresses of one page are tried, when they do not open on both sides.</summary>
-    private const int MostTries = 30;
+    private const int MaxTries = 30;
 
     private readonly Queue<string> links = new();
     private readonly HashSet<string> seen = [];
@@ -22,14 +22,14 @@ internal sealed partial class Visitor(string userName, HttpClient small, HttpCli
         foreach (var words in searches.Where(_ => only.IsMatch("/search")))
             await OpenAsync($"/search: {words}", "/search", await SearchAsync(words));
 
-        Note(PageRoutes.All.Where(route => !route.Contains('{', StringComparison.Ordinal)));
-        Note(starts);
+        Enqueue(PageRoutes.All.Where(route => !route.Contains('{', StringComparison.Ordinal)));
+        Enqueue(starts);
         await FollowLinksAsync();
 
         // some pages are reached only by a form
         string[] known = [.. seen];
         foreach (var route in PageRoutes.All.Except(visits.Values.Select(visit => visit.Route)).ToArray())
-            Note(known.Select(address => PageRoutes.FilledFrom(route, address)).OfType<string>().Select(WithField));
+            Enqueue(known.Select(address => PageRoutes.FilledFrom(route, address)).OfType<string>().Select(WithField));
         await FollowLinksAsync();
         return visits.Values;
     }
@@ -53,10 +53,10 @@ internal sealed partial class Visitor(string userName, HttpClient small, HttpCli
         var search = new Uri("/search", UriKind.Relative);
         var token = Token().Match(await small.GetStringAsync(search)).Groups[1].Value;
         using var form = new FormUrlEncodedContent([new("q", words), new("__RequestVerificationToken", token)]);
-        using var answer = await small.PostAsync(search, form);
-        var address = answer.EnsureSuccessStatusCode().RequestMessage!.RequestUri!;
-        var there = await province.GetStringAsync(new Uri(address.PathAndQuery, UriKind.Relative));
-        return there.Contains($"value=\"{words}\"", StringComparison.Ordinal)
+        using var response = await small.PostAsync(search, form);
+        var address = response.EnsureSuccessStatusCode().RequestMessage!.RequestUri!;
+        var provincePage = await province.GetStringAsync(new Uri(address.PathAndQuery, UriKind.Relative));
+        return provincePage.Contains($"value=\"{words}\"", StringComparison.Ordinal)
             ? address.PathAndQuery
             : throw new InvalidOperationException("The province cannot read the sealed words.");
     }
@@ -73,7 +73,7 @@ internal sealed partial class Visitor(string userName, HttpClient small, HttpCli
                 continue;
             var name = PageRoutes.NameOf(address, route);
             tries[name] = tries.GetValueOrDefault(name) + 1;
-            if (!visits.ContainsKey(name) && tries[name] <= MostTries)
+            if (!visits.ContainsKey(name) && tries[name] <= MaxTries)
                 await OpenAsync(name, route, address);
         }
     }
@@ -94,30 +94,30 @@ internal sealed partial class Visitor(string userName, HttpClient small, HttpCli
         var found = Link()
             .Matches(provincePage + smallPage)
             .Select(link => WebUtility.HtmlDecode(link.Groups[1].Value));
-        Note(found.Where(link => !isFiltered || PageRoutes.Of(link) != route));
+        Enqueue(found.Where(link => !isFiltered || PageRoutes.Of(link) != route));
     }
 
     /// <summary>Null when this person is refused, or is led to another page.</summary>
     private async Task<string?> ReadAsync(HttpClient browser, string route, string address)
     {
-        using var answer = await browser.GetAsync(new Uri(address, UriKind.Relative));
+        using var response = await browser.GetAsync(new Uri(address, UriKind.Relative));
         var isStatusPage = route is "/error" or "/not-found" or "/no-right" or "/status/{Code:int}";
-        if (answer.StatusCode >= HttpStatusCode.InternalServerError && !isStatusPage)
-            throw new InvalidOperationException($"{address} answers {userName} with {answer.StatusCode}.");
-        var arrived = PageRoutes.Of(answer.RequestMessage!.RequestUri!.AbsolutePath) == route;
-        return arrived && (answer.IsSuccessStatusCode || isStatusPage)
-            ? await answer.Content.ReadAsStringAsync()
+        if (response.StatusCode >= HttpStatusCode.InternalServerError && !isStatusPage)
+            throw new InvalidOperationException($"{address} answers {userName} with {response.StatusCode}.");
+        var arrived = PageRoutes.Of(response.RequestMessage!.RequestUri!.AbsolutePath) == route;
+        return arrived && (response.IsSuccessStatusCode || isStatusPage)
+            ? await response.Content.ReadAsStringAsync()
             : null;
     }
 
     private static async Task TimeAsync(HttpClient browser, string address, Sample sample)
     {
         var started = Stopwatch.GetTimestamp();
-        using var answer = await browser.GetAsync(new Uri(address, UriKind.Relative));
+        using var response = await browser.GetAsync(new Uri(address, UriKind.Relative));
         sample.Add(started);
     }
 
-    private void Note(IEnumerable<string> addresses)
+    private void Enqueue(IEnumerable<string> addresses)
     {
         foreach (var address in addresses.Where(seen.Add))
             links.Enqueue(address);

@@ -39,12 +39,12 @@ internal static class Filler
 
     private static List<Call> RowsOf(Host host, OpenCase open, int number)
     {
-        var register = host.Register;
-        var definition = register.Definitions.Latest(ApprovalWork.Procedure)!;
-        var facts = register.Facts();
+        var referenceData = host.Register;
+        var definition = referenceData.Definitions.Latest(ApprovalWork.Procedure)!;
+        var facts = referenceData.Facts();
         var now = host.Clock.Now;
         facts.Add(new CaseNumberFact(definition.Prefix, now.Day.Year), number);
-        var path = register.Directory.PathAt(open.Organisation, now.Day);
+        var path = referenceData.Directory.PathAt(open.Organisation, now.Day);
         var calls = new List<Call>();
         CaseState? before = null;
         var head = EventChain.Start;

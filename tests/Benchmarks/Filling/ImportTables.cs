@@ -4,13 +4,13 @@ using Procedures.Api.Storage.History;
 
 namespace Procedures.Benchmarks.Filling;
 
-/// <summary>The rows of steps as tables to import: of rows that are put twice the last stands, of rows that are put and removed none.</summary>
+/// <summary>Turns the rows of steps into tables to import. If a row is written twice, the last write wins.</summary>
 internal static partial class ImportTables
 {
     public static IEnumerable<ImportTable> Of(IEnumerable<Call> calls)
     {
         var tables = new Dictionary<Statement, Dictionary<(object?, object?, object?), object?[]>>();
-        var keys = new Dictionary<Statement, int>
+        var keyLengths = new Dictionary<Statement, int>
         {
             [StepStatements.InsertCase] = 1,
             [StepStatements.InsertEvent] = 2,
@@ -23,19 +23,20 @@ internal static partial class ImportTables
         {
             if (call.Statement == StepStatements.DropDrafts)
                 continue;
-            var (statement, key) = keys.FirstOrDefault(one =>
-                one.Key == call.Statement || one.Key.OfNew() == call.Statement
+            var (statement, keyLength) = keyLengths.FirstOrDefault(entry =>
+                entry.Key == call.Statement || entry.Key.OfNew() == call.Statement
             );
             if (statement is null)
                 throw new InvalidOperationException($"No open case writes this: {call.Statement.Sql}");
             if (!tables.TryGetValue(statement, out var rows))
                 tables.Add(statement, rows = []);
-            rows[(call.Values[0], key > 1 ? call.Values[1] : null, key > 2 ? call.Values[2] : null)] = call.Values;
+            rows[(call.Values[0], keyLength > 1 ? call.Values[1] : null, keyLength > 2 ? call.Values[2] : null)] =
+                call.Values;
         }
-        return tables.Select(table => Named(table.Key, table.Value.Values));
+        return tables.Select(table => TableOf(table.Key, table.Value.Values));
     }
 
-    private static ImportTable Named(Statement statement, IEnumerable<object?[]> rows)
+    private static ImportTable TableOf(Statement statement, IEnumerable<object?[]> rows)
     {
         var insert = Insert().Match(statement.Sql);
         return new ImportTable(

@@ -58,7 +58,7 @@ internal sealed class Installations(Databases databases)
         {
             var province = DemoProvince.Full(provinces);
             var database = await CopyOfDemoAsync();
-            await using var host = await StartPatientAsync(database);
+            await using var host = await StartWithoutTimeoutAsync(database);
             await FinishAsync(host);
             await TimeAsync("The register", () => GrowRegisterAsync(host, province));
             await TimeAsync("The past", () => PastYears.AddAsync(host, province, months: 3));
@@ -84,7 +84,7 @@ internal sealed class Installations(Databases databases)
     private async Task<Database> GrowAsync(DemoProvince province, int years, string? postponed = null)
     {
         var database = await CopyOfDemoAsync();
-        await using var host = await StartPatientAsync(database);
+        await using var host = await StartWithoutTimeoutAsync(database);
         await TimeAsync($"A register of {Table.Count(province.MemberCount)} members", () =>
             GrowRegisterAsync(host, province)
         );
@@ -96,7 +96,7 @@ internal sealed class Installations(Databases databases)
     }
 
     /// <summary>One statement copies all the years.</summary>
-    private Task<Host> StartPatientAsync(Database database) =>
+    private Task<Host> StartWithoutTimeoutAsync(Database database) =>
         Host.StartAsync(
             databases is PostgresDatabases
                 ? database with

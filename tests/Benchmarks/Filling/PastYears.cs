@@ -23,7 +23,7 @@ internal static class PastYears
         Str
     );
 
-    private static readonly string[] Preparing =
+    private static readonly string[] PrepareSql =
     [
         """
             create table copies as
@@ -35,7 +35,7 @@ internal static class PastYears
         "create table holders (cell integer, role text, person integer, organisation integer, primary key (cell, role))",
     ];
 
-    private static readonly string[] Copying =
+    private static readonly string[] CopySql =
     [
         """
             delete from copies where exists (select 1 from cases c
@@ -100,10 +100,10 @@ internal static class PastYears
             [Int, Str, Int, Int],
             Holders(province, cells, tree, today)
         );
-        await ExecuteAsync(host, Preparing);
+        await ExecuteAsync(host, PrepareSql);
         await host.Store.ImportAsync([copies, holders]);
         await host.Store.MeasureAsync(default);
-        await ExecuteAsync(host, Copying);
+        await ExecuteAsync(host, CopySql);
     }
 
     private static async Task<List<object?[]>> CopiesAsync(Host host, Organisation[] cells, int months)

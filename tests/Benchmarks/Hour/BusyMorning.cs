@@ -4,7 +4,7 @@ using Procedures.Benchmarks.Running;
 
 namespace Procedures.Benchmarks.Hour;
 
-/// <summary>The province at nine on a morning of the rating season. From then on ten reminders and ten mails fall due each second.</summary>
+/// <summary>The province at nine on a morning of the rating season. From then on ten reminders and ten emails fall due each second.</summary>
 internal static class BusyMorning
 {
     public static readonly Instant Begins = Instant.StartOf(new DateOnly(2026, 3, 5)) + TimeSpan.FromHours(9);
@@ -56,7 +56,7 @@ internal static class BusyMorning
         "update deadlines set next_at = next_at + $3:long where next_at >= $1:long and next_at < $2:long"
     );
 
-    // The outbox takes a mail of the far future for a sign that the clock was set back, and sends it. So these leave the queue.
+    // The outbox takes an email of the far future for a sign that the clock was set back, and sends it. So these leave the queue.
     private static readonly Statement HoldMails = new(
         "update outbox set state = 'held-back' where state = 'queued' and due_at >= $1:long"
     );
@@ -68,7 +68,7 @@ internal static class BusyMorning
     private static readonly Instant HeldFrom = Begins + TimeSpan.FromMinutes(2);
     private static readonly Instant HeldUntil = Begins + TimeSpan.FromHours(6);
 
-    /// <summary>Reminders and mails last for some minutes only. All but the first are held back, so that warming up does not use them up.</summary>
+    /// <summary>Reminders and emails last for some minutes only. All but the first are held back, so that warming up does not use them up.</summary>
     public static Task HoldBackAsync(IStore store) =>
         store.WriteAsync([MovingReminders(HeldFrom, HeldUntil), HoldMails.With(HeldFrom)]);
 

@@ -11,7 +11,7 @@ internal sealed class BusyOffice(Databases databases, Database database, IStore 
 {
     private const int WarmUpVisits = 800;
 
-    private static readonly TimeSpan LongestWaitForCalm = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan IdleTimeout = TimeSpan.FromMinutes(10);
 
     private static readonly Statement CountClockEntries = new(
         "select count(*) from case_events where at >= $1:long and person is null"
@@ -52,7 +52,7 @@ internal sealed class BusyOffice(Databases databases, Database database, IStore 
         {
             // in turn, so that the runtime has a core on which to optimise the code
             await crowd.VisitInTurnAsync(WarmUpVisits * hosts.Count, crowd.NewTally());
-            await WaitUntilCalmAsync();
+            await WaitUntilIdleAsync();
         }
     }
 
@@ -91,14 +91,14 @@ internal sealed class BusyOffice(Databases databases, Database database, IStore 
         await store.DisposeAsync();
     }
 
-    private async Task WaitUntilCalmAsync()
+    private async Task WaitUntilIdleAsync()
     {
         var pause = TimeSpan.FromSeconds(2);
         var waited = Stopwatch.StartNew();
         TimeSpan before;
         do
         {
-            if (waited.Elapsed > LongestWaitForCalm)
+            if (waited.Elapsed > IdleTimeout)
                 throw new TimeoutException("The host has no visitors, but it still keeps half a core busy.");
             before = HostsCpu;
             await Task.Delay(pause);

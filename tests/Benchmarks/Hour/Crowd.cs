@@ -13,7 +13,7 @@ internal sealed class Crowd
 {
     private static readonly Statement SetPasswords = new("update accounts set password_hash = $1", Column.Str);
 
-    // beyond the cells of the small demo, which have lived a life of their own
+    // beyond the cells of the small demo, which already have a history
     private static readonly Statement ReadUnusedCells = new(
         """
         select c.organisation from cases c where c.procedure = 'cell-meeting' and c.status = 'running' and c.organisation > 100
@@ -77,7 +77,7 @@ internal sealed class Crowd
             var wait = Stopwatch.GetElapsedTime(Stopwatch.GetTimestamp(), arrival);
             if (wait > TimeSpan.Zero)
                 await Task.Delay(wait);
-            running.Add(MakeAsync(visit, tally, Math.Min(arrival, Stopwatch.GetTimestamp())));
+            running.Add(RunVisitAsync(visit, tally, Math.Min(arrival, Stopwatch.GetTimestamp())));
         }
         await Task.WhenAll(running);
         return tally;
@@ -87,7 +87,7 @@ internal sealed class Crowd
     public async Task VisitInTurnAsync(int count, Tally tally)
     {
         foreach (var visit in await PlanAsync(count))
-            await MakeAsync(visit, tally, arrival: null);
+            await RunVisitAsync(visit, tally, arrival: null);
     }
 
     public Tally NewTally()
@@ -135,21 +135,21 @@ internal sealed class Crowd
         // every tenth round of ten is the province's
         var isProvince = planned / 10 % 10 == 0;
         var commune = communes[random.Next(communes.Length)];
-        var who = isProvince ? "province" : "commune";
+        var level = isProvince ? "province" : "commune";
         var officer = isProvince ? "chuyenvien.tinh" : UserOf(commune, Roles.OrganisationOfficer);
         var leader = isProvince ? "bithu.tinh" : UserOf(commune, Roles.CommitteeSecretary);
         return (planned++ % 10) switch
         {
             0 => new(UserOf(cellsToRate.Dequeue(), Roles.CellSecretary), Visits.SendRatingsAsync),
             5 => new(UserOf(cellsToMeet.Dequeue(), Roles.CellSecretary), Visits.SendMeetingAsync),
-            2 => new(officer, tab => Visits.SearchAsync(tab, who, "a name", accounts[commune].First().Name)),
-            7 => new(officer, tab => Visits.SearchAsync(tab, who, "meetings", "sinh hoạt thôn 3")),
-            3 or 8 => new(leader, tab => tab.OpenAsync($"first page: {who}", "/")),
-            _ => new(officer, tab => tab.OpenAsync($"inbox: {who}", "/work")),
+            2 => new(officer, tab => Visits.SearchAsync(tab, level, "a name", accounts[commune].First().Name)),
+            7 => new(officer, tab => Visits.SearchAsync(tab, level, "meetings", "sinh hoạt thôn 3")),
+            3 or 8 => new(leader, tab => tab.OpenAsync($"first page: {level}", "/")),
+            _ => new(officer, tab => tab.OpenAsync($"inbox: {level}", "/work")),
         };
     }
 
-    private async Task MakeAsync(Visit visit, Tally tally, long? arrival)
+    private async Task RunVisitAsync(Visit visit, Tally tally, long? arrival)
     {
         try
         {

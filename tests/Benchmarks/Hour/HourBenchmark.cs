@@ -4,7 +4,7 @@ namespace Procedures.Benchmarks.Hour;
 internal sealed class HourBenchmark(BusyOffice office, TimeSpan length, Table table)
 {
     private const int FirstRate = 20;
-    private const int MostTrials = 8;
+    private const int MaxTrials = 8;
 
     /// <summary>The search ends when a rate that failed is so near to one that held.</summary>
     private const double Precision = 1.15;
@@ -60,18 +60,18 @@ internal sealed class HourBenchmark(BusyOffice office, TimeSpan length, Table ta
 
     private async Task<int> FindHighestRateAsync()
     {
-        var held = 0;
+        var passed = 0;
         int? failed = null;
         var rate = FirstRate;
-        for (var trials = 0; trials < MostTrials && rate > held && !(failed <= held * Precision); trials++)
+        for (var trials = 0; trials < MaxTrials && rate > passed && !(failed <= passed * Precision); trials++)
         {
             if ((await TryAsync(rate)).Holds)
-                held = rate;
+                passed = rate;
             else
                 failed = rate;
-            rate = failed is null ? rate * 8 / 5 : (held + failed.Value) / 2;
+            rate = failed is null ? rate * 8 / 5 : (passed + failed.Value) / 2;
         }
-        return held;
+        return passed;
     }
 
     private async Task<Tally> TryAsync(int rate, string remark = "")

@@ -54,7 +54,7 @@ internal static class SearchBenchmark
         }
     }
 
-    /// <param name="Officer">his cookies</param>
+    /// <param name="Officer">the officer's cookies</param>
     private sealed record Side(Uri Host, string Officer, string Leader)
     {
         public Tally Times { get; } = new();

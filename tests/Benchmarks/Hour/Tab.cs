@@ -32,18 +32,18 @@ internal sealed class Tab(Func<Uri> nextHost, Tally tally, long? arrivedAt = nul
 
     public async Task<string> OpenAsync(string name, string address)
     {
-        using var answer = await SendAsync(name, address, form: null);
-        return answer.StatusCode == HttpStatusCode.Redirect
-            ? await OpenAsync(name, TargetOf(answer))
-            : await answer.Content.ReadAsStringAsync();
+        using var response = await SendAsync(name, address, form: null);
+        return response.StatusCode == HttpStatusCode.Redirect
+            ? await OpenAsync(name, TargetOf(response))
+            : await response.Content.ReadAsStringAsync();
     }
 
     /// <returns>the address to which the answer leads</returns>
     public async Task<string> PostAsync(string name, string address, Dictionary<string, string> fields)
     {
         using var form = new FormUrlEncodedContent(fields);
-        using var answer = await SendAsync(name, address, form);
-        return TargetOf(answer);
+        using var response = await SendAsync(name, address, form);
+        return TargetOf(response);
     }
 
     private static string TargetOf(HttpResponseMessage redirect) =>
@@ -59,23 +59,23 @@ internal sealed class Tab(Func<Uri> nextHost, Tally tally, long? arrivedAt = nul
         );
         request.Content = form;
         request.Headers.TryAddWithoutValidation("Cookie", Cookies);
-        var answer = await Http.SendAsync(request);
+        var response = await Http.SendAsync(request);
 
-        if (answer is { StatusCode: HttpStatusCode.ServiceUnavailable, Headers.RetryAfter: not null })
+        if (response is { StatusCode: HttpStatusCode.ServiceUnavailable, Headers.RetryAfter: not null })
         {
             tally.NoteRefusal(started);
             throw new BusyException();
         }
-        var isPage = form is null && answer.StatusCode == HttpStatusCode.OK;
-        var leadsOn =
-            answer.StatusCode == HttpStatusCode.Redirect
-            && !TargetOf(answer).StartsWith("/sign-in", StringComparison.Ordinal);
-        if (!isPage && !leadsOn)
-            throw new HttpRequestException($"{name} was answered with {answer.StatusCode}.");
+        var isPage = form is null && response.StatusCode == HttpStatusCode.OK;
+        var isRedirect =
+            response.StatusCode == HttpStatusCode.Redirect
+            && !TargetOf(response).StartsWith("/sign-in", StringComparison.Ordinal);
+        if (!isPage && !isRedirect)
+            throw new HttpRequestException($"{name} was answered with {response.StatusCode}.");
 
         tally.NoteAnswer(name, started);
-        if (answer.Headers.TryGetValues("Set-Cookie", out var cookies))
+        if (response.Headers.TryGetValues("Set-Cookie", out var cookies))
             Cookies += string.Concat(cookies.Select(cookie => $"{cookie.Split(';')[0]}; "));
-        return answer;
+        return response;
     }
 }

@@ -16,7 +16,7 @@ internal sealed class Tally
 
     public ConcurrentQueue<string> Errors { get; } = [];
 
-    /// <summary>The work items that the host has acknowledged.</summary>
+    /// <summary>The tasks that the host has acknowledged.</summary>
     public ConcurrentQueue<string> Completed { get; } = [];
 
     public bool Holds => Errors.IsEmpty && Refused.Count == 0 && Answered.Percentile(0.99) < 1_000;

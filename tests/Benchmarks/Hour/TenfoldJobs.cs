@@ -20,7 +20,7 @@ internal static class TenfoldJobs
     private static readonly Instant Morning = BusyMorning.MeetingDay;
 
     /// <summary>A long command is stopped after this time.</summary>
-    private static readonly TimeSpan Glimpse = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan SampleTime = TimeSpan.FromSeconds(20);
 
     private static readonly Statement ForgetSchedules = new("delete from schedules");
     private static readonly Statement ForgetAnchor = new("delete from anchors where until >= $1", Column.Long);
@@ -85,7 +85,7 @@ internal static class TenfoldJobs
         var cell = tree.All.Last(unit =>
             tree.TypeAt(unit.Id, Morning.Day) == OrganisationTypes.Cell
             && tree.ChildrenAt(DemoProvince.DelegatedCommittee, Morning.Day)
-                .All(there => tree.NameOf(there) != unit.Name)
+                .All(sibling => tree.NameOf(sibling) != unit.Name)
         );
         var moved = await host.Get<RegisterCommands>()
             .DoAsync(
@@ -112,7 +112,7 @@ internal static class TenfoldJobs
     /// <summary>The milliseconds that a command needs for a thousand of what it counts.</summary>
     private static async Task<double> PaceAsync(Host host, Func<CancellationToken, Task> command)
     {
-        using var stop = new CancellationTokenSource(Glimpse);
+        using var stop = new CancellationTokenSource(SampleTime);
         var watch = Stopwatch.StartNew();
         var running = Task.Run(() => command(stop.Token), stop.Token);
         var pace = double.NaN;
@@ -125,7 +125,7 @@ internal static class TenfoldJobs
         }
         catch (OperationCanceledException)
         {
-            // the glimpse is over
+            // the sample time is over
         }
         return pace;
     }

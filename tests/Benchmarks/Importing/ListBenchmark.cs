@@ -57,14 +57,14 @@ internal static class ListBenchmark
             ImmutableDictionary<string, string>.Empty
         );
         var members = ListFiles.Open(path, "file", ListKind.Members, context);
-        var read =
+        var list =
             members.Head.Refusal?.Code == "other-list"
                 ? ListFiles.Open(path, "file", ListKind.Organisations, context)
                 : members;
         Console.WriteLine(
-            $"{read.Head.Kind} {read.Head.Refusal?.Code} {read.Head.AsOf} [{string.Join(", ", read.Head.Notes.Select(n => n.Id).Concat(read.Head.Questions.Select(q => q.Id)))}]"
+            $"{list.Head.Kind} {list.Head.Refusal?.Code} {list.Head.AsOf} [{string.Join(", ", list.Head.Notes.Select(note => note.Id).Concat(list.Head.Questions.Select(question => question.Id)))}]"
         );
-        foreach (var line in read.Members())
+        foreach (var line in list.Members())
             Console.WriteLine(
                 string.Join(
                     " | ",
@@ -83,10 +83,10 @@ internal static class ListBenchmark
                     line.PostWords,
                     line.Email,
                     line.Skipped,
-                    string.Join(',', line.Faults.Select(f => f.Code).Where(code => code != "unknown-cell"))
+                    string.Join(',', line.Faults.Select(fault => fault.Code).Where(code => code != "unknown-cell"))
                 )
             );
-        foreach (var line in read.Organisations())
+        foreach (var line in list.Organisations())
             Console.WriteLine(
                 string.Join(
                     " | ",
@@ -100,10 +100,10 @@ internal static class ListBenchmark
                     line.Founded,
                     line.Members,
                     line.Skipped,
-                    string.Join(',', line.Faults.Select(f => f.Code))
+                    string.Join(',', line.Faults.Select(fault => fault.Code))
                 )
             );
-        if (read.Head.Refusal is { Code: not "other-list" })
+        if (list.Head.Refusal is { Code: not "other-list" })
             Environment.ExitCode = 1;
     }
 
@@ -112,13 +112,13 @@ internal static class ListBenchmark
         GC.Collect();
         using var process = Process.GetCurrentProcess();
         var before = process.WorkingSet64;
-        var most = 0L;
+        var peak = 0L;
         var ended = false;
         var watch = new Thread(() =>
         {
             while (!Volatile.Read(ref ended))
             {
-                most = Math.Max(most, Environment.WorkingSet);
+                peak = Math.Max(peak, Environment.WorkingSet);
                 Thread.Sleep(20);
             }
         });
@@ -129,7 +129,7 @@ internal static class ListBenchmark
         Volatile.Write(ref ended, true);
         watch.Join();
         Console.WriteLine(
-            $"  {what, -16}{clock.Elapsed.TotalSeconds, 6:0.0} s  +{Math.Max(0, most - before) / 1_000_000, 4} MB  {result}"
+            $"  {what, -16}{clock.Elapsed.TotalSeconds, 6:0.0} s  +{Math.Max(0, peak - before) / 1_000_000, 4} MB  {result}"
         );
     }
 

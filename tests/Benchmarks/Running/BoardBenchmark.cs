@@ -7,14 +7,14 @@ using Procedures.Running;
 
 namespace Procedures.Benchmarks.Running;
 
-/// <summary>A leader's first page and the board of a whole province, from the published build: all its members, a year of meetings of every cell, open cases and late work.</summary>
+/// <summary>A leader's first page and the board of a whole province, from the published build: all its members, a year of meetings of every cell, open cases and overdue tasks.</summary>
 internal static class BoardBenchmark
 {
-    private const int Warm = 10,
-        Measured = 100,
+    private const int WarmUpRounds = 10,
+        Rounds = 100,
         LateCases = 2_000,
         OpenCases = 10_000;
-    private const double Most = 200;
+    private const double MaxMs = 200;
 
     private static readonly string[] Columns =
     [
@@ -96,23 +96,22 @@ internal static class BoardBenchmark
             var sample = new Sample();
             var first = new Sample();
             var address = new Uri(path, UriKind.Relative);
-            for (var i = 0; i < Warm + Measured; i++)
+            for (var i = 0; i < WarmUpRounds + Rounds; i++)
             {
                 var started = Stopwatch.GetTimestamp();
-                using var answer = await leader.GetAsync(address);
-                answer.EnsureSuccessStatusCode();
-                await answer.Content.ReadAsByteArrayAsync();
-                (
-                    i == 0 ? first
-                    : i < Warm ? new Sample()
-                    : sample
-                ).Add(started);
+                using var response = await leader.GetAsync(address);
+                response.EnsureSuccessStatusCode();
+                await response.Content.ReadAsByteArrayAsync();
+                if (i == 0)
+                    first.Add(started);
+                else if (i >= WarmUpRounds)
+                    sample.Add(started);
             }
             Limits.Row(
                 $"{what}, p95",
                 databases,
                 sample.Percentile(0.95),
-                Most,
+                MaxMs,
                 "ms",
                 $"p50 {Table.Ms(sample.Percentile(0.5))} ms, the first {Table.Ms(first.Percentile(0.5))} ms"
             );
@@ -127,24 +126,24 @@ internal static class BoardBenchmark
         var number = 0;
         var months = Enumerable
             .Range(1, 12)
-            .Select(back => today.AddMonths(-back))
+            .Select(ago => today.AddMonths(-ago))
             .Select(day => (Procedure: "cell-meeting", Period: $"{day:yyyy-MM}", Day: day));
         var quarters = Enumerable
             .Range(1, 4)
-            .Select(back => today.AddMonths(-3 * back))
+            .Select(ago => today.AddMonths(-3 * ago))
             .Select(day => (Procedure: "thematic-meeting", Period: $"{day:yyyy}-Q{(day.Month + 2) / 3}", Day: day));
         var all = months
             .Concat(quarters)
-            .Select(one =>
+            .Select(meeting =>
                 (
-                    one.Procedure,
-                    one.Period,
-                    At: Instant.StartOf(one.Day),
-                    Version: host.Register.Definitions.LatestDrawn(one.Procedure)!.VersionId
+                    meeting.Procedure,
+                    meeting.Period,
+                    At: Instant.StartOf(meeting.Day),
+                    Version: host.Register.Definitions.LatestDrawn(meeting.Procedure)!.VersionId
                 )
             )
             .ToArray();
-        foreach (var cell in tree.All.Where(one => OrganisationTypes.IsCell(tree.TypeAt(one.Id, today))))
+        foreach (var cell in tree.All.Where(unit => OrganisationTypes.IsCell(tree.TypeAt(unit.Id, today))))
         {
             var path = tree.PathAt(cell.Id, today);
             foreach (var (procedure, period, at, version) in all)

@@ -13,8 +13,8 @@ namespace Procedures.Benchmarks.Running;
 /// <summary>Launches a case of a small procedure for every member of a province, and reads its board of 1,950 organisations while nothing is kept in memory of it.</summary>
 internal static class CampaignBenchmark
 {
-    private const int Warm = 10,
-        Measured = 100;
+    private const int WarmUpRounds = 10,
+        Rounds = 100;
 
     public static async Task RunAsync(Databases databases)
     {
@@ -38,11 +38,11 @@ internal static class CampaignBenchmark
         var campaign = await LaunchAsync(host, allMembers: true);
 
         var before = GC.GetTotalMemory(forceFullCollection: true);
-        var most = 0L;
+        var peakHeap = 0L;
         var started = Stopwatch.GetTimestamp();
-        var own = Environment.CpuUsage.TotalTime;
-        var server = databases.Cpu();
-        using (var watch = new Timer(_ => most = Math.Max(most, GC.GetTotalMemory(false)), null, 0, 50))
+        var processCpu = Environment.CpuUsage.TotalTime;
+        var serverCpu = databases.Cpu();
+        using (var watch = new Timer(_ => peakHeap = Math.Max(peakHeap, GC.GetTotalMemory(false)), null, 0, 50))
         {
             var opened = await host.Get<Launching>().RunAsync();
             if (opened != Host.Province.MemberCount)
@@ -54,12 +54,12 @@ internal static class CampaignBenchmark
             Table.Count(Host.Province.MemberCount),
             $"{seconds:0.0}",
             Table.Count(Host.Province.MemberCount / seconds),
-            $"{(Environment.CpuUsage.TotalTime - own).TotalSeconds:0.0} / {(databases.Cpu() - server).TotalSeconds:0.0}",
-            $"{Table.Size(before)} / {Table.Size(most)}"
+            $"{(Environment.CpuUsage.TotalTime - processCpu).TotalSeconds:0.0} / {(databases.Cpu() - serverCpu).TotalSeconds:0.0}",
+            $"{Table.Size(before)} / {Table.Size(peakHeap)}"
         );
         if (databases is SqliteDatabases)
         {
-            var bare = await LaunchLimit.CopyAsync(
+            var copyTime = await LaunchLimit.CopyAsync(
                 database,
                 await databases.NewAsync(),
                 host.Get<Launching>().Block * host.Store.BlocksInCommit
@@ -67,27 +67,27 @@ internal static class CampaignBenchmark
             table.Row(
                 "their rows alone, copied by the database in equal commits",
                 Table.Count(Host.Province.MemberCount),
-                $"{bare.TotalSeconds:0.0}",
-                Table.Count(Host.Province.MemberCount / bare.TotalSeconds),
+                $"{copyTime.TotalSeconds:0.0}",
+                Table.Count(Host.Province.MemberCount / copyTime.TotalSeconds),
                 "",
                 ""
             );
         }
 
         var sample = new Sample();
-        var reads = host.Get<CampaignQueries>();
-        var post = Host.Province.Positions.First(one => one.Role == Roles.ProvincialOrganisationOfficer);
+        var queries = host.Get<CampaignQueries>();
+        var post = Host.Province.Positions.First(position => position.Role == Roles.ProvincialOrganisationOfficer);
         var viewer = Viewer.Of("", post.Person, "", post.Name, host.Register.Directory, host.Clock.Today);
-        for (var i = 0; i < Warm + Measured; i++)
+        for (var i = 0; i < WarmUpRounds + Rounds; i++)
         {
-            var asked = Stopwatch.GetTimestamp();
+            var requestStart = Stopwatch.GetTimestamp();
             if (
-                await reads.BoardAsync(viewer, campaign, null, null, null, Language.Vietnamese)
+                await queries.BoardAsync(viewer, campaign, null, null, null, Language.Vietnamese)
                 is not { Total.Scope: > 100_000 }
             )
                 throw new InvalidOperationException("The board is empty.");
-            if (i >= Warm)
-                sample.Add(asked);
+            if (i >= WarmUpRounds)
+                sample.Add(requestStart);
         }
         var board = new Table($"Its board, {databases.Name}", "organisations", "p50 ms", "p95 ms");
         board.Row(Table.Count(1_950), Table.Ms(sample.Percentile(0.5)), Table.Ms(sample.Percentile(0.95)));
@@ -102,9 +102,9 @@ internal static class CampaignBenchmark
                     await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Campaign", $"{file}.json")),
                     publish: true
                 );
-        var post = Host.Province.Positions.First(one => one.Role == Roles.ProvincialOrganisationOfficer);
+        var post = Host.Province.Positions.First(position => position.Role == Roles.ProvincialOrganisationOfficer);
         var officer = new Actor(post.Person, post.Name, post.Role, post.Organisation);
-        var cell = Host.Province.Organisations.First(one => one.Types[0].Value == OrganisationTypes.Cell).Id;
+        var cell = Host.Province.Organisations.First(unit => unit.Types[0].Value == OrganisationTypes.Cell).Id;
         var open = new OpenCase(
             CaseIds.New(),
             cell,

@@ -17,4 +17,14 @@ internal static class Filled
         await databases.SettleAsync(database);
         return database;
     }
+
+    /// <summary>All members of the province, and no cases.</summary>
+    public static async Task<Database> WithAllMembersAsync(Databases databases)
+    {
+        var database = await databases.NewAsync();
+        await using (var host = await Host.StartAsync(database))
+            await host.SeedAsync(allMembers: true);
+        await databases.SettleAsync(database);
+        return database;
+    }
 }

@@ -7,15 +7,12 @@ namespace Procedures.Benchmarks.Running;
 /// <summary>The forms of the level above for a whole province as one workbook, from the published build: the first after a start, which reads everybody, and those that follow.</summary>
 internal static class FormsBenchmark
 {
-    private const int Measured = 5;
+    private const int Rounds = 5;
 
     public static async Task RunAsync(Databases databases)
     {
         PublishedProgram.PublishOnce();
-        var database = await databases.NewAsync();
-        await using (var host = await Host.StartAsync(database))
-            await host.SeedAsync(allMembers: true);
-        await databases.SettleAsync(database);
+        var database = await Filled.WithAllMembersAsync(databases);
         await using var program = await PublishedProgram.StartAsync(database);
         using var officer = await program.ClientAsync(
             Host.Province.Accounts.First(account => account.Role == Roles.ProvincialOrganisationOfficer).UserName
@@ -23,15 +20,15 @@ internal static class FormsBenchmark
         var first = new Sample();
         var others = new Sample();
         var size = 0L;
-        for (var i = 0; i <= Measured; i++)
+        for (var i = 0; i <= Rounds; i++)
         {
             var started = Stopwatch.GetTimestamp();
-            using var answer = await officer.PostAsJsonAsync(
+            using var response = await officer.PostAsJsonAsync(
                 new Uri("/api/figures/forms/excel", UriKind.Relative),
                 new { period = "2026-H1" }
             );
-            answer.EnsureSuccessStatusCode();
-            size = (await answer.Content.ReadAsByteArrayAsync()).LongLength;
+            response.EnsureSuccessStatusCode();
+            size = (await response.Content.ReadAsByteArrayAsync()).LongLength;
             (i == 0 ? first : others).Add(started);
         }
         Limits.Row(

@@ -30,13 +30,13 @@ internal static class ImportBenchmark
         {
             await using (var to = File.Create(path))
                 Write(to, directory);
-            var before = Memory();
-            var acts = host.Get<ImportCommands>();
+            var before = PeakMegabytes();
+            var commands = host.Get<ImportCommands>();
             var reader = host.Get<ImportReader>();
             var first = await ReadAsync("preview");
-            await TimedAsync("confirmed", () => acts.ConfirmAsync(viewer, first));
+            await TimedAsync("confirmed", () => commands.ConfirmAsync(viewer, first));
             await ReadAsync("preview of the same file again");
-            await TimedAsync("undone", () => acts.UndoAsync(viewer, first));
+            await TimedAsync("undone", () => commands.UndoAsync(viewer, first));
 
             async Task<int> ReadAsync(string what)
             {
@@ -44,7 +44,7 @@ internal static class ImportBenchmark
                 await TimedAsync(what, async () =>
                 {
                     await using var file = File.OpenRead(path);
-                    (number, _) = await acts.UploadAsync(viewer, ListKind.Members, file, "province.xlsx");
+                    (number, _) = await commands.UploadAsync(viewer, ListKind.Members, file, "province.xlsx");
                     await reader.RunAsync(default);
                 });
                 return number;
@@ -58,7 +58,7 @@ internal static class ImportBenchmark
                     what,
                     Table.Count(Host.Province.MemberCount),
                     $"{Stopwatch.GetElapsedTime(started).TotalSeconds:0.0}",
-                    Table.Count(Memory() - before)
+                    Table.Count(PeakMegabytes() - before)
                 );
             }
         }
@@ -68,8 +68,8 @@ internal static class ImportBenchmark
         }
     }
 
-    /// <summary>What the process has had at most.</summary>
-    private static int Memory()
+    /// <summary>The peak working set of this process.</summary>
+    private static int PeakMegabytes()
     {
         using var process = Process.GetCurrentProcess();
         return (int)(process.PeakWorkingSet64 >> 20);
@@ -82,22 +82,22 @@ internal static class ImportBenchmark
         var number = 0;
         foreach (var row in Host.Province.Members())
         {
-            var one = row.Record;
+            var member = row.Record;
             var id = ++number;
             writer.Row(
-                directory.Get(one.Cell).Code,
-                directory.NameOf(one.Cell),
-                $"{one.Name} B",
-                one.Born,
-                one.Sex == "male" ? "Nam" : "Nữ",
-                Ethnicities.NameOf(one.Ethnicity),
+                directory.Get(member.Cell).Code,
+                directory.NameOf(member.Cell),
+                $"{member.Name} B",
+                member.Born,
+                member.Sex == "male" ? "Nam" : "Nữ",
+                Ethnicities.NameOf(member.Ethnicity),
                 default,
                 $"{id:00000000}",
                 $"{id:000000}-B",
-                one.DecisionDate,
-                one.Joined,
-                one.OfficialDate,
-                one.State == MemberStates.Official ? "Chính thức" : "Dự bị"
+                member.DecisionDate,
+                member.Joined,
+                member.OfficialDate,
+                member.State == MemberStates.Official ? "Chính thức" : "Dự bị"
             );
         }
     }

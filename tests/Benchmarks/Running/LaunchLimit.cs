@@ -3,10 +3,13 @@ using Microsoft.Data.Sqlite;
 
 namespace Procedures.Benchmarks.Running;
 
-/// <summary>What a launch cannot be quicker than: SQLite copies the rows that it left, from file to file, with as many cases in a commit. Nobody reads, decides or counts anything.</summary>
+/// <summary>
+/// The lower bound for the time of a launch: SQLite copies the rows that it left, from file to file, with as many cases
+/// in a commit. Nobody reads, decides or counts anything.
+/// </summary>
 internal static class LaunchLimit
 {
-    private static readonly string[] Written =
+    private static readonly string[] Tables =
     [
         "case_events",
         "cases",
@@ -34,15 +37,15 @@ internal static class LaunchLimit
         for (var first = 0L; first < last; first += block)
         {
             // rows are numbered as they came, and the campaign's own case came first
-            var some = $"rowid > {first} and rowid <= {first + block}";
+            var inBlock = $"rowid > {first} and rowid <= {first + block}";
             Execute(
                 $"""
                 begin immediate;
                 {string.Join(
                     '\n',
-                    Written.Select(table => $"insert into {table} select * from launched.{table} where {some};")
+                    Tables.Select(table => $"insert into {table} select * from launched.{table} where {inBlock};")
                 )}
-                update sub_cases set (state, case_id, next_due, due_1) = (select state, case_id, next_due, due_1 from launched.sub_cases one where one.rowid = sub_cases.rowid) where {some};
+                update sub_cases set (state, case_id, next_due, due_1) = (select state, case_id, next_due, due_1 from launched.sub_cases one where one.rowid = sub_cases.rowid) where {inBlock};
                 commit
                 """
             );

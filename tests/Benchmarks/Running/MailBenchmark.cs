@@ -8,15 +8,20 @@ using Procedures.Tests;
 
 namespace Procedures.Benchmarks.Running;
 
-/// <summary>How fast the mails of finished cases leave for a server on the same machine that parses each, and what a mail adds to the step that calls for it.</summary>
+/// <summary>
+/// How fast the emails of finished cases are sent to a server on the same machine that parses each, and what an email adds
+/// to the step that calls for it.
+/// </summary>
 internal static class MailBenchmark
 {
     private const string Silent = "benchmark-silent";
     private const int Writers = 16,
         Laps = 7;
 
-    // people get such notices gathered in one mail of the morning; here each is a mail of its own
-    private static readonly Statement Alone = new("update outbox set state = 'queued' where state = 'gathering'");
+    // people get such notices gathered in one mail of the morning; here each is an email of its own
+    private static readonly Statement QueueSeparately = new(
+        "update outbox set state = 'queued' where state = 'gathering'"
+    );
 
     public static async Task RunAsync(Databases databases, int mails, TimeSpan lap)
     {
@@ -27,7 +32,7 @@ internal static class MailBenchmark
         await Parallel.ForAsync(0, mails, new ParallelOptions { MaxDegreeOfParallelism = Writers }, async (_, _) =>
             await CaseOf.RunAsync(host.Runner, work.Open(), _ => { })
         );
-        await host.Store.WriteAsync([Alone.With()]);
+        await host.Store.WriteAsync([QueueSeparately.With()]);
         var drain = new Table(
             $"Mail, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})",
             "mails sent",
@@ -36,8 +41,8 @@ internal static class MailBenchmark
             "CPU ms a mail, without the server's"
         );
         var started = Stopwatch.GetTimestamp();
-        var own = Environment.CpuUsage.TotalTime;
-        var database = databases.Cpu();
+        var processCpu = Environment.CpuUsage.TotalTime;
+        var serverCpu = databases.Cpu();
         var run = await host.Get<OutboxSender>().SendDueAsync();
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
         if (run.Sent != mails)
@@ -46,7 +51,7 @@ internal static class MailBenchmark
             Table.Count(run.Sent),
             $"{seconds:0.0}",
             Table.Count(run.Sent / seconds),
-            $"{(Environment.CpuUsage.TotalTime - own + databases.Cpu() - database).TotalMilliseconds / mails:0.00}"
+            $"{(Environment.CpuUsage.TotalTime - processCpu + databases.Cpu() - serverCpu).TotalMilliseconds / mails:0.00}"
         );
 
         await host.Get<DefinitionStore>()
@@ -68,7 +73,7 @@ internal static class MailBenchmark
         var silent = Sample.Median(without);
         cost.Row(Table.Ms(mailed), Table.Ms(silent), $"{(mailed / silent - 1) * 100:+0;-0} %");
 
-        // a case's last commit is the approval, which tells the cell by mail
+        // a case's last commit is the approval, which notifies the cell by email
         async Task<double> LastStepAsync(string procedure)
         {
             var sample = new Sample();
@@ -95,9 +100,9 @@ internal static class MailBenchmark
     private static string SilentOf(string json) =>
         json.Replace(ApprovalWork.Procedure, Silent, StringComparison.Ordinal)
             .Replace("\"prefix\": \"PD\"", "\"prefix\": \"PK\"", StringComparison.Ordinal)
-            .Replace(Notified(json), "\"to\": []", StringComparison.Ordinal);
+            .Replace(RecipientsJson(json), "\"to\": []", StringComparison.Ordinal);
 
-    private static string Notified(string json)
+    private static string RecipientsJson(string json)
     {
         var from = json.IndexOf(
             "\"to\": [",

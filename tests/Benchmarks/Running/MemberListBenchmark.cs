@@ -7,40 +7,37 @@ namespace Procedures.Benchmarks.Running;
 /// <summary>The members of a whole province as a workbook, from the published build: from the request to the last byte of the file, and what the program grows by meanwhile.</summary>
 internal static class MemberListBenchmark
 {
-    private const int Measured = 5;
-    private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(10);
+    private const int Rounds = 5;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
     public static async Task RunAsync(Databases databases)
     {
         PublishedProgram.PublishOnce();
-        var database = await databases.NewAsync();
-        await using (var host = await Host.StartAsync(database))
-            await host.SeedAsync(allMembers: true);
-        await databases.SettleAsync(database);
+        var database = await Filled.WithAllMembersAsync(databases);
         await using var program = await PublishedProgram.StartAsync(database);
         using var officer = await program.ClientAsync(
             Host.Province.Accounts.First(account => account.Role == Roles.ProvincialOrganisationOfficer).UserName
         );
         // a commune's list first: what the program needs for any workbook is not counted
-        await TakeAsync(
-            Host.Province.Organisations.First(one =>
-                one.Types[0].Value == OrganisationTypes.GrassrootsCommittee
+        await ExportAsync(
+            Host.Province.Organisations.First(unit =>
+                unit.Types[0].Value == OrganisationTypes.GrassrootsCommittee
             ).Id.Value
         );
         var sample = new Sample();
         var before = program.Resident;
-        var most = 0L;
+        var peak = 0L;
         var size = 0L;
-        for (var i = 0; i < Measured; i++)
+        for (var i = 0; i < Rounds; i++)
         {
             var started = Stopwatch.GetTimestamp();
-            var taken = TakeAsync(null);
-            while (!taken.IsCompleted)
+            var export = ExportAsync(null);
+            while (!export.IsCompleted)
             {
-                most = Math.Max(most, program.Resident);
-                await Task.WhenAny(taken, Task.Delay(Between));
+                peak = Math.Max(peak, program.Resident);
+                await Task.WhenAny(export, Task.Delay(PollInterval));
             }
-            size = await taken;
+            size = await export;
             sample.Add(started);
         }
         Limits.Row(
@@ -54,19 +51,19 @@ internal static class MemberListBenchmark
         Limits.Row(
             "memory of the program meanwhile, more than before",
             databases,
-            (most - before) / 1024.0 / 1024,
+            (peak - before) / 1024.0 / 1024,
             100,
             "MB"
         );
 
-        async Task<long> TakeAsync(int? organisation)
+        async Task<long> ExportAsync(int? organisation)
         {
-            using var answer = await officer.PostAsJsonAsync(
+            using var response = await officer.PostAsJsonAsync(
                 new Uri("/api/lists/members/excel", UriKind.Relative),
                 new { filter = new { organisation }, purpose = "Đo tốc độ" }
             );
-            answer.EnsureSuccessStatusCode();
-            return (await answer.Content.ReadAsByteArrayAsync()).LongLength;
+            response.EnsureSuccessStatusCode();
+            return (await response.Content.ReadAsByteArrayAsync()).LongLength;
         }
     }
 }

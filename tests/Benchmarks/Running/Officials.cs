@@ -10,12 +10,12 @@ internal static class Officials
     /// <returns>how long each of their steps took</returns>
     public static async Task<Sample> WorkAsync(Host host, ApprovalWork work, Func<Task> until)
     {
-        // on SQLite it would be over before anybody begins
-        var over = Task.Run(until);
+        // SQLite is synchronous, so without its own thread this would end before the officials begin
+        var background = Task.Run(until);
         var sample = new Sample();
         await Task.Run(async () =>
         {
-            while (!over.IsCompleted)
+            while (!background.IsCompleted)
             {
                 var started = Stopwatch.GetTimestamp();
                 await CaseOf.RunAsync(host.Runner, work.Open(), _ =>
@@ -25,7 +25,7 @@ internal static class Officials
                 });
             }
         });
-        await over;
+        await background;
         return sample;
     }
 }

@@ -21,13 +21,13 @@ internal static class OpeningBenchmark
             "CPU s, process / server"
         );
         await using var host = await Host.StartAsync(await databases.NewAsync());
-        var (started, own, server) = Begin();
+        var (started, processCpu, serverCpu) = Begin();
         await host.SeedAsync(allMembers: true);
         Row("members imported, with organisations, posts and accounts", Host.Province.MemberCount);
         if (!open)
             return;
 
-        (started, own, server) = Begin();
+        (started, processCpu, serverCpu) = Begin();
         var opened = 0;
         foreach (var members in Host.Province.Members().Chunk(Block))
         {
@@ -49,7 +49,7 @@ internal static class OpeningBenchmark
                 Table.Count(count),
                 $"{seconds:0.0}",
                 Table.Count(count / seconds),
-                $"{(Environment.CpuUsage.TotalTime - own).TotalSeconds:0.0} / {(databases.Cpu() - server).TotalSeconds:0.0}"
+                $"{(Environment.CpuUsage.TotalTime - processCpu).TotalSeconds:0.0} / {(databases.Cpu() - serverCpu).TotalSeconds:0.0}"
             );
         }
 

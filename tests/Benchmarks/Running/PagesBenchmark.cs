@@ -7,8 +7,8 @@ namespace Procedures.Benchmarks.Running;
 /// <summary>Pages of the published build over a full store, one request after the other, from the request to its last byte.</summary>
 internal static class PagesBenchmark
 {
-    private const int Warm = 30,
-        Measured = 200;
+    private const int WarmUpRounds = 30,
+        Rounds = 200;
 
     private static readonly Call Inboxes = new Statement(
         "select person, count(*) from work_item_assignees where box in ('mine', 'queue') group by person order by count(*) desc, person"
@@ -22,18 +22,18 @@ internal static class PagesBenchmark
     {
         PublishedProgram.PublishOnce();
         var database = await Filled.NewAsync(databases, openCases);
-        var busy = new List<(int Items, PersonId Person, CaseId Case)>();
+        var inboxes = new List<(int Items, PersonId Person, CaseId Case)>();
         await using (var host = await Host.StartAsync(database))
         {
             await host.Store.ReadAsync(
                 default,
-                new Query(Inboxes, row => busy.Add((row.Int(1), row.Person(0), default)))
+                new Query(Inboxes, row => inboxes.Add((row.Int(1), row.Person(0), default)))
             );
-            foreach (var index in new[] { 0, busy.Count / 2 })
+            foreach (var index in new[] { 0, inboxes.Count / 2 })
                 await host.Store.ReadAsync(
                     default,
-                    new Query(CaseOf.With(busy[index].Person), row =>
-                        busy[index] = busy[index] with { Case = row.Case(0) }
+                    new Query(CaseOf.With(inboxes[index].Person), row =>
+                        inboxes[index] = inboxes[index] with { Case = row.Case(0) }
                     )
                 );
         }
@@ -47,10 +47,10 @@ internal static class PagesBenchmark
         );
         await using var program = await PublishedProgram.StartAsync(database);
         await PersonAsync(
-            busy[busy.Count / 2],
-            $"an officer with {Table.Count(busy[busy.Count / 2].Items)} work items"
+            inboxes[inboxes.Count / 2],
+            $"an officer with {Table.Count(inboxes[inboxes.Count / 2].Items)} work items"
         );
-        await PersonAsync(busy[0], $"the busiest, {Table.Count(busy[0].Items)} work items");
+        await PersonAsync(inboxes[0], $"the busiest, {Table.Count(inboxes[0].Items)} work items");
         using var province = await program.BrowserAsync(
             Host.Province.Accounts.First(account => account.Role == Roles.ProvincialOrganisationOfficer).UserName
         );
@@ -61,16 +61,16 @@ internal static class PagesBenchmark
         await PageAsync(province, "/members", "the province");
         table.Row("resident memory", "", "", "", Table.Size(program.Resident));
 
-        async Task PersonAsync((int Items, PersonId Person, CaseId Case) one, string whose)
+        async Task PersonAsync((int Items, PersonId Person, CaseId Case) inbox, string whose)
         {
             using var browser = await program.BrowserAsync(
-                Host.Province.Accounts.First(account => account.Person == one.Person).UserName
+                Host.Province.Accounts.First(account => account.Person == inbox.Person).UserName
             );
             await PageAsync(browser, "/work", whose);
             await PageAsync(browser, "/work?group=organisation&only=late", whose);
             // as the page searches, without the seal of its address
             await PageAsync(browser, "/api/work-items?q=mau+1&group=step", whose);
-            await PageAsync(browser, $"/cases/{one.Case}", whose);
+            await PageAsync(browser, $"/cases/{inbox.Case}", whose);
             await PageAsync(browser, "/cases", whose);
         }
 
@@ -79,12 +79,12 @@ internal static class PagesBenchmark
             var sample = new Sample();
             var size = 0L;
             var address = new Uri(path, UriKind.Relative);
-            for (var i = 0; i < Warm + Measured; i++)
+            for (var i = 0; i < WarmUpRounds + Rounds; i++)
             {
                 var started = Stopwatch.GetTimestamp();
                 using var answer = await browser.GetAsync(address);
                 var page = await answer.Content.ReadAsByteArrayAsync();
-                if (i >= Warm)
+                if (i >= WarmUpRounds)
                     sample.Add(started);
                 answer.EnsureSuccessStatusCode();
                 size = page.Length;

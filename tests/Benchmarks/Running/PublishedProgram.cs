@@ -28,7 +28,7 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
     public static void Use(string folder) => published = new(folder);
 
     /// <summary>Starts it and waits until it is ready.</summary>
-    /// <param name="settings">what else it is told</param>
+    /// <param name="settings">further settings</param>
     public static Task<PublishedProgram> StartAsync(
         Database database,
         IReadOnlyDictionary<string, string?>? settings = null,
@@ -95,8 +95,8 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
         {
             try
             {
-                using var answer = await http.GetAsync(new Uri("/health/ready", UriKind.Relative));
-                if (answer.IsSuccessStatusCode)
+                using var response = await http.GetAsync(new Uri("/health/ready", UriKind.Relative));
+                if (response.IsSuccessStatusCode)
                     return program;
             }
             catch (HttpRequestException)
@@ -120,9 +120,9 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
             .ToDictionary(match => match.Groups[1].Value, match => match.Groups[2].Value);
         (fields["userName"], fields["password"]) = (userName, "demo");
         using var content = new FormUrlEncodedContent(fields);
-        using var answer = await browser.PostAsync(new Uri("/sign-in", UriKind.Relative), content);
-        answer.EnsureSuccessStatusCode();
-        return answer.RequestMessage!.RequestUri!.AbsolutePath == "/sign-in"
+        using var response = await browser.PostAsync(new Uri("/sign-in", UriKind.Relative), content);
+        response.EnsureSuccessStatusCode();
+        return response.RequestMessage!.RequestUri!.AbsolutePath == "/sign-in"
             ? throw new InvalidOperationException($"{userName} could not sign in.")
             : browser;
     }
@@ -131,11 +131,11 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
     public async Task<HttpClient> ClientAsync(string userName)
     {
         var client = Anonymous();
-        using var answer = await client.PostAsJsonAsync(
+        using var response = await client.PostAsJsonAsync(
             new Uri("/api/sign-in", UriKind.Relative),
             new { userName, password = "demo" }
         );
-        var token = (await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>())
+        var token = (await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>())
             .GetProperty("accessToken")
             .GetString();
         client.DefaultRequestHeaders.Authorization = new("Bearer", token);

@@ -9,35 +9,42 @@ using Procedures.Steps;
 
 namespace Procedures.Benchmarks.Running;
 
-/// <summary>Members whose ratings stand at the same step of the shipped drawing, so that their rows lie on one sheet.</summary>
+/// <summary>
+/// Members whose ratings are at the same step of the shipped workflow, so that their rows are on one sheet.
+/// </summary>
 internal sealed class RatedMembers(Host host)
 {
     private const string Procedure = "member-rating";
 
-    /// <summary>The grassroots committee with the most cells, and these.</summary>
+    /// <summary>The grassroots committee with the most cells, and its cells.</summary>
     public static (OrganisationId Committee, ImmutableArray<OrganisationId> Cells) LargestCommittee { get; } =
         Host
-            .Province.Organisations.Where(one => one.Types[0].Value == OrganisationTypes.Cell)
+            .Province.Organisations.Where(unit => unit.Types[0].Value == OrganisationTypes.Cell)
             .GroupBy(cell => cell.Parents[0].Value!.Value)
             .Select(cells => (cells.Key, cells.Select(cell => cell.Id).ToImmutableArray()))
-            .MaxBy(one => one.Item2.Length);
+            .MaxBy(committee => committee.Item2.Length);
 
-    /// <summary>People without a post, who live in these cells for as long as it is measured.</summary>
+    /// <summary>People without a post, moved into these cells for the benchmark.</summary>
     public static IEnumerable<MemberRow> Moved(int count, ImmutableArray<OrganisationId> cells, int after = 0)
     {
-        var busy = Host
+        var officials = Host
             .Province.Positions.Select(post => post.Person)
             .Concat(Host.Province.BodyMembers.Select(seat => seat.Person))
             .ToHashSet();
         return Host
             .Province.Members()
-            .Where(member => member.Record.State == MemberStates.Official && !busy.Contains(member.Person))
+            .Where(member => member.Record.State == MemberStates.Official && !officials.Contains(member.Person))
             .Skip(after)
             .Take(count)
-            .Select((member, at) => member with { Record = member.Record with { Cell = cells[at % cells.Length] } });
+            .Select(
+                (member, index) => member with { Record = member.Record with { Cell = cells[index % cells.Length] } }
+            );
     }
 
-    /// <summary>Opens their ratings and carries them on, as every form's example says, until all wait at the step. A fifth of them is excellent, which is as many as there may be.</summary>
+    /// <summary>
+    /// Opens their ratings and processes them with the forms' examples, until all wait at the step. A fifth of them is
+    /// excellent, which is as many as there may be.
+    /// </summary>
     public async Task<ImmutableArray<CaseId>> CarryToAsync(string step, IEnumerable<MemberRow> members)
     {
         var cases = ImmutableArray.CreateBuilder<CaseId>();
@@ -68,21 +75,21 @@ internal sealed class RatedMembers(Host host)
             var offers = await host.Get<CaseDryRun>().OfferManyAsync(waiting);
             var commands = waiting
                 .Select(
-                    (one, at) =>
+                    (row, index) =>
                         (
-                            one.Case.Id,
+                            row.Case.Id,
                             (Command)
                                 new CompleteWorkItem(
-                                    one.Item.Id,
+                                    row.Item.Id,
                                     null,
-                                    offers[at].Outcomes.FirstOrDefault()?.Outcome.Id,
-                                    DataOf(offers[at], best: at % 5 == 0),
-                                    TicksOf(offers[at].Step!),
+                                    offers[index].Outcomes.FirstOrDefault()?.Outcome.Id,
+                                    DataOf(offers[index], best: index % 5 == 0),
+                                    TicksOf(offers[index].Step!),
                                     null,
                                     null
                                 )
                                 {
-                                    By = one.By,
+                                    By = row.By,
                                 }
                         )
                 )
@@ -98,7 +105,9 @@ internal sealed class RatedMembers(Host host)
         return cases.ToImmutable();
     }
 
-    /// <summary>What a sheet's head is typed with: the example of one of its rows, confirmed by somebody with an account.</summary>
+    /// <summary>
+    /// The values for a sheet's header: the example of one of its rows, confirmed by somebody with an account.
+    /// </summary>
     public async Task<Dictionary<string, JsonElement>> HeadAsync(CaseId id, PersonId second)
     {
         var state = (await StatesAsync([id]))[id];
@@ -123,8 +132,8 @@ internal sealed class RatedMembers(Host host)
         [
             .. cases
                 .Select(id => (State: states[id], Item: states[id].WorkItems.Values.First()))
-                .Where(one => one.Item.Step != step)
-                .Select(one => new SheetDryRun(one.State, one.Item, ActorOf(one.Item))),
+                .Where(row => row.Item.Step != step)
+                .Select(row => new SheetDryRun(row.State, row.Item, ActorOf(row.Item))),
         ];
     }
 

@@ -21,10 +21,10 @@ namespace Procedures.Benchmarks.Running;
 /// </summary>
 internal static class RatingBenchmark
 {
-    private const int Warm = 10,
-        Measured = 100;
-    private const double MostForBoard = 200,
-        MostSlower = 5;
+    private const int WarmUpRounds = 10,
+        Rounds = 100;
+    private const double MaxBoardMs = 200,
+        MaxSlowdown = 5;
 
     public static async Task RunAsync(Databases databases)
     {
@@ -44,35 +44,35 @@ internal static class RatingBenchmark
             campaign = await LaunchAsync(host);
         }
         var first = await databases.CopyAsync(database);
-        var equal = await databases.CopyAsync(database);
-        await AloneAsync(databases, database, campaign, await FirstAsync(databases, first));
-        await BesideAsync(databases, equal);
+        var copy = await databases.CopyAsync(database);
+        await MeasureAloneAsync(databases, database, campaign, await MeasureColdAsync(databases, first));
+        await MeasureUnderLoadAsync(databases, copy);
     }
 
-    /// <summary>While the program is still being compiled for it, which an office's host that has run for weeks is not.</summary>
-    private static async Task<TimeSpan> FirstAsync(Databases databases, Database database)
+    /// <summary>Times the first launch, which includes just-in-time compilation.</summary>
+    private static async Task<TimeSpan> MeasureColdAsync(Databases databases, Database database)
     {
-        TimeSpan took;
+        TimeSpan elapsed;
         await using (var host = await Host.StartAsync(database))
         {
             var started = Stopwatch.GetTimestamp();
             await host.Get<Launching>().RunAsync();
-            took = Stopwatch.GetElapsedTime(started);
+            elapsed = Stopwatch.GetElapsedTime(started);
         }
         await databases.SettleAsync(database);
-        return took;
+        return elapsed;
     }
 
-    private static async Task AloneAsync(Databases databases, Database database, CaseId campaign, TimeSpan first)
+    private static async Task MeasureAloneAsync(Databases databases, Database database, CaseId campaign, TimeSpan first)
     {
         await using var host = await Host.StartAsync(database);
         var before = GC.GetTotalMemory(forceFullCollection: true);
-        var most = 0L;
+        var peakHeap = 0L;
         var started = Stopwatch.GetTimestamp();
-        var own = Environment.CpuUsage.TotalTime;
-        var server = databases.Cpu();
+        var processCpu = Environment.CpuUsage.TotalTime;
+        var serverCpu = databases.Cpu();
         int opened;
-        using (new Timer(_ => most = Math.Max(most, GC.GetTotalMemory(false)), null, 0, 50))
+        using (new Timer(_ => peakHeap = Math.Max(peakHeap, GC.GetTotalMemory(false)), null, 0, 50))
             opened = await host.Get<Launching>().RunAsync();
         Limits.Row(
             $"{Table.Count(opened)} ratings launched, of {Table.Count(Host.Province.MemberCount)} members and of organisations, scope and counts included",
@@ -80,20 +80,20 @@ internal static class RatingBenchmark
             Stopwatch.GetElapsedTime(started).TotalSeconds,
             null,
             "s",
-            $"the first launch of the process {first.TotalSeconds:0.0} s; CPU of process / server {(Environment.CpuUsage.TotalTime - own).TotalSeconds:0.0} / {(databases.Cpu() - server).TotalSeconds:0.0} s; heap before {Table.Size(before)}, most {Table.Size(most)}"
+            $"the first launch of the process {first.TotalSeconds:0.0} s; CPU of process / server {(Environment.CpuUsage.TotalTime - processCpu).TotalSeconds:0.0} / {(databases.Cpu() - serverCpu).TotalSeconds:0.0} s; heap before {Table.Size(before)}, most {Table.Size(peakHeap)}"
         );
 
-        var reads = host.Get<CampaignQueries>();
+        var queries = host.Get<CampaignQueries>();
         var viewer = ViewerOf(Roles.ProvincialOrganisationOfficer, host);
         foreach (var procedure in new[] { "member-rating", "organisation-rating" })
         {
             var sample = new Sample();
             var scope = 0;
-            for (var i = 0; i < Warm + Measured; i++)
+            for (var i = 0; i < WarmUpRounds + Rounds; i++)
             {
-                var asked = Stopwatch.GetTimestamp();
+                var requestStart = Stopwatch.GetTimestamp();
                 scope = (
-                    await reads.BoardAsync(
+                    await queries.BoardAsync(
                         viewer,
                         campaign,
                         null,
@@ -105,21 +105,21 @@ internal static class RatingBenchmark
                 )!
                     .Total
                     .Scope;
-                if (i >= Warm)
-                    sample.Add(asked);
+                if (i >= WarmUpRounds)
+                    sample.Add(requestStart);
             }
             Limits.Row(
                 $"the board of {procedure}, p95",
                 databases,
                 sample.Percentile(0.95),
-                MostForBoard,
+                MaxBoardMs,
                 "ms",
                 $"{Table.Count(scope)} cases, p50 {Table.Ms(sample.Percentile(0.5))} ms"
             );
         }
     }
 
-    private static async Task BesideAsync(Databases databases, Database database)
+    private static async Task MeasureUnderLoadAsync(Databases databases, Database database)
     {
         await using var host = await Host.StartAsync(database);
         var work = new ApprovalWork(host.Register, host.Clock.Today);
@@ -133,13 +133,13 @@ internal static class RatingBenchmark
             "steps of officials meanwhile, p99, in times of the quiet one",
             databases,
             busy / quiet,
-            MostSlower,
+            MaxSlowdown,
             "×",
             $"{Table.Ms(busy)} ms, alone {Table.Ms(quiet)} ms; launched in {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s"
         );
     }
 
-    /// <summary>Carries a rating campaign to its launch. <see cref="Launching"/> then opens its cases.</summary>
+    /// <summary>Processes a rating campaign up to its launch. <see cref="Launching"/> then opens its cases.</summary>
     public static async Task<CaseId> LaunchAsync(Host host)
     {
         var open = new OpenCase(
@@ -149,7 +149,7 @@ internal static class RatingBenchmark
             JsonSerializer.SerializeToElement(new { })
         )
         {
-            By = As(Roles.ProvincialOrganisationOfficer, host),
+            By = ActorOf(Roles.ProvincialOrganisationOfficer, host),
         };
         var opened = (RunResult.Done)await host.Runner.OpenAsync("rating-campaign", open);
         await CompleteAsync(
@@ -197,7 +197,7 @@ internal static class RatingBenchmark
                     null
                 )
                 {
-                    By = As(role, host),
+                    By = ActorOf(role, host),
                 }
             )
             is RunResult.Refused refused
@@ -206,9 +206,9 @@ internal static class RatingBenchmark
     }
 
     private static Position PostOf(string role, Host host) =>
-        Host.Province.Positions.First(one => one.Role == role && one.Organisation == host.Register.Directory.Root);
+        Host.Province.Positions.First(post => post.Role == role && post.Organisation == host.Register.Directory.Root);
 
-    private static Actor As(string role, Host host)
+    private static Actor ActorOf(string role, Host host)
     {
         var post = PostOf(role, host);
         return new(post.Person, post.Name, post.Role, post.Organisation);

@@ -15,10 +15,7 @@ internal static class RehearsalBenchmark
     public static async Task RunAsync(Databases databases)
     {
         PublishedProgram.PublishOnce();
-        var database = await databases.NewAsync();
-        await using (var host = await Host.StartAsync(database))
-            await host.SeedAsync(allMembers: true);
-        await databases.SettleAsync(database);
+        var database = await Filled.WithAllMembersAsync(databases);
         await using var program = await PublishedProgram.StartAsync(database);
         using var administrator = await program.ClientAsync(
             Host.Province.Accounts.First(account => account.Role == Roles.Administrator).UserName
@@ -52,7 +49,7 @@ internal static class RehearsalBenchmark
 
     private static async Task<RehearsalView> RehearseAsync(HttpClient administrator, int place)
     {
-        using var answer = await administrator.PostAsJsonAsync(Route, new { place });
-        return (await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<RehearsalView>())!;
+        using var response = await administrator.PostAsJsonAsync(Route, new { place });
+        return (await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<RehearsalView>())!;
     }
 }

@@ -45,9 +45,9 @@ internal static class RoutingBenchmark
         async Task MeasureAsync(string change, Func<Task<int>> run)
         {
             var started = Stopwatch.GetTimestamp();
-            var given = await run();
+            var reassigned = await run();
             var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
-            table.Row(change, Table.Count(given), $"{seconds:0.0}", Table.Count(openCases / seconds));
+            table.Row(change, Table.Count(reassigned), $"{seconds:0.0}", Table.Count(openCases / seconds));
         }
     }
 }

@@ -19,11 +19,11 @@ internal static partial class SheetsBenchmark
 {
     private const int Rows = 200,
         Fields = 15,
-        Warm = 5,
-        Measured = 30;
-    private const int MostToSend = 1_000,
-        MostToOpen = 500,
-        MostToDecide = 5_000;
+        WarmUpRounds = 5,
+        Rounds = 30;
+    private const int MaxSendMs = 1_000,
+        MaxOpenMs = 500,
+        MaxDecideMs = 5_000;
 
     public static async Task RunAsync(Databases databases, int listed)
     {
@@ -31,132 +31,146 @@ internal static partial class SheetsBenchmark
         var database = await databases.NewAsync();
         var (committee, cells) = RatedMembers.LargestCommittee;
         var cell = Host
-            .Province.Organisations.First(one =>
-                one.Types[0].Value == OrganisationTypes.Cell && !cells.Contains(one.Id) && one.Id.Value > 100
+            .Province.Organisations.First(unit =>
+                unit.Types[0].Value == OrganisationTypes.Cell && !cells.Contains(unit.Id) && unit.Id.Value > 100
             )
             .Id;
         var secretary = AccountOf(Roles.CellSecretary, cell);
-        var second = AccountOf(Roles.Teller, cell);
+        var teller = AccountOf(Roles.Teller, cell);
         var deputy = AccountOf(Roles.StandingDeputySecretary, committee);
         var head = AccountOf(Roles.CommitteeSecretary, committee);
-        Dictionary<string, JsonElement> ballot,
-            list;
+        Dictionary<string, JsonElement> ballot;
+        Dictionary<string, JsonElement> list;
         await using (var host = await Host.StartAsync(database))
         {
-            MemberRow[] voters = [.. RatedMembers.Moved(Rows, [cell])],
-                others = [.. RatedMembers.Moved(listed, cells, after: Rows)];
-            // who sits in the committee counts its votes
-            var seated = Host
-                .Province.BodyMembers.Where(seat => seat.Organisation == committee)
-                .Select(seat => seat.Person)
-                .ToHashSet();
-            await host.SeedAsync(
-                beside:
-                [
-                    .. voters,
-                    .. others,
-                    .. Host
-                        .Province.Members()
-                        .Where(member =>
-                            seated.Contains(member.Person)
-                            && Host.Province.Positions.All(post => post.Person != member.Person)
-                        ),
-                ]
-            );
-            await host.Get<DefinitionStore>()
-                .ImportAsync(
-                    await File.ReadAllTextAsync(
-                        Path.Combine(Repository.Root, "workflows", "member-rating", "workflow.json")
-                    ),
-                    publish: true
-                );
-            await host.Get<DefinitionStore>().ImportAsync(Wide, publish: true);
-            var by = new Actor(secretary.Person, secretary.Name, secretary.Role, secretary.Organisation);
-            await host.Runner.OpenManyAsync(
-                "wide-sheet",
-                [
-                    .. Enumerable
-                        .Range(1, Rows)
-                        .Select(number => new OpenCase(
-                            CaseIds.New(),
-                            cell,
-                            new Subject(Subject.Applicant, null, null, $"Người thứ {number:000}"),
-                            CaseJson.Empty
-                        )
-                        {
-                            By = by,
-                        }),
-                ]
-            );
+            MemberRow[] voters = [.. RatedMembers.Moved(Rows, [cell])];
+            MemberRow[] others = [.. RatedMembers.Moved(listed, cells, after: Rows)];
+            await SeedAsync(host, committee, [.. voters, .. others]);
+            await OpenWideCasesAsync(host, secretary, cell);
             var members = new RatedMembers(host);
-            ballot = await members.HeadAsync((await members.CarryToAsync("cell-vote", voters))[0], second.Person);
+            ballot = await members.HeadAsync((await members.CarryToAsync("cell-vote", voters))[0], teller.Person);
             list = await members.HeadAsync((await members.CarryToAsync("decision-vote", others))[0], head.Person);
         }
-        // who leads the meeting has no row of his own on the sheet
+        // the chair of the meeting has no row on the sheet
         ballot[VoteSheetFields.Chair] = JsonSerializer.SerializeToElement(secretary.Person.Value);
         ballot[VoteSheetFields.MinutesTaker] = JsonSerializer.SerializeToElement(
             AccountOf(Roles.CellDeputy, cell).Person.Value
         );
         ballot[GradedFields.Tellers] = JsonSerializer.SerializeToElement(
-            new[] { new { member = second.Person.Value } }
+            new[] { new { member = teller.Person.Value } }
         );
         await databases.SettleAsync(database);
         await using var program = await PublishedProgram.StartAsync(database);
+        var timer = new SheetTimer(databases, program);
 
-        await SheetAsync(
+        await timer.MeasureAsync(
             secretary,
             $"wide-sheet.{cell}",
             $"{Rows} rows, {Fields} fields each",
             Rows,
-            MostToSend,
+            MaxSendMs,
             _ => Enumerable.Range(1, Fields).Select(number => ($"n{number}", $"{number}")),
             [("f.heldOn", "02/03/2026")]
         );
-        var came = ballot[VoteSheetFields.Present].GetRawText();
-        await SheetAsync(
+        var present = ballot[VoteSheetFields.Present].GetRawText();
+        await timer.MeasureAsync(
             secretary,
             $"cell-sitting.{cell}",
             $"a cell's ballot on {Rows} members",
             Rows,
-            MostToSend,
-            at => [("votes.excellent", at % 5 == 0 ? came : "0"), ("votes.good", at % 5 == 0 ? "0" : came)],
-            [.. ballot.SelectMany(field => Typed(field.Key, field.Value))]
+            MaxSendMs,
+            index =>
+                [("votes.excellent", index % 5 == 0 ? present : "0"), ("votes.good", index % 5 == 0 ? "0" : present)],
+            [.. ballot.SelectMany(field => FormFields(field.Key, field.Value))]
         );
-        await SheetAsync(
-            second,
+        await timer.MeasureAsync(
+            teller,
             $"cell-sitting.{cell}",
             "the same, confirmed",
             Rows,
-            MostToSend,
+            MaxSendMs,
             _ => [],
             [("outcome", "confirm")]
         );
-        await SheetAsync(
+        await timer.MeasureAsync(
             deputy,
             $"decision.{committee}",
             $"a list of {Table.Count(listed)}, decided with one count",
             listed,
-            MostToDecide,
+            MaxDecideMs,
             _ => [],
-            [.. list.SelectMany(field => Typed(field.Key, field.Value))]
+            [.. list.SelectMany(field => FormFields(field.Key, field.Value))]
         );
-        await SheetAsync(
+        await timer.MeasureAsync(
             head,
             $"decision.{committee}",
             "the same, confirmed",
             listed,
-            MostToDecide,
+            MaxDecideMs,
             _ => [],
             [("outcome", "confirm")]
         );
+    }
 
-        async Task SheetAsync(
+    private static async Task SeedAsync(Host host, OrganisationId committee, MemberRow[] rated)
+    {
+        // the committee's members count its votes
+        var seated = Host
+            .Province.BodyMembers.Where(seat => seat.Organisation == committee)
+            .Select(seat => seat.Person)
+            .ToHashSet();
+        await host.SeedAsync(
+            extraMembers:
+            [
+                .. rated,
+                .. Host
+                    .Province.Members()
+                    .Where(member =>
+                        seated.Contains(member.Person)
+                        && Host.Province.Positions.All(post => post.Person != member.Person)
+                    ),
+            ]
+        );
+        await host.Get<DefinitionStore>()
+            .ImportAsync(
+                await File.ReadAllTextAsync(
+                    Path.Combine(Repository.Root, "workflows", "member-rating", "workflow.json")
+                ),
+                publish: true
+            );
+        await host.Get<DefinitionStore>().ImportAsync(WideWorkflow, publish: true);
+    }
+
+    private static async Task OpenWideCasesAsync(Host host, DemoAccount secretary, OrganisationId cell)
+    {
+        var by = new Actor(secretary.Person, secretary.Name, secretary.Role, secretary.Organisation);
+        await host.Runner.OpenManyAsync(
+            "wide-sheet",
+            [
+                .. Enumerable
+                    .Range(1, Rows)
+                    .Select(number => new OpenCase(
+                        CaseIds.New(),
+                        cell,
+                        new Subject(Subject.Applicant, null, null, $"Người thứ {number:000}"),
+                        CaseJson.Empty
+                    )
+                    {
+                        By = by,
+                    }),
+            ]
+        );
+    }
+
+    private sealed class SheetTimer(Databases databases, PublishedProgram program)
+    {
+        public async Task MeasureAsync(
             DemoAccount account,
             string sheet,
             string what,
             int rows,
-            double most,
-            Func<int, IEnumerable<(string Field, string Value)>> own,
+            double maxMs,
+            Func<int, IEnumerable<(string Field, string Value)>> fieldsOfRow,
             (string, string)[] shared
         )
         {
@@ -164,12 +178,12 @@ internal static partial class SheetsBenchmark
             var sample = new Sample();
             var page = "";
             var address = new Uri($"/work/sheets/{sheet}", UriKind.Relative);
-            for (var i = 0; i < Warm + Measured; i++)
+            for (var i = 0; i < WarmUpRounds + Rounds; i++)
             {
-                var asked = Stopwatch.GetTimestamp();
+                var requestStart = Stopwatch.GetTimestamp();
                 page = await browser.GetStringAsync(address);
-                if (i >= Warm)
-                    sample.Add(asked);
+                if (i >= WarmUpRounds)
+                    sample.Add(requestStart);
             }
             var items = Version()
                 .Matches(page)
@@ -187,8 +201,8 @@ internal static partial class SheetsBenchmark
                     .Concat(shared)
                     .Concat(
                         items.SelectMany(
-                            (row, at) =>
-                                own(at)
+                            (row, index) =>
+                                fieldsOfRow(index)
                                     .Select(field => ($"f.{row.Item}.{field.Field}", field.Value))
                                     .Append(($"version.{row.Item}", row.Version))
                                     .Append(($"take.{row.Item}", "true"))
@@ -199,19 +213,19 @@ internal static partial class SheetsBenchmark
             var sent = Stopwatch.GetTimestamp();
             using var answer = await browser.PostAsync(address, form);
             var after = await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
-            var took = Stopwatch.GetElapsedTime(sent).TotalMilliseconds;
+            var elapsedMs = Stopwatch.GetElapsedTime(sent).TotalMilliseconds;
             Limits.Row(
                 $"{what}: opened",
                 databases,
                 sample.Percentile(0.5),
-                MostToOpen,
+                MaxOpenMs,
                 "ms",
                 $"p95 {Table.Ms(sample.Percentile(0.95))} ms, {Table.Size(page.Length)}"
             );
-            Limits.Row($"{what}: sent", databases, took, most, "ms");
+            Limits.Row($"{what}: sent", databases, elapsedMs, maxMs, "ms");
             if (Version().Count(after) is > 0 and var left)
                 throw new InvalidOperationException(
-                    $"{what}: {left} rows were not written. {string.Join(' ', Wrong().Matches(after).Take(3).Select(match => System.Net.WebUtility.HtmlDecode(match.Groups[1].Value)))}"
+                    $"{what}: {left} rows were not written. {string.Join(' ', ErrorLink().Matches(after).Take(3).Select(match => System.Net.WebUtility.HtmlDecode(match.Groups[1].Value)))}"
                 );
         }
     }
@@ -220,21 +234,22 @@ internal static partial class SheetsBenchmark
         Host.Province.Accounts.First(account => account.Role == role && account.Organisation == organisation);
 
     /// <summary>A value as a form posts it.</summary>
-    private static IEnumerable<(string, string)> Typed(string path, JsonElement value) =>
+    private static IEnumerable<(string, string)> FormFields(string path, JsonElement value) =>
         value.ValueKind switch
         {
             JsonValueKind.Array => value
                 .EnumerateArray()
                 .SelectMany(
-                    (row, at) =>
-                        row.EnumerateObject().SelectMany(field => Typed($"{path}[{at}].{field.Name}", field.Value))
+                    (row, index) =>
+                        row.EnumerateObject()
+                            .SelectMany(field => FormFields($"{path}[{index}].{field.Name}", field.Value))
                 )
                 .Prepend(($"rows.{path}", $"{value.GetArrayLength()}")),
             JsonValueKind.String => [($"f.{path}", value.GetString()!)],
             _ => [($"f.{path}", value.GetRawText())],
         };
 
-    private static string Wide =>
+    private static string WideWorkflow =>
         $$"""
             { "id": "wide-sheet-1", "definitionId": "wide-sheet", "name": "Phiếu rộng", "version": 1, "isLatest": true, "isPublished": true,
               "customProperties": { "procedure": { "en": { "name": "Wide sheet" }, "prefix": "PR", "subject": "applicant", "class": "B", "start": { "who": [ { "role": "cell-secretary", "of": "cell" } ] } } },
@@ -259,7 +274,7 @@ internal static partial class SheetsBenchmark
     private static partial Regex Version();
 
     [GeneratedRegex("<a href=\"#f-[^\"]*\">([^<]+)</a>")]
-    private static partial Regex Wrong();
+    private static partial Regex ErrorLink();
 
     [GeneratedRegex("name=\"__RequestVerificationToken\" value=\"([^\"]+)\"")]
     private static partial Regex Token();

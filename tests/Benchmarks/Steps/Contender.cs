@@ -2,18 +2,18 @@ using System.Diagnostics;
 
 namespace Procedures.Benchmarks.Steps;
 
-/// <summary>Somebody who carries cases through their commits, many at once, until time is up.</summary>
+/// <summary>One side of the comparison. It processes many cases at once, until time is up.</summary>
 internal abstract class Contender : IAsyncDisposable
 {
     /// <summary>One case after the other; notes how long each commit took, from its first read to its end.</summary>
-    protected abstract Task WriteAsync(int writer, Sample sample, Func<bool> goOn);
+    protected abstract Task WriteAsync(int writer, Sample sample, Func<bool> hasTimeLeft);
 
     public async Task<Lap> RunAsync(Databases databases, int writers, TimeSpan time)
     {
         GC.Collect();
         var until = Stopwatch.GetTimestamp() + (long)(time.TotalSeconds * Stopwatch.Frequency);
-        var own = Environment.CpuUsage.TotalTime;
-        var server = databases.Cpu();
+        var processCpu = Environment.CpuUsage.TotalTime;
+        var serverCpu = databases.Cpu();
         var started = Stopwatch.GetTimestamp();
         var samples = await Task.WhenAll(
             Enumerable
@@ -28,7 +28,7 @@ internal abstract class Contender : IAsyncDisposable
                 )
         );
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
-        var cpu = Environment.CpuUsage.TotalTime - own + (databases.Cpu() - server);
+        var cpu = Environment.CpuUsage.TotalTime - processCpu + (databases.Cpu() - serverCpu);
         var all = new Sample();
         foreach (var sample in samples)
             all.Add(sample);

@@ -6,9 +6,9 @@ namespace Procedures.Benchmarks.Steps;
 /// <summary>The product: the runner as the API calls it.</summary>
 internal sealed class Ours(Host host, ApprovalWork work) : Contender
 {
-    protected override async Task WriteAsync(int writer, Sample sample, Func<bool> goOn)
+    protected override async Task WriteAsync(int writer, Sample sample, Func<bool> hasTimeLeft)
     {
-        while (goOn())
+        while (hasTimeLeft())
         {
             var started = Stopwatch.GetTimestamp();
             await CaseOf.RunAsync(host.Runner, work.Open(), _ =>

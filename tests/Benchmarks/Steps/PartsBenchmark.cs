@@ -16,8 +16,8 @@ internal static class PartsBenchmark
         await using var host = await Host.StartAsync(await databases.NewAsync());
         await host.SeedAsync();
         var work = new ApprovalWork(host.Register, host.Clock.Today);
-        var register = host.Register;
-        var definition = register.Definitions.Latest(ApprovalWork.Procedure)!;
+        var referenceData = host.Register;
+        var definition = referenceData.Definitions.Latest(ApprovalWork.Procedure)!;
         var now = host.Clock.Now;
         var table = new Table(
             $"Parts of a step, microseconds (idle before: {Table.Percent(await Machine.IdleAsync())})",
@@ -35,40 +35,42 @@ internal static class PartsBenchmark
         Command? command = work.Open();
         while (command is not null)
         {
-            var asked = command;
-            var was = before;
-            var packed = was is null ? [] : Packed.Of(CaseJson.WriteUtf8(was));
-            var accepted = (Accepted)Decide(was, asked);
+            var current = command;
+            var previous = before;
+            var packed = previous is null ? [] : Packed.Of(CaseJson.WriteUtf8(previous));
+            var accepted = (Accepted)Decide(previous, current);
             var after = accepted.State;
             var entry = new CaseEntry(
                 after.Version,
                 now,
-                asked.By.Person,
-                asked.By.Name,
-                asked.By.Role,
-                asked.By.Organisation,
+                current.By.Person,
+                current.By.Name,
+                current.By.Role,
+                current.By.Organisation,
                 now.Day,
                 accepted.Events
             );
             var payload = CaseJson.WriteUtf8(accepted.Events);
             table.Row(
-                asked is OpenCase ? "open" : was!.WorkItems.First().Value.Step,
-                was is null ? "" : Each(() => CaseJson.ReadState(Packed.Open(packed))),
-                Each(() => Decide(was, asked)),
-                Each(() => CaseJson.WriteUtf8(after)),
-                Each(() => CaseJson.WriteUtf8(accepted.Events)),
-                Each(() => Packed.Of(payload)),
-                Each(() => EventChain.HashOf(after.Id, entry, 1, EventChain.DigestOf(payload), EventChain.Start)),
-                Each(() => Projection.Of(was, after, entry, definition, "/1/2/3/", was is null)),
-                Each(() =>
+                current is OpenCase ? "open" : previous!.WorkItems.First().Value.Step,
+                previous is null ? "" : Microseconds(() => CaseJson.ReadState(Packed.Open(packed))),
+                Microseconds(() => Decide(previous, current)),
+                Microseconds(() => CaseJson.WriteUtf8(after)),
+                Microseconds(() => CaseJson.WriteUtf8(accepted.Events)),
+                Microseconds(() => Packed.Of(payload)),
+                Microseconds(() =>
+                    EventChain.HashOf(after.Id, entry, 1, EventChain.DigestOf(payload), EventChain.Start)
+                ),
+                Microseconds(() => Projection.Of(previous, after, entry, definition, "/1/2/3/", previous is null)),
+                Microseconds(() =>
                 {
                     var rows = new StepRows(cipher: new());
                     rows.AddEntry(after.Id, entry, EventChain.Start);
-                    rows.AddCase(was, after, "/1/2/3/", was is null);
+                    rows.AddCase(previous, after, "/1/2/3/", previous is null);
                     rows.AddProjected(
                         after,
                         entry,
-                        Projection.Of(was, after, entry, definition, "/1/2/3/", was is null),
+                        Projection.Of(previous, after, entry, definition, "/1/2/3/", previous is null),
                         now
                     );
                     return rows;
@@ -78,14 +80,14 @@ internal static class PartsBenchmark
             command = ApprovalWork.Next(before);
         }
 
-        Decision Decide(CaseState? was, Command asked)
+        Decision Decide(CaseState? previous, Command current)
         {
-            var facts = register.Facts();
+            var facts = referenceData.Facts();
             facts.Add(new CaseNumberFact(definition.Prefix, now.Day.Year), 1);
-            return Engine.Decide(was, definition, facts, asked, now);
+            return Engine.Decide(previous, definition, facts, current, now);
         }
 
-        string Each(Func<object> part)
+        string Microseconds(Func<object> part)
         {
             for (var i = 0; i < 2_000; i++)
                 part();

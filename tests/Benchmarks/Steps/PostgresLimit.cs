@@ -8,17 +8,18 @@ using Procedures.Api.Storage.Running;
 namespace Procedures.Benchmarks.Steps;
 
 /// <summary>
-/// The limit on PostgreSQL: a connection for each writer, two prepared batches for each commit. The first begins and reads, the second writes all rows
+/// The baseline on PostgreSQL: a connection for each writer, two prepared batches for each commit. The first begins and
+/// reads, the second writes all rows
 /// and commits.
 /// </summary>
 internal sealed class PostgresLimit(Database database, Trace trace) : Contender
 {
     private readonly NpgsqlDataSource source = NpgsqlDataSource.Create(database.Connection);
 
-    protected override async Task WriteAsync(int writer, Sample sample, Func<bool> goOn)
+    protected override async Task WriteAsync(int writer, Sample sample, Func<bool> hasTimeLeft)
     {
         await using var loop = await Loop.StartAsync(source, trace);
-        while (goOn())
+        while (hasTimeLeft())
             await loop.CaseAsync(sample);
     }
 
@@ -111,8 +112,8 @@ internal sealed class PostgresLimit(Database database, Trace trace) : Contender
             for (var j = 0; j < calls[i].Values.Length; j++)
             {
                 var value = trace.For(calls[i].Statement, calls[i].Values[j], id, number);
-                batch.BatchCommands[i].Parameters[j].Value = value is CaseId own
-                    ? own.Value
+                batch.BatchCommands[i].Parameters[j].Value = value is CaseId caseId
+                    ? caseId.Value
                     : Call.Plain(value) ?? DBNull.Value;
             }
         }

@@ -6,7 +6,9 @@ using Procedures.Api.Storage.Running;
 
 namespace Procedures.Benchmarks.Steps;
 
-/// <summary>The limit on SQLite: one connection, prepared commands, nothing between the database and the loop.</summary>
+/// <summary>
+/// The baseline on SQLite: one connection, prepared commands, nothing between the database and the loop.
+/// </summary>
 internal sealed class SqliteLimit : Contender
 {
     private readonly Trace trace;
@@ -16,7 +18,7 @@ internal sealed class SqliteLimit : Contender
         read,
         readVersion,
         readSubject,
-        take;
+        nextNumber;
     private readonly Write[][] writes;
 
     public SqliteLimit(Database database, Trace trace)
@@ -36,7 +38,7 @@ internal sealed class SqliteLimit : Contender
             "select case_id from open_subjects where procedure = 'benchmark-approval' and subject_key = $1",
             1
         );
-        take = Command(
+        nextNumber = Command(
             $"insert into case_numbers (prefix, year, last) values ('{Trace.NumberPrefix}', 2026, 1) on conflict (prefix, year) do update set last = last + 1 returning last"
         );
         writes =
@@ -47,9 +49,9 @@ internal sealed class SqliteLimit : Contender
         ];
     }
 
-    protected override Task WriteAsync(int writer, Sample sample, Func<bool> goOn)
+    protected override Task WriteAsync(int writer, Sample sample, Func<bool> hasTimeLeft)
     {
-        while (goOn())
+        while (hasTimeLeft())
         {
             var id = CaseIds.New();
             var number = "";
@@ -61,7 +63,7 @@ internal sealed class SqliteLimit : Contender
                 if (i == 0)
                 {
                     Read(readSubject, Trace.KeyOf(id));
-                    number = Trace.NumberOf((int)(long)take.ExecuteScalar()!);
+                    number = Trace.NumberOf((int)(long)nextNumber.ExecuteScalar()!);
                 }
                 else
                 {
@@ -81,7 +83,9 @@ internal sealed class SqliteLimit : Contender
         for (var i = 0; i < write.Call.Values.Length; i++)
         {
             var value = trace.For(write.Call.Statement, write.Call.Values[i], id, number);
-            write.Command.Parameters[i].Value = value is CaseId own ? Bytes(own) : Call.Plain(value) ?? DBNull.Value;
+            write.Command.Parameters[i].Value = value is CaseId caseId
+                ? Bytes(caseId)
+                : Call.Plain(value) ?? DBNull.Value;
         }
         write.Command.ExecuteNonQuery();
     }

@@ -1,6 +1,6 @@
 using System.Runtime;
 using Procedures.Benchmarks.Approval;
-using Procedures.Benchmarks.Filling;
+using Procedures.Benchmarks.Running;
 
 namespace Procedures.Benchmarks.Steps;
 
@@ -9,7 +9,7 @@ internal static class StepsBenchmark
 {
     // many short turns: what else runs on the machine then weighs on both alike
     private const int Pairs = 7;
-    private const int MostWarmUps = 15;
+    private const int MaxWarmUps = 15;
     private const int FewMethods = 60;
 
     /// <summary>Only the first table of a process has cold steps.</summary>
@@ -29,20 +29,14 @@ internal static class StepsBenchmark
             "limit p50/p99 ms",
             "ours p50/p99 ms"
         );
-        var filled = await databases.NewAsync();
-        await using (var host = await Host.StartAsync(filled))
-        {
-            await host.SeedAsync();
-            await Filler.FillAsync(host, new ApprovalWork(host.Register, host.Clock.Today), openCases);
-        }
-        await databases.SettleAsync(filled);
+        var filled = await Filled.NewAsync(databases, openCases);
         var copy = await databases.CopyAsync(filled);
         await databases.SettleAsync(copy);
 
-        var started = await Host.StartAsync(filled);
-        var work = new ApprovalWork(started.Register, started.Clock.Today);
+        var host = await Host.StartAsync(filled);
+        var work = new ApprovalWork(host.Register, host.Clock.Today);
         work.Skip(openCases + 1);
-        await using Contender ours = new Ours(started, work);
+        await using Contender ours = new Ours(host, work);
         await using Contender limit =
             databases is SqliteDatabases ? new SqliteLimit(copy, trace) : new PostgresLimit(copy, trace);
         var isCold = !hasRun;
@@ -67,23 +61,23 @@ internal static class StepsBenchmark
             Row($"{writers}", Lap.Median(limits), Lap.Median(laps));
         }
 
-        void Row(string writers, Lap most, Lap mine) =>
+        void Row(string writers, Lap baseline, Lap product) =>
             table.Row(
                 writers,
-                Table.Count(most.Rate),
-                Table.Count(mine.Rate),
-                $"**{mine.Rate / most.Rate:0.00}**",
-                $"{most.Cpu:0.00}",
-                $"{mine.Cpu:0.00}",
-                $"{Table.Ms(most.P50)} / {Table.Ms(most.P99)}",
-                $"{Table.Ms(mine.P50)} / {Table.Ms(mine.P99)}"
+                Table.Count(baseline.Rate),
+                Table.Count(product.Rate),
+                $"**{product.Rate / baseline.Rate:0.00}**",
+                $"{baseline.Cpu:0.00}",
+                $"{product.Cpu:0.00}",
+                $"{Table.Ms(baseline.P50)} / {Table.Ms(baseline.P99)}",
+                $"{Table.Ms(product.P50)} / {Table.Ms(product.P99)}"
             );
     }
 
     /// <summary>Works until the runtime has all but stopped compiling.</summary>
     private static async Task WarmUpAsync(Contender contender, Databases databases, int writers)
     {
-        for (var round = 0; round < MostWarmUps; round++)
+        for (var round = 0; round < MaxWarmUps; round++)
         {
             var compiled = JitInfo.GetCompiledMethodCount();
             await contender.RunAsync(databases, writers, TimeSpan.FromSeconds(2));
