@@ -9,7 +9,7 @@ namespace Procedures.Api.OfficeFiles.Csv;
 /// </summary>
 internal static partial class TextEncodings
 {
-    /// <returns>null: it is no text</returns>
+    /// <returns>null if it is not a text file</returns>
     public static Encoding? Of(string path, byte[] head)
     {
         if (head is [0xFF, 0xFE, ..])
@@ -54,13 +54,13 @@ internal static partial class TextEncodings
     /// <summary>Checks for UTF-8, and tolerates a few broken characters. Text in another encoding is almost never valid UTF-8 by chance.</summary>
     private static bool IsUtf8(string path)
     {
-        var right = 0L;
-        var wrong = 0L;
+        var valid = 0L;
+        var invalid = 0L;
         using var file = File.OpenRead(path);
         var buffer = new byte[65_536];
-        for (int kept = 0, read; (read = file.Read(buffer, kept, buffer.Length - kept)) > 0; )
+        for (int carriedOver = 0, read; (read = file.Read(buffer, carriedOver, buffer.Length - carriedOver)) > 0; )
         {
-            ReadOnlySpan<byte> rest = buffer.AsSpan(0, kept + read);
+            ReadOnlySpan<byte> rest = buffer.AsSpan(0, carriedOver + read);
             while (rest.IndexOfAnyInRange((byte)0x80, (byte)0xFF) is >= 0 and var at)
             {
                 rest = rest[at..];
@@ -70,15 +70,15 @@ internal static partial class TextEncodings
                 )
                     break;
                 if (Rune.DecodeFromUtf8(rest, out _, out var used) == System.Buffers.OperationStatus.Done)
-                    right++;
+                    valid++;
                 else
-                    wrong++;
+                    invalid++;
                 rest = rest[used..];
             }
-            kept = rest.Length < 4 && rest.ContainsAnyInRange((byte)0x80, (byte)0xFF) ? rest.Length : 0;
-            rest[..kept].CopyTo(buffer);
+            carriedOver = rest.Length < 4 && rest.ContainsAnyInRange((byte)0x80, (byte)0xFF) ? rest.Length : 0;
+            rest[..carriedOver].CopyTo(buffer);
         }
-        return wrong * 4 <= right;
+        return invalid * 4 <= valid;
     }
 
     [GeneratedRegex("""charset\s*=\s*["']?([\w-]+)""", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]

@@ -6,7 +6,7 @@ namespace Procedures.Api.OfficeFiles.Excel;
 public readonly record struct SheetValue
 {
     /// <summary>Day 0 in Excel's count of days.</summary>
-    private static readonly DateTime Start = new(1899, 12, 30);
+    private static readonly DateTime Epoch = new(1899, 12, 30);
 
     internal string? Text { get; private init; }
     internal decimal? Number { get; private init; }
@@ -19,7 +19,7 @@ public readonly record struct SheetValue
     public static implicit operator SheetValue(decimal? number) => new() { Number = number };
 
     public static implicit operator SheetValue(DateOnly? day) =>
-        new() { Number = day?.DayNumber - DateOnly.FromDateTime(Start).DayNumber, Style = SheetStyle.Day };
+        new() { Number = day?.DayNumber - DateOnly.FromDateTime(Epoch).DayNumber, Style = SheetStyle.Day };
 
     /// <summary>With the time of day in Vietnam, to the minute.</summary>
     public static implicit operator SheetValue(DateTimeOffset? moment) =>
@@ -27,7 +27,7 @@ public readonly record struct SheetValue
         {
             Number = moment is { } at
                 ? Math.Round(
-                    Math.Floor((decimal)(at.ToOffset(TimeSpan.FromHours(7)).DateTime - Start).TotalMinutes) / 1440,
+                    Math.Floor((decimal)(at.ToOffset(TimeSpan.FromHours(7)).DateTime - Epoch).TotalMinutes) / 1440,
                     10
                 )
                 : null,

@@ -23,7 +23,7 @@ public sealed partial class Workbook(Stream to) : IDisposable
     {
         sheets.LastOrDefault()?.End();
         var entry = zip.CreateEntry($"xl/worksheets/sheet{sheets.Count + 1}.xml", CompressionLevel.Fastest);
-        sheets.Add(new Worksheet(this, entry.Open(), Allowed(name), setup));
+        sheets.Add(new Worksheet(this, entry.Open(), ValidSheetName(name), setup));
         return sheets[^1];
     }
 
@@ -43,18 +43,18 @@ public sealed partial class Workbook(Stream to) : IDisposable
         sheets[^1].End();
         var tabs = ForSheets((sheet, n) => $"""<sheet name="{Xml(sheet.Name)}" sheetId="{n}" r:id="sheet{n}"/>""");
         var names = ForSheets((sheet, n) => sheet.DefinedNames(n - 1));
-        Part(
+        WritePart(
             "xl/workbook.xml",
             $"""<workbook xmlns="{Namespace}" xmlns:r="{Relations}"><sheets>{tabs}</sheets><definedNames>{names}</definedNames></workbook>"""
         );
-        Part("xl/styles.xml", StyleSheet.Of(styles));
+        WritePart("xl/styles.xml", StyleSheet.Of(styles));
 
         var toSheets = ForSheets((_, n) => Relation($"sheet{n}", "worksheet", $"worksheets/sheet{n}.xml"));
-        RelationsPart("xl/_rels/workbook.xml.rels", toSheets + Relation("styles", "styles", "styles.xml"));
-        RelationsPart("_rels/.rels", Relation("book", "officeDocument", "xl/workbook.xml"));
+        WriteRelations("xl/_rels/workbook.xml.rels", toSheets + Relation("styles", "styles", "styles.xml"));
+        WriteRelations("_rels/.rels", Relation("book", "officeDocument", "xl/workbook.xml"));
 
         var sheetTypes = ForSheets((_, n) => TypeOf($"worksheets/sheet{n}", "worksheet"));
-        Part(
+        WritePart(
             "[Content_Types].xml",
             $"""
             <Types xmlns="{Package}/content-types">
@@ -78,10 +78,10 @@ public sealed partial class Workbook(Stream to) : IDisposable
     private static string TypeOf(string part, string type) =>
         $"""<Override PartName="/xl/{part}.xml" ContentType="{SheetTypes}.{type}+xml"/>""";
 
-    private void RelationsPart(string entry, string relations) =>
-        Part(entry, $"""<Relationships xmlns="{Package}/relationships">{relations}</Relationships>""");
+    private void WriteRelations(string entry, string relations) =>
+        WritePart(entry, $"""<Relationships xmlns="{Package}/relationships">{relations}</Relationships>""");
 
-    private void Part(string entry, string xml)
+    private void WritePart(string entry, string xml)
     {
         using var part = new StreamWriter(zip.CreateEntry(entry).Open(), new UTF8Encoding(false));
         part.Write("""<?xml version="1.0" encoding="UTF-8" standalone="yes"?>""");
@@ -89,13 +89,13 @@ public sealed partial class Workbook(Stream to) : IDisposable
     }
 
     /// <summary>Excel refuses a name that is empty, too long, or begins or ends with an apostrophe.</summary>
-    private static string Allowed(string name)
+    private static string ValidSheetName(string name)
     {
         const int LongestName = 31;
-        var allowed = Spelling.Cut(SheetName().Replace(name, " "), LongestName).Trim(' ', '\'');
+        var allowed = Spelling.Cut(ForbiddenInSheetName().Replace(name, " "), LongestName).Trim(' ', '\'');
         return allowed.Length > 0 ? allowed : "Danh sách";
     }
 
     [GeneratedRegex(@"[\[\]:*?/\\\p{C}]", RegexOptions.CultureInvariant)]
-    private static partial Regex SheetName();
+    private static partial Regex ForbiddenInSheetName();
 }

@@ -23,7 +23,7 @@ public sealed partial class Worksheet
     private readonly XmlWriter xml;
     private readonly SheetSetup setup;
     private readonly string[] letters;
-    private readonly char[] beginning = new char[128];
+    private readonly char[] tagBuffer = new char[128];
     private readonly List<string> merged = [];
     private int row;
 
@@ -123,14 +123,14 @@ public sealed partial class Worksheet
     /// <summary>There are millions of cells, so the tags are written as raw XML, and only the content is escaped.</summary>
     private void Write(int column, int style, string opening, string content, string closing)
     {
-        beginning
+        tagBuffer
             .AsSpan()
             .TryWrite(
                 CultureInfo.InvariantCulture,
                 $"<c r=\"{Letters(column)}{row}\" s=\"{style}\"{opening}",
                 out var length
             );
-        xml.WriteRaw(beginning, 0, length);
+        xml.WriteRaw(tagBuffer, 0, length);
         xml.WriteString(content);
         xml.WriteRaw(closing);
     }

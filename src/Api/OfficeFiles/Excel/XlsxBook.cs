@@ -74,7 +74,7 @@ internal sealed partial class XlsxBook : Book
         using var xml = BoundedXml.Open(Part(zip, sheets[sheet].Entry));
         var row = new BookRow();
         var text = new XmlText();
-        var joined = new List<Merge>();
+        var sheetMerges = new List<Merge>();
         var header = "";
         var number = 0;
         while (xml.Read())
@@ -97,16 +97,16 @@ internal sealed partial class XlsxBook : Book
                 if (row.Width > 0)
                     yield return row;
             }
-            else if (xml.LocalName == "mergeCell" && Area(xml.GetAttribute("ref")) is { } merge)
-                joined.Add(merge);
+            else if (xml.LocalName == "mergeCell" && ParseMerge(xml.GetAttribute("ref")) is { } merge)
+                sheetMerges.Add(merge);
             else if (xml.LocalName is "oddHeader" or "firstHeader")
                 headers[sheet] = header = $"{header} {text.Of(xml)}";
-            if (joined.Count > MostMerges)
+            if (sheetMerges.Count > MostMerges)
                 throw new UnreadableException(ReadRefusals.TooManyMerges);
             if (header.Length > XmlText.Longest)
                 throw new UnreadableException(ReadRefusals.TextTooLong);
         }
-        merges[sheet] = joined;
+        merges[sheet] = sheetMerges;
     }
 
     private void ReadCells(XmlReader xml, BookRow row, XmlText text)
@@ -226,7 +226,7 @@ internal sealed partial class XlsxBook : Book
     internal static string Letters(int column) =>
         column < 26 ? ((char)('A' + column)).ToString() : Letters(column / 26 - 1) + (char)('A' + column % 26);
 
-    private static Merge? Area(string? reference)
+    private static Merge? ParseMerge(string? reference)
     {
         if (reference?.Split(':') is not [var from, var to] || Row(from) is not { } first || Row(to) is not { } last)
             return null;

@@ -61,13 +61,13 @@ internal sealed class XmlText
             return [];
         var depth = xml.Depth;
         var length = 0;
-        var reading = int.MaxValue;
+        var phoneticDepth = int.MaxValue;
         while (xml.Read() && xml.Depth > depth)
         {
             if (xml.LocalName == "rPh")
-                reading = xml.NodeType == XmlNodeType.Element && !xml.IsEmptyElement ? xml.Depth : int.MaxValue;
+                phoneticDepth = xml.NodeType == XmlNodeType.Element && !xml.IsEmptyElement ? xml.Depth : int.MaxValue;
             if (
-                xml.Depth > reading
+                xml.Depth > phoneticDepth
                 || xml.NodeType
                     is not (
                         XmlNodeType.Text

@@ -32,9 +32,9 @@ internal sealed partial class XlsxStyles
 
     public static XlsxStyles Read(XmlReader xml)
     {
-        var read = new XlsxStyles();
-        var formats = read.formats;
-        var ofCells = false;
+        var result = new XlsxStyles();
+        var formats = result.formats;
+        var isInCellStyles = false;
         while (xml.Read())
         {
             if (xml.NodeType == XmlNodeType.EndElement && xml.LocalName == "cellXfs")
@@ -44,17 +44,17 @@ internal sealed partial class XlsxStyles
             if (xml.LocalName == "numFmt")
                 formats[Number(xml, "numFmtId")] = xml.GetAttribute("formatCode") ?? "";
             else if (xml.LocalName == "cellXfs")
-                ofCells = true;
-            else if (ofCells && xml.LocalName == "xf")
+                isInCellStyles = true;
+            else if (isInCellStyles && xml.LocalName == "xf")
             {
                 var format = Number(xml, "numFmtId");
                 var day = formats.TryGetValue(format, out var code) ? Shown(code) : BuiltIn(format);
-                read.styles.Add(new(day, Indent: 0, (ushort)Math.Clamp(format, 0, ushort.MaxValue)));
+                result.styles.Add(new(day, Indent: 0, (ushort)Math.Clamp(format, 0, ushort.MaxValue)));
             }
-            else if (ofCells && xml.LocalName == "alignment" && read.styles.Count > 0)
-                read.styles[^1] = read.styles[^1] with { Indent = (byte)Math.Clamp(Number(xml, "indent"), 0, 250) };
+            else if (isInCellStyles && xml.LocalName == "alignment" && result.styles.Count > 0)
+                result.styles[^1] = result.styles[^1] with { Indent = (byte)Math.Clamp(Number(xml, "indent"), 0, 250) };
         }
-        return read;
+        return result;
     }
 
     /// <summary>Returns which parts of a date a format shows. Null if it is not a date format.</summary>

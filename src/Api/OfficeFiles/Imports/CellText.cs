@@ -64,15 +64,15 @@ public static class CellText
     /// </summary>
     public static string? FromCapitals(string name, Letters letters = Letters.Unicode)
     {
-        var large = 0;
-        var small = 0;
+        var upperCount = 0;
+        var lowerCount = 0;
         foreach (var letter in name)
             if (letters == Letters.Tcvn3 && letter > '~')
                 continue;
             else if (char.IsUpper(letter))
-                large++;
+                upperCount++;
             else if (char.IsLower(letter))
-                small++;
-        return small == 0 && large > 1 ? PersonNames.Capitalised(name) : null;
+                lowerCount++;
+        return lowerCount == 0 && upperCount > 1 ? PersonNames.Capitalised(name) : null;
     }
 }

@@ -31,16 +31,16 @@ internal static partial class Days
     {
         if (text.Length > 100)
             return null;
-        if (One(text, today) is { } day)
+        if (ParseDate(text, today) is { } day)
             return [day];
-        foreach (var between in new[] { ";", " - ", " – ", "–", ",", "và", "đến", " " })
+        foreach (var separator in new[] { ";", " - ", " – ", "–", ",", "và", "đến", " " })
         {
-            var parts = text.Split(between, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+            var parts = text.Split(separator, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
             if (parts.Length is < 2 or > 4)
                 continue;
-            var days = parts.Select(part => One(part, today)).ToArray();
-            if (days.All(d => d is not null))
-                return [.. days.Select(d => d!.Value)];
+            var days = parts.Select(part => ParseDate(part, today)).ToArray();
+            if (days.All(date => date is not null))
+                return [.. days.Select(date => date!.Value)];
         }
         return null;
     }
@@ -60,7 +60,7 @@ internal static partial class Days
             : new KnownDay(day);
     }
 
-    /// <summary>Day and month the other way round; null when that is no day.</summary>
+    /// <summary>Swaps day and month. Null if the result is not a valid date.</summary>
     public static KnownDay? Exchanged(KnownDay day) =>
         day is { Part: KnownPart.Day, First.Day: <= 12 }
             ? new KnownDay(new DateOnly(day.First.Year, day.First.Day, day.First.Month))
@@ -74,8 +74,8 @@ internal static partial class Days
             parts.Length == 3
             && parts[0].Length <= 2
             && parts[1].Length <= 2
-            && One(text, today) is null
-            && One($"{parts[1]}/{parts[0]}/{parts[2]}", today) is { Part: KnownPart.Day } day
+            && ParseDate(text, today) is null
+            && ParseDate($"{parts[1]}/{parts[0]}/{parts[2]}", today) is { Part: KnownPart.Day } day
             ? day
             : null;
     }
@@ -95,13 +95,13 @@ internal static partial class Days
     )]
     private static partial Regex InFigures();
 
-    private static KnownDay? One(string text, DateOnly today)
+    private static KnownDay? ParseDate(string text, DateOnly today)
     {
-        var numbers = new List<(int Value, int Figures)>(3);
-        int? named = null;
-        var clock = text.IndexOf(':', StringComparison.Ordinal);
+        var numbers = new List<(int Value, int Digits)>(3);
+        int? monthNameIndex = null;
+        var colon = text.IndexOf(':', StringComparison.Ordinal);
         // "1996-05-01T00:00:00", "01/05/1996 0:00": the time is ignored
-        var end = clock < 0 ? text.Length : text.AsSpan(0, clock).LastIndexOfAny('T', ' ');
+        var end = colon < 0 ? text.Length : text.AsSpan(0, colon).LastIndexOfAny('T', ' ');
         for (var i = 0; i < end; )
         {
             var from = i;
@@ -136,13 +136,13 @@ internal static partial class Days
                 )
                     continue;
                 if (
-                    named is not null
+                    monthNameIndex is not null
                     || word.Length < 3
                     || Array.FindIndex(EnglishMonths, month => word.StartsWith(month, StringComparison.Ordinal))
                         is not (>= 0 and var found)
                 )
                     return null;
-                named = numbers.Count;
+                monthNameIndex = numbers.Count;
                 numbers.Add((found + 1, 2));
             }
             else if (text[i++] is not (' ' or '/' or '-' or '.' or ',' or '\\' or '…' or '_' or '\''))
@@ -150,30 +150,26 @@ internal static partial class Days
         }
         return numbers switch
         {
-            [var alone] when named is null => Alone(alone.Value, alone.Figures, today),
-            [var year, var month] when year.Figures == 4 && month.Figures <= 2 => Day(0, month.Value, year.Value),
-            [var month, var year] when year.Figures == 4 || (year.Figures == 2 && year.Value > 12) => Day(
+            [var number] when monthNameIndex is null => ParseDigitsOnly(number.Value, number.Digits, today),
+            [var year, var month] when year.Digits == 4 && month.Digits <= 2 => Day(0, month.Value, year.Value),
+            [var month, var year] when year.Digits == 4 || (year.Digits == 2 && year.Value > 12) => Day(
                 0,
                 month.Value,
                 Year(year, today)
             ),
-            [var year, var month, var day] when year.Figures == 4 => Day(day.Value, month.Value, year.Value),
-            [var month, var day, var year] when named == 0 => Day(day.Value, month.Value, Year(year, today)),
-            [var day, var month, var year] when year.Figures is 2 or 4 => Day(
-                day.Value,
-                month.Value,
-                Year(year, today)
-            ),
+            [var year, var month, var day] when year.Digits == 4 => Day(day.Value, month.Value, year.Value),
+            [var month, var day, var year] when monthNameIndex == 0 => Day(day.Value, month.Value, Year(year, today)),
+            [var day, var month, var year] when year.Digits is 2 or 4 => Day(day.Value, month.Value, Year(year, today)),
             _ => null,
         };
     }
 
-    private static int Year((int Value, int Figures) year, DateOnly today) =>
-        year.Figures > 2 ? year.Value : year.Value + (2000 + year.Value > today.Year ? 1900 : 2000);
+    private static int Year((int Value, int Digits) year, DateOnly today) =>
+        year.Digits > 2 ? year.Value : year.Value + (2000 + year.Value > today.Year ? 1900 : 2000);
 
     // 1961, 61, 01051996, 1051996 (its zero lost), 010596, 19960501, 041988, or a day as Excel counts it
-    private static KnownDay? Alone(int number, int figures, DateOnly today) =>
-        figures switch
+    private static KnownDay? ParseDigitsOnly(int number, int digits, DateOnly today) =>
+        digits switch
         {
             2 => Day(0, 0, Year((number, 2), today)),
             4 when number is >= FirstYear and <= LastYear => Day(0, 0, number),

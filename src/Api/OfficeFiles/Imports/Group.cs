@@ -43,11 +43,11 @@ internal sealed class Group(OrganisationNames names, OrganisationId scope)
     /// <summary>Finds the organisations that a row itself names.</summary>
     public ImmutableArray<OrganisationId> Find(string name, bool cells = true)
     {
-        for (OrganisationId? at = committee; at is { } a; at = names.Above(a))
+        for (OrganisationId? at = committee; at is { } current; at = names.Above(current))
         {
-            if (names.Within(a, name, cells) is { IsEmpty: false } found)
+            if (names.Within(current, name, cells) is { IsEmpty: false } found)
                 return found;
-            if (a == scope)
+            if (current == scope)
                 break;
         }
         return [];

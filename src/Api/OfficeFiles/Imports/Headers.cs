@@ -62,14 +62,14 @@ internal static class Headers
         var columns = new Dictionary<Field, (int Column, int Rank)>();
         var titles = new SortedDictionary<int, string>();
         var known = 0;
-        foreach (var (column, title) in Joined(rows, first, last, letters))
+        foreach (var (column, title) in JoinTitles(rows, first, last, letters))
         {
             titles[column] = title;
             var (field, rank) = Titles.Of(title, kind);
             if (field == Field.Unknown)
                 continue;
             known++;
-            if (field != Field.Remark && (!columns.TryGetValue(field, out var taken) || rank < taken.Rank))
+            if (field != Field.Remark && (!columns.TryGetValue(field, out var existing) || rank < existing.Rank))
                 columns[field] = (column, rank);
         }
         if (
@@ -77,14 +77,14 @@ internal static class Headers
             && !(columns.ContainsKey(Field.FamilyName) && columns.ContainsKey(Field.GivenName))
         )
             return null;
-        var used = columns.Values.Select(c => c.Column).ToHashSet();
+        var used = columns.Values.Select(pair => pair.Column).ToHashSet();
         var unused = titles
-            .Where(t => !used.Contains(t.Key) && Titles.Of(t.Value, kind).Field != Field.Order)
-            .Select(t => t.Value);
+            .Where(pair => !used.Contains(pair.Key) && Titles.Of(pair.Value, kind).Field != Field.Order)
+            .Select(pair => pair.Value);
         return new Header(
             rows[first].Number,
             rows[last].Number,
-            columns.ToImmutableSortedDictionary(c => c.Key, c => c.Value.Column),
+            columns.ToImmutableSortedDictionary(pair => pair.Key, pair => pair.Value.Column),
             [.. unused],
             letters,
             known,
@@ -100,26 +100,28 @@ internal static class Headers
     /// Joins the titles of each column from top to bottom.
     /// An upper title also covers the next columns to its right that have only a lower title.
     /// </summary>
-    private static IEnumerable<(int Column, string Title)> Joined(
+    private static IEnumerable<(int Column, string Title)> JoinTitles(
         IReadOnlyList<BookRow> rows,
         int first,
         int last,
         Letters letters
     )
     {
-        var width = Enumerable.Range(first, last - first + 1).Max(r => rows[r].Width);
-        var over = new string[last - first + 1];
+        var width = Enumerable.Range(first, last - first + 1).Max(rowIndex => rows[rowIndex].Width);
+        var upperTitles = new string[last - first + 1];
         for (var column = 0; column < width; column++)
         {
             var title = "";
             for (var row = first; row <= last; row++)
             {
                 var text = CellText.Clean(OldFonts.Decode(rows[row][column].Text, letters));
-                var below = Enumerable.Range(row + 1, last - row).Any(r => !rows[r][column].IsEmpty);
-                if (text.Length == 0 && below)
-                    text = over[row - first] ?? "";
+                var hasTitleBelow = Enumerable
+                    .Range(row + 1, last - row)
+                    .Any(rowIndex => !rows[rowIndex][column].IsEmpty);
+                if (text.Length == 0 && hasTitleBelow)
+                    text = upperTitles[row - first] ?? "";
                 else
-                    over[row - first] = below ? text : "";
+                    upperTitles[row - first] = hasTitleBelow ? text : "";
                 if (text.Length > 0)
                     title = title.Length == 0 ? text : $"{title} {text}";
             }

@@ -18,7 +18,7 @@ internal sealed partial class HtmlBook : Book
             Column;
         public BookRow Row = new();
         public StringBuilder? Cell;
-        public Dictionary<int, int> Taken = [];
+        public Dictionary<int, int> OccupiedUntilRow = [];
         public (int Rows, int Columns) Span;
     }
 
@@ -32,11 +32,11 @@ internal sealed partial class HtmlBook : Book
         (this.path, this.encoding) = (path, encoding);
         Sheets = [new(fileName, false)];
         var rows = new Dictionary<int, int>();
-        foreach (var (table, _) in All([]))
+        foreach (var (table, _) in ReadAllRows([]))
             rows[table] = rows.GetValueOrDefault(table) + 1;
         if (rows.Count == 0)
             throw new UnreadableException(ReadRefusals.NoTable);
-        largest = rows.MaxBy(r => r.Value).Key;
+        largest = rows.MaxBy(pair => pair.Value).Key;
     }
 
     public override IReadOnlyList<SheetName> Sheets { get; }
@@ -45,14 +45,14 @@ internal sealed partial class HtmlBook : Book
 
     public override IEnumerable<BookRow> Rows(int sheet)
     {
-        var joined = new List<(int Table, Merge Merge)>();
-        foreach (var (table, row) in All(joined))
+        var allMerges = new List<(int Table, Merge Merge)>();
+        foreach (var (table, row) in ReadAllRows(allMerges))
             if (table == largest && row.Width > 0)
                 yield return row;
-        merges = [.. joined.Where(j => j.Table == largest).Select(j => j.Merge)];
+        merges = [.. allMerges.Where(entry => entry.Table == largest).Select(entry => entry.Merge)];
     }
 
-    private IEnumerable<(int Table, BookRow Row)> All(List<(int, Merge)> joined)
+    private IEnumerable<(int Table, BookRow Row)> ReadAllRows(List<(int, Merge)> allMerges)
     {
         var open = new Stack<Table>();
         var tables = 0;
@@ -72,7 +72,7 @@ internal sealed partial class HtmlBook : Book
             if (!open.TryPeek(out var table))
                 continue;
             if (tag is "td" or "th" or "/td" or "/th" or "tr" or "/tr" or "/table")
-                EndCell(table, joined);
+                EndCell(table, allMerges);
             if (tag is "tr" or "/tr" or "/table" && table.Row.Width > 0)
                 yield return (table.Number, table.Row);
             if (tag is "tr")
@@ -90,7 +90,7 @@ internal sealed partial class HtmlBook : Book
             else if (tag is "td" or "th")
             {
                 table.Column = Math.Max(table.Column, Number(text, "Index") - 1);
-                while (table.Taken.GetValueOrDefault(table.Column) >= table.Rows)
+                while (table.OccupiedUntilRow.GetValueOrDefault(table.Column) >= table.Rows)
                     table.Column++;
                 table.Cell = new StringBuilder();
                 table.Span = (
@@ -103,7 +103,7 @@ internal sealed partial class HtmlBook : Book
         }
     }
 
-    private static void EndCell(Table table, List<(int, Merge)> joined)
+    private static void EndCell(Table table, List<(int, Merge)> allMerges)
     {
         if (table.Cell is not { } text)
             return;
@@ -112,37 +112,37 @@ internal sealed partial class HtmlBook : Book
         var columns = Math.Clamp(table.Span.Columns, 1, BookRow.MaxColumns);
         table.Row.Set(table.Column, LooseCell.Of(WebUtility.HtmlDecode(text.ToString()).Trim()));
         if (rows > 1 || columns > 1)
-            joined.Add(
+            allMerges.Add(
                 (table.Number, new Merge(table.Rows, table.Column, table.Rows + rows - 1, table.Column + columns - 1))
             );
         for (var column = 0; column < columns; column++, table.Column++)
             if (rows > 1)
-                table.Taken[table.Column] = table.Rows + rows - 1;
+                table.OccupiedUntilRow[table.Column] = table.Rows + rows - 1;
     }
 
     /// <summary>Returns the tags with their content, and the text between them. Tag names are in lower case, and end tags have a slash.</summary>
     private static IEnumerable<(string Tag, string Text)> Tokens(TextReader page)
     {
         var text = new StringBuilder();
-        string? skipped = null;
+        string? skipUntil = null;
         for (int letter; (letter = page.Read()) >= 0; )
         {
             if (letter != '<' || !(char.IsLetter((char)page.Peek()) || page.Peek() is '/' or '!' or '?'))
             {
-                if (skipped is null && text.Length < 32_767)
+                if (skipUntil is null && text.Length < 32_767)
                     text.Append((char)letter);
                 continue;
             }
             if (text.Length > 0)
                 yield return ("", text.ToString());
             text.Clear();
-            var inside = Tag(page);
+            var inside = ReadTag(page);
             var name = Name().Match(inside) is { Success: true } found
                 ? found.Groups[1].Value + found.Groups[2].Value.ToLowerInvariant()
                 : "!";
-            if (skipped is not null && name != skipped)
+            if (skipUntil is not null && name != skipUntil)
                 continue;
-            skipped = name is "style" or "script" && !inside.EndsWith('/') ? $"/{name}" : null;
+            skipUntil = name is "style" or "script" && !inside.EndsWith('/') ? $"/{name}" : null;
             var closes = name.StartsWith('/') ? "/" : "";
             yield return (
                 name.TrimStart('/') switch
@@ -158,7 +158,7 @@ internal sealed partial class HtmlBook : Book
         }
     }
 
-    private static string Tag(TextReader page)
+    private static string ReadTag(TextReader page)
     {
         var tag = new StringBuilder();
         var quote = '\0';

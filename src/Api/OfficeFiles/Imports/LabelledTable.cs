@@ -40,7 +40,7 @@ public sealed class LabelledTable
     /// <summary>The numbers of the rows that were left out because they number the columns or add them up.</summary>
     public IReadOnlyList<int> Skipped => skipped;
 
-    private IEnumerable<int> Found => columns.SelectMany(found => found.Take(1));
+    private IEnumerable<int> FoundColumns => columns.SelectMany(found => found.Take(1));
 
     /// <summary>The cells under the label of that index, with clean text. Null: the file has no such column.</summary>
     public Cell[]? Column(int label) =>
@@ -61,7 +61,7 @@ public sealed class LabelledTable
             var (sheet, table) = Find(book, labels);
             table.ReadRows(book, sheet, mostRows);
             // a small workbook can show one long text in every cell
-            var characters = table.rows.Sum(row => table.Found.Sum(column => (long)row[column].Text.Length));
+            var characters = table.rows.Sum(row => table.FoundColumns.Sum(column => (long)row[column].Text.Length));
             return characters > mostCharacters ? (null, TooMuchText) : (table, null);
         }
         catch (UnreadableException unreadable)
@@ -103,7 +103,7 @@ public sealed class LabelledTable
             from row in book.Rows(sheet).Take(Headers.SearchedRows)
             from letters in Enum.GetValues<Letters>()
             select (Sheet: sheet, Table: new LabelledTable(row.Copy(), letters, labels));
-        var best = headers.GroupBy(header => header.Table.Found.Count()).MaxBy(alike => alike.Key);
+        var best = headers.GroupBy(header => header.Table.FoundColumns.Count()).MaxBy(group => group.Key);
         if (best is null || best.Key < Math.Min(2, labels.Count))
             throw Unreadable(
                 $"Không thấy dòng tiêu đề có các cột: {string.Join("; ", labels)}.",
@@ -114,11 +114,11 @@ public sealed class LabelledTable
                 "Nhiều trang tính có danh sách này. Đề nghị chỉ để một trang.",
                 "Several sheets have this list. Keep only one."
             );
-        var twice = Array.FindIndex(best.First().Table.columns, found => found.Length > 1);
-        if (twice >= 0)
+        var duplicate = Array.FindIndex(best.First().Table.columns, found => found.Length > 1);
+        if (duplicate >= 0)
             throw Unreadable(
-                $"Tệp có hai cột “{labels[twice]}”. Đề nghị chỉ để một cột.",
-                $"The file has two columns “{labels[twice]}”. Keep only one."
+                $"Tệp có hai cột “{labels[duplicate]}”. Đề nghị chỉ để một cột.",
+                $"The file has two columns “{labels[duplicate]}”. Keep only one."
             );
         return best.First();
     }
@@ -168,16 +168,16 @@ public sealed class LabelledTable
             );
     }
 
-    private bool HasValues(BookRow row) => Found.Any(column => TextOf(row[column]).Length > 0) && !IsHeader(row);
+    private bool HasValues(BookRow row) => FoundColumns.Any(column => TextOf(row[column]).Length > 0) && !IsHeader(row);
 
     /// <summary>A printed list repeats its header on every page.</summary>
-    private bool IsHeader(BookRow row) => Found.All(column => row[column].Text == header[column].Text);
+    private bool IsHeader(BookRow row) => FoundColumns.All(column => row[column].Text == header[column].Text);
 
     /// <summary>Copies the value of a cell that spans several rows to each of them.</summary>
     private void FillMerged(IReadOnlyList<Merge> merges)
     {
         var starts = merges.ToLookup(merge => (merge.Row, merge.Column), merge => merge.LastRow);
-        foreach (var column in Found)
+        foreach (var column in FoundColumns)
         {
             var lastRow = 0;
             foreach (var (index, row) in rows.Index())

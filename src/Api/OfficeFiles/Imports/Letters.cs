@@ -19,17 +19,17 @@ public enum Letters
 internal static class OldFonts
 {
     private const string Tcvn3Typed = "¨¡©¢ª£«¤¬¥\u00AD¦®§¸µ¶·¹ÊÇÈÉË¾»¼½ÆÐÌÎÏÑÕÒÓÔÖÝ×ØÜÞãßáâäèåæçéíêëìîóïñòôøõö÷ùýúûüþ";
-    private const string Tcvn3Seen = "ăĂâÂêÊôÔơƠưƯđĐáàảãạấầẩẫậắằẳẵặéèẻẽẹếềểễệíìỉĩịóòỏõọốồổỗộớờởỡợúùủũụứừửữựýỳỷỹỵ";
-    private const string VniAlone = "ôơ öư ñđ íí ìì æỉ óĩ òị îỵ";
+    private const string Tcvn3Decoded = "ăĂâÂêÊôÔơƠưƯđĐáàảãạấầẩẫậắằẳẵặéèẻẽẹếềểễệíìỉĩịóòỏõọốồổỗộớờởỡợúùủũụứừửữựýỳỷỹỵ";
+    private const string VniSingles = "ôơ öư ñđ íí ìì æỉ óĩ òị îỵ";
     private const string VniPairs =
         "aêă aââ eâê oâô aùá aøà aûả aõã aïạ aáấ aàầ aåẩ aãẫ aäậ aéắ aèằ aúẳ aüẵ aëặ eùé eøè eûẻ eõẽ eïẹ eáế eàề eåể eãễ eäệ oùó oøò oûỏ oõõ oïọ oáố oàồ oåổ oãỗ "
         + "oäộ ôùớ ôøờ ôûở ôõỡ ôïợ uùú uøù uûủ uõũ uïụ öùứ öøừ öûử öõữ öïự yùý yøỳ yûỷ yõỹ";
 
     private static readonly SearchValues<char> OnlyTcvn3 = SearchValues.Create("¨©ª«¬®¦§¸µ¶·¹¾»¼½\u00AD");
     private static readonly FrozenDictionary<char, char> Tcvn3 = Tcvn3Typed
-        .Zip(Tcvn3Seen)
+        .Zip(Tcvn3Decoded)
         .ToFrozenDictionary(pair => pair.First, pair => pair.Second);
-    private static readonly FrozenDictionary<char, char> Single = VniAlone
+    private static readonly FrozenDictionary<char, char> Single = VniSingles
         .Split(' ')
         .ToFrozenDictionary(pair => pair[0], pair => pair[1]);
     private static readonly FrozenDictionary<(char, char), char> Pairs = VniPairs
@@ -78,16 +78,16 @@ internal static class OldFonts
         return old;
     }
 
-    private static string OfTcvn3(string text) => string.Create(text.Length, text, static (seen, typed) =>
+    private static string OfTcvn3(string text) => string.Create(text.Length, text, static (decoded, typed) =>
         {
             for (var i = 0; i < typed.Length; i++)
-                seen[i] = Tcvn3.GetValueOrDefault(typed[i], typed[i]);
+                decoded[i] = Tcvn3.GetValueOrDefault(typed[i], typed[i]);
         });
 
     // capitals follow the same rule: the first character decides whether the letter is a capital
     private static string OfVni(string text)
     {
-        var seen = new StringBuilder(text.Length);
+        var decoded = new StringBuilder(text.Length);
         for (var i = 0; i < text.Length; i++)
         {
             var typed = char.ToLowerInvariant(text[i]);
@@ -96,8 +96,8 @@ internal static class OldFonts
                 i++;
             else
                 letter = Single.GetValueOrDefault(typed, typed);
-            seen.Append(isCapital ? char.ToUpperInvariant(letter) : letter);
+            decoded.Append(isCapital ? char.ToUpperInvariant(letter) : letter);
         }
-        return seen.ToString();
+        return decoded.ToString();
     }
 }

@@ -12,7 +12,7 @@ internal sealed class ListFile : IListFile
     private readonly ImmutableArray<SheetPlan> plans;
     private readonly OrganisationNames names;
     private readonly DateOnly asOf;
-    private readonly bool saysWhoIsOfficial;
+    private readonly bool marksFullMembers;
     private readonly ImmutableArray<OrganisationLine> organisations = [];
 
     private ListFile(
@@ -20,17 +20,17 @@ internal sealed class ListFile : IListFile
         ListKind kind,
         ReadContext context,
         ImmutableArray<ReadSheet> sheets,
-        List<(SheetPlan Plan, Survey Survey)> looked,
+        List<(SheetPlan Plan, Survey Survey)> scans,
         OrganisationNames names,
         DateOnly? asOf
     )
     {
         (this.book, this.context, this.names, this.asOf) = (book, context, names, asOf ?? context.Today);
-        plans = [.. looked.Select(l => l.Plan)];
-        saysWhoIsOfficial = looked.Any(l => l.Survey.SaysWhoIsOfficial);
+        plans = [.. scans.Select(scanned => scanned.Plan)];
+        marksFullMembers = scans.Any(scanned => scanned.Survey.SaysWhoIsOfficial);
         var findings = new Findings
         {
-            Letters = plans.Select(p => p.Letters).FirstOrDefault(l => l != Letters.Unicode),
+            Letters = plans.Select(plan => plan.Letters).FirstOrDefault(letters => letters != Letters.Unicode),
         };
         var questions = ImmutableArray<ReadQuestion>.Empty;
         if (kind == ListKind.Organisations)
@@ -38,12 +38,18 @@ internal sealed class ListFile : IListFile
         else
         {
             foreach (var _ in Members(findings)) { }
-            if (findings.NumberWrong.Times is >= 3 and var wrong && wrong * 5 > findings.NumberChecked)
-                throw new UnreadableException(ReadRefusals.SortedByItself(wrong, findings.NumberChecked));
-            questions = Questions.Of([.. looked.Select(l => l.Survey)], plans, findings, names, saysWhoIsOfficial);
+            if (findings.NumberWrong.Times is >= 3 and var mismatches && mismatches * 5 > findings.NumberChecked)
+                throw new UnreadableException(ReadRefusals.SortedByItself(mismatches, findings.NumberChecked));
+            questions = Questions.Of(
+                [.. scans.Select(scanned => scanned.Survey)],
+                plans,
+                findings,
+                names,
+                marksFullMembers
+            );
         }
         var scope =
-            plans.Select(p => p.Scope).Distinct().ToArray() is [var organisation] && organisation != context.Scope
+            plans.Select(plan => plan.Scope).Distinct().ToArray() is [var organisation] && organisation != context.Scope
                 ? organisation
                 : (OrganisationId?)null;
         Head = new ReadHead(
@@ -54,7 +60,7 @@ internal sealed class ListFile : IListFile
             asOf,
             findings.Notes(),
             questions,
-            [.. plans.SelectMany(p => p.Header.Unused).Distinct()],
+            [.. plans.SelectMany(plan => plan.Header.Unused).Distinct()],
             findings.Skipped,
             []
         );
@@ -85,7 +91,7 @@ internal sealed class ListFile : IListFile
 
     private IEnumerable<MemberLine> Members(Findings findings)
     {
-        var reader = new MemberReader(book, context, names, asOf, saysWhoIsOfficial, findings);
+        var reader = new MemberReader(book, context, names, asOf, marksFullMembers, findings);
         return plans.SelectMany(reader.Read);
     }
 
@@ -97,30 +103,30 @@ internal sealed class ListFile : IListFile
             kind == ListKind.Members ? context.Scope : context.Directory.Root
         );
         var sheets = ImmutableArray.CreateBuilder<ReadSheet>();
-        var looked = new List<(SheetPlan Plan, Survey Survey)>();
+        var scans = new List<(SheetPlan Plan, Survey Survey)>();
         var asOf = (DateOnly?)null;
         var otherKind = false;
         var firstRows = ImmutableArray<ImmutableArray<string>>.Empty;
         for (var sheet = 0; sheet < book.Sheets.Count; sheet++)
         {
-            var look = new SheetScan(book, sheet, kind, context, names);
-            if (look.IsSecret)
+            var scan = new SheetScan(book, sheet, kind, context, names);
+            if (scan.IsSecret)
                 throw new UnreadableException(ReadRefusals.Secret);
-            var used = look.Plan is not null && (!book.Sheets[sheet].Hidden || book.Sheets.All(s => s.Hidden));
+            var used = scan.Plan is not null && (!book.Sheets[sheet].Hidden || book.Sheets.All(name => name.Hidden));
             sheets.Add(
-                new ReadSheet(book.Sheets[sheet].Name, used ? look.Plan!.Header.Row : null, book.Sheets[sheet].Hidden)
+                new ReadSheet(book.Sheets[sheet].Name, used ? scan.Plan!.Header.Row : null, book.Sheets[sheet].Hidden)
             );
-            otherKind |= look.IsOtherKind;
+            otherKind |= scan.IsOtherKind;
             if (firstRows.IsEmpty && !book.Sheets[sheet].Hidden)
-                firstRows = look.FirstRows;
+                firstRows = scan.FirstRows;
             if (!used)
                 continue;
-            asOf ??= look.AsOf;
-            looked.Add((look.Plan!, look.Survey!));
+            asOf ??= scan.AsOf;
+            scans.Add((scan.Plan!, scan.Survey!));
         }
-        Survey.AgreeOnOrder([.. looked.Select(sheet => sheet.Survey)]);
-        if (looked.Count > 0)
-            return new ListFile(book, kind, context, sheets.ToImmutable(), looked, names, asOf);
+        Survey.AgreeOnOrder([.. scans.Select(sheet => sheet.Survey)]);
+        if (scans.Count > 0)
+            return new ListFile(book, kind, context, sheets.ToImmutable(), scans, names, asOf);
         if (otherKind)
             return new RefusedFile(
                 kind,

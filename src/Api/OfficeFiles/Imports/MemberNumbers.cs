@@ -19,24 +19,27 @@ internal static class MemberNumbers
     /// Nine digits are an old identity card, not a personal number.
     /// </summary>
     public static (string? Value, NumberState State) Personal(in Cell cell, string text) =>
-        Figures(text) switch
+        DigitsOf(text) switch
         {
             null => (null, NumberState.Cut),
             { Length: 12 } whole => (whole, NumberState.Whole),
-            { Length: 10 or 11 } cut when LostZeros(cell, cut) => (cut.PadLeft(12, '0'), NumberState.ZerosRestored),
+            { Length: 10 or 11 } cut when HasLostZeros(cell, cut) => (cut.PadLeft(12, '0'), NumberState.ZerosRestored),
             { Length: 9 } => (null, NumberState.OldCard),
-            { Length: 7 or 8 } old when LostZeros(cell, old) => (null, NumberState.OldCard),
+            { Length: 7 or 8 } old when HasLostZeros(cell, old) => (null, NumberState.OldCard),
             _ => (null, NumberState.Wrong),
         };
 
     /// <summary>Reads a card number: eight digits, or the twelve of the personal number.</summary>
     public static (string? Value, NumberState State) Card(in Cell cell, string text) =>
-        Figures(text) switch
+        DigitsOf(text) switch
         {
             null => (null, NumberState.Cut),
             { Length: 8 or 12 } whole => (whole, NumberState.Whole),
-            { Length: 10 or 11 } cut when LostZeros(cell, cut) => (cut.PadLeft(12, '0'), NumberState.ZerosRestored),
-            { Length: >= 5 and <= 7 } cut when LostZeros(cell, cut) => (cut.PadLeft(8, '0'), NumberState.ZerosRestored),
+            { Length: 10 or 11 } cut when HasLostZeros(cell, cut) => (cut.PadLeft(12, '0'), NumberState.ZerosRestored),
+            { Length: >= 5 and <= 7 } cut when HasLostZeros(cell, cut) => (
+                cut.PadLeft(8, '0'),
+                NumberState.ZerosRestored
+            ),
             _ => (null, NumberState.Wrong),
         };
 
@@ -51,7 +54,7 @@ internal static class MemberNumbers
     }
 
     /// <summary>Returns the digits without spaces and dots. Null if Excel has rounded the number, as in 9.9071E+10.</summary>
-    private static string? Figures(string text)
+    private static string? DigitsOf(string text)
     {
         if (
             text.IndexOfAny(['E', 'e']) is > 0 and var power
@@ -65,5 +68,5 @@ internal static class MemberNumbers
         return text.Any(char.IsLetter) ? "" : string.Concat(text.Where(char.IsAsciiDigit));
     }
 
-    private static bool LostZeros(in Cell cell, string figures) => cell.Kind == CellKind.Number && figures[0] != '0';
+    private static bool HasLostZeros(in Cell cell, string digits) => cell.Kind == CellKind.Number && digits[0] != '0';
 }

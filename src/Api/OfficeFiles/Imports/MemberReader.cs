@@ -8,7 +8,7 @@ internal sealed class MemberReader(
     ReadContext context,
     OrganisationNames names,
     DateOnly asOf,
-    bool saysWhoIsOfficial,
+    bool marksFullMembers,
     Findings findings
 )
 {
@@ -18,7 +18,7 @@ internal sealed class MemberReader(
     public IEnumerable<MemberLine> Read(SheetPlan plan)
     {
         var group = new Group(names, plan.Scope);
-        var person = new PersonRowReader(plan, context, names, group, asOf, saysWhoIsOfficial, findings);
+        var rowReader = new PersonRowReader(plan, context, names, group, asOf, marksFullMembers, findings);
         var merged = new MergedCells(plan.Merges);
         foreach (var row in book.Rows(plan.Sheet))
         {
@@ -27,7 +27,7 @@ internal sealed class MemberReader(
             if (
                 row.Number > plan.LastRow
                 || RowWords.IsNumbering(row)
-                || (Alone(plan, row) is { } text && (RowWords.IsSum(text) || group.Open(RowWords.Heading(text))))
+                || (OnlyTextOf(plan, row) is { } text && (RowWords.IsSum(text) || group.Open(RowWords.Heading(text))))
             )
             {
                 findings.Skipped++;
@@ -39,12 +39,12 @@ internal sealed class MemberReader(
             if (row.Hidden && skipsHidden)
                 continue;
             findings.Lines++;
-            yield return Once(person.Read(row));
+            yield return SkipIfDuplicate(rowReader.Read(row));
         }
     }
 
     /// <summary>Returns the only text of a row that otherwise has just its number or a count. A sum row may have a second text.</summary>
-    private static string? Alone(SheetPlan plan, BookRow row)
+    private static string? OnlyTextOf(SheetPlan plan, BookRow row)
     {
         var texts = 0;
         for (var column = 0; column < row.Width; column++)
@@ -53,7 +53,7 @@ internal sealed class MemberReader(
                 || (row[column].Kind == CellKind.Text && row[column].Text.Any(char.IsLetter) && ++texts > 2)
             )
                 return null;
-        string? alone = null;
+        string? firstText = null;
         texts = 0;
         for (var column = 0; column < row.Width; column++)
             if (
@@ -61,11 +61,11 @@ internal sealed class MemberReader(
                 && plan.Text(row[column]) is var text
                 && !RowWords.IsNumberOrCount(text)
             )
-                (alone, texts) = (alone ?? text, texts + 1);
-        return texts == 1 || (alone is not null && RowWords.IsSum(alone)) ? alone : null;
+                (firstText, texts) = (firstText ?? text, texts + 1);
+        return texts == 1 || (firstText is not null && RowWords.IsSum(firstText)) ? firstText : null;
     }
 
-    private MemberLine Once(MemberLine line)
+    private MemberLine SkipIfDuplicate(MemberLine line)
     {
         if (line.Skipped is not null || line.BirthDate is null || line.Name.Length == 0)
             return line;

@@ -6,7 +6,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>Converts the words that lists use about a member into the register's ids.</summary>
 internal static class MemberWords
 {
-    private static readonly FrozenDictionary<string, string> Peoples = new Dictionary<string, string>
+    private static readonly FrozenDictionary<string, string> EthnicityIds = new Dictionary<string, string>
     {
         ["kinh"] = "kinh",
         ["viet"] = "kinh",
@@ -39,7 +39,7 @@ internal static class MemberWords
 
     /// <summary>Returns an id of <see cref="Ethnicities"/>, or the unchanged text.</summary>
     public static string Ethnicity(string text) =>
-        Peoples.GetValueOrDefault(CellText.Key(text).Replace(" ", "", StringComparison.Ordinal), text);
+        EthnicityIds.GetValueOrDefault(CellText.Key(text).Replace(" ", "", StringComparison.Ordinal), text);
 
     public static string? Sex(string text) =>
         CellText.Key(text) switch
@@ -100,13 +100,13 @@ internal static class MemberWords
             Has("du bi") || key is "db" or "dvdb" ? MemberStates.Probationary
             : Has("chinh thuc") || key is "ct" or "dvct" ? MemberStates.Official
             : null;
-        ImmutableArray<string> said = [.. marks.OfType<string>()];
+        ImmutableArray<string> foundMarks = [.. marks.OfType<string>()];
         return
             state is not null
-            || !said.IsEmpty
+            || !foundMarks.IsEmpty
             || Has("sinh hoat")
             || key is "binh thuong" or "hoat dong" or "dang vien" or ""
-            ? (state, said, false)
+            ? (state, foundMarks, false)
             : null;
     }
 
@@ -124,21 +124,21 @@ internal static class MemberWords
                 .DefaultIfEmpty(key.Length)
                 .Min();
             var level = LevelOf(key[place..].TrimStart());
-            var committee = level is PostLevel.Committee or PostLevel.Province;
+            var isOfCommittee = level is PostLevel.Committee or PostLevel.Province;
             var above = level == PostLevel.Province ? PostLevel.Province : PostLevel.Committee;
-            var deputy = key[..place].Contains("thuong truc", StringComparison.Ordinal);
+            var isStanding = key[..place].Contains("thuong truc", StringComparison.Ordinal);
             var rest = key[..place].Replace(" thuong truc", "", StringComparison.Ordinal);
             if (rest is "bi thu" or "bt")
-                return committee ? (Roles.CommitteeSecretary, above) : (Roles.CellSecretary, PostLevel.Cell);
-            if (rest is "pho bi thu" or "pbt" && !committee && !deputy)
+                return isOfCommittee ? (Roles.CommitteeSecretary, above) : (Roles.CellSecretary, PostLevel.Cell);
+            if (rest is "pho bi thu" or "pbt" && !isOfCommittee && !isStanding)
                 return (Roles.CellDeputy, PostLevel.Cell);
-            if (rest is "pho bi thu" or "pbt" && deputy)
+            if (rest is "pho bi thu" or "pbt" && isStanding)
                 return (Roles.StandingDeputySecretary, above);
             if ((PostNamed(key, roles) ?? PostNamed(key[..place], roles)) is { } known)
             {
                 if (known.At is [OrganisationTypes.Province])
                     return (known.Id, PostLevel.Province);
-                return (known.Id, known.At.Any(OrganisationTypes.IsCell) && !committee ? PostLevel.Cell : above);
+                return (known.Id, known.At.Any(OrganisationTypes.IsCell) && !isOfCommittee ? PostLevel.Cell : above);
             }
         }
         return null;

@@ -9,7 +9,7 @@ public sealed class OrganisationNames
     private readonly DateOnly on;
     private readonly Dictionary<string, List<OrganisationId>> byName = [];
     private readonly Dictionary<string, OrganisationId> byCode = [];
-    private readonly Dictionary<(OrganisationId, string, bool), ImmutableArray<OrganisationId>> found = [];
+    private readonly Dictionary<(OrganisationId, string, bool), ImmutableArray<OrganisationId>> cache = [];
 
     private readonly OrganisationId reach;
 
@@ -17,7 +17,11 @@ public sealed class OrganisationNames
     public OrganisationNames(OrganisationDirectory directory, DateOnly on, OrganisationId reach)
     {
         (this.directory, this.on, this.reach) = (directory, on, reach);
-        foreach (var organisation in directory.All.Where(o => o.Dissolved is null || o.Dissolved >= on))
+        foreach (
+            var organisation in directory.All.Where(candidate =>
+                candidate.Dissolved is null || candidate.Dissolved >= on
+            )
+        )
         {
             byCode.TryAdd(Code(organisation.Code) ?? organisation.Code, organisation.Id);
             if (!byName.TryGetValue(Key(organisation.Name), out var same))
@@ -32,8 +36,8 @@ public sealed class OrganisationNames
 
     public bool IsWithin(OrganisationId organisation, OrganisationId scope)
     {
-        for (OrganisationId? at = organisation; at is { } a; at = directory.ParentAt(a, on))
-            if (a == scope)
+        for (OrganisationId? at = organisation; at is { } current; at = directory.ParentAt(current, on))
+            if (current == scope)
                 return true;
         return false;
     }
@@ -50,23 +54,27 @@ public sealed class OrganisationNames
     public ImmutableArray<OrganisationId> Within(OrganisationId scope, string name, bool cells)
     {
         var key = Key(name);
-        if (found.TryGetValue((scope, key, cells), out var known))
+        if (cache.TryGetValue((scope, key, cells), out var known))
             return known;
         var all = byName.GetValueOrDefault(key) ?? byName.GetValueOrDefault($"chi bo {key}") ?? [];
         ImmutableArray<OrganisationId> within =
         [
-            .. all.Where(o => (!cells || IsCell(o)) && IsWithin(o, scope) && IsWithin(o, reach)),
+            .. all.Where(candidate =>
+                (!cells || IsCell(candidate)) && IsWithin(candidate, scope) && IsWithin(candidate, reach)
+            ),
         ];
         // "Hùng" and "Hưng" have the same key, so prefer the exact spelling if both exist
         if (
             within.Length > 1
             && within
-                .Where(o => string.Equals(directory.NameOf(o), name, StringComparison.OrdinalIgnoreCase))
+                .Where(candidate =>
+                    string.Equals(directory.NameOf(candidate), name, StringComparison.OrdinalIgnoreCase)
+                )
                 .ToImmutableArray()
                 is { Length: > 0 } exact
         )
             within = exact;
-        return found[(scope, key, cells)] = within;
+        return cache[(scope, key, cells)] = within;
     }
 
     /// <summary>
@@ -75,15 +83,16 @@ public sealed class OrganisationNames
     public static string Key(string name)
     {
         var key = CellText.Key(name);
-        foreach (var (said, meant) in Leading)
+        foreach (var (prefix, replacement) in Prefixes)
             if (
-                key.StartsWith(said, StringComparison.Ordinal) && (key.Length == said.Length || key[said.Length] == ' ')
+                key.StartsWith(prefix, StringComparison.Ordinal)
+                && (key.Length == prefix.Length || key[prefix.Length] == ' ')
             )
-                return meant + key[said.Length..];
+                return replacement + key[prefix.Length..];
         return key;
     }
 
-    private static readonly (string Said, string Meant)[] Leading =
+    private static readonly (string Prefix, string Replacement)[] Prefixes =
     [
         ("ban chap hanh dang bo", "dang bo"),
         ("bch dang bo", "dang bo"),
@@ -113,16 +122,16 @@ public sealed class OrganisationNames
     public static string? Code(string text, bool number = false)
     {
         var parts = text.Split('.', ' ', '-');
-        if (!parts.All(p => p.Length > 0 && p.All(char.IsAsciiDigit)))
+        if (!parts.All(part => part.Length > 0 && part.All(char.IsAsciiDigit)))
             return null;
         if (parts.Length == 1)
         {
-            var figures = text.Length % 3 == 1 ? $"0{text}" : text;
-            if (figures is "000")
+            var digits = text.Length % 3 == 1 ? $"0{text}" : text;
+            if (digits is "000")
                 return "000";
-            if (figures.Length is > 14 or < 2 || figures.Length % 3 != 2)
+            if (digits.Length is > 14 or < 2 || digits.Length % 3 != 2)
                 return null;
-            parts = [figures[..2], .. figures[2..].Chunk(3).Select(level => new string(level))];
+            parts = [digits[..2], .. digits[2..].Chunk(3).Select(level => new string(level))];
         }
         if (parts.Length > 5)
             return null;

@@ -32,7 +32,9 @@ internal sealed class OrganisationReader(
         var next =
             1
             + context
-                .Directory.All.Select(o => o.Code is ['T', .. var n] && int.TryParse(n, out var number) ? number : 0)
+                .Directory.All.Select(organisation =>
+                    organisation.Code is ['T', .. var n] && int.TryParse(n, out var number) ? number : 0
+                )
                 .DefaultIfEmpty(0)
                 .Max();
         for (var i = 0; i < drafts.Count; i++)
@@ -48,15 +50,15 @@ internal sealed class OrganisationReader(
                 };
                 findings.Provisional.Add("");
             }
-        var codes = drafts.Select(d => d.Line.Code).ToHashSet();
-        var byName = drafts.ToLookup(d => OrganisationNames.Key(d.Name), d => d.Line.Code);
+        var codes = drafts.Select(draft => draft.Line.Code).ToHashSet();
+        var byName = drafts.ToLookup(draft => OrganisationNames.Key(draft.Name), draft => draft.Line.Code);
         var above = new Stack<Draft>();
         var lines = new List<OrganisationLine>(drafts.Count);
         foreach (var draft in drafts)
         {
             while (draft.Level is { } level && above.TryPeek(out var last) && last.Level >= level)
                 above.Pop();
-            var (parent, known) = Parent(draft, codes, byName, above);
+            var (parent, known) = FindParent(draft, codes, byName, above);
             if (draft.Level is not null)
                 above.Push(draft);
             lines.Add(
@@ -78,7 +80,7 @@ internal sealed class OrganisationReader(
                 }
             );
         }
-        return Types(lines);
+        return InferTypes(lines);
     }
 
     private IEnumerable<Draft> Drafts(SheetPlan plan)
@@ -108,8 +110,8 @@ internal sealed class OrganisationReader(
             );
         }
         findings.Lines += rows.Count;
-        var numbered = rows.Select(r => r.Number).Distinct().Count() > 1;
-        var indented = rows.Select(r => r.Indent).Distinct().Count() > 1;
+        var numbered = rows.Select(entry => entry.Number).Distinct().Count() > 1;
+        var indented = rows.Select(entry => entry.Indent).Distinct().Count() > 1;
         foreach (var (row, number, indent) in rows)
         {
             var line = OrganisationRowReader.Read(plan, row, context.Today, findings);
@@ -127,7 +129,7 @@ internal sealed class OrganisationReader(
         }
     }
 
-    /// <summary>Sums, numbers of columns and signatures are no organisations.</summary>
+    /// <summary>False for totals, column numbers and signatures.</summary>
     private static bool IsLine(SheetPlan plan, BookRow row, string name)
     {
         if (RowWords.IsNumbering(row) || RowWords.IsSum(name))
@@ -150,8 +152,8 @@ internal sealed class OrganisationReader(
             "" => null,
             [>= 'A' and <= 'H'] => 0,
             var roman when roman.All("IVXLC".Contains) => 1,
-            var figures when figures.All(f => char.IsAsciiDigit(f) || f is '.' or ',') => 2
-                + figures.Count(f => f is '.' or ','),
+            var digits when digits.All(character => char.IsAsciiDigit(character) || character is '.' or ',') => 2
+                + digits.Count(character => character is '.' or ','),
             [>= 'a' and <= 'z'] => 9,
             _ => null,
         };
@@ -160,7 +162,7 @@ internal sealed class OrganisationReader(
     /// Finds the parent. It uses the given code or name, or else the longest code that is a prefix of this one, or else the row above by
     /// number or indentation, or else the organisation that the list belongs to.
     /// </summary>
-    private (string? Code, bool Known) Parent(
+    private (string? Code, bool Known) FindParent(
         Draft draft,
         HashSet<string> codes,
         ILookup<string, string> byName,
@@ -183,31 +185,31 @@ internal sealed class OrganisationReader(
             if (!own.Contains('.', StringComparison.Ordinal))
                 return (null, true);
         }
-        return (above.TryPeek(out var over) ? over.Line.Code : context.Directory.Get(draft.Scope).Code, true);
+        return (above.TryPeek(out var parentRow) ? parentRow.Line.Code : context.Directory.Get(draft.Scope).Code, true);
     }
 
-    private ImmutableArray<OrganisationLine> Types(List<OrganisationLine> lines)
+    private ImmutableArray<OrganisationLine> InferTypes(List<OrganisationLine> lines)
     {
         var types = lines
-            .Where(l => l.Type is not null)
-            .GroupBy(l => l.Code)
-            .ToDictionary(g => g.Key, g => g.First().Type!);
+            .Where(line => line.Type is not null)
+            .GroupBy(line => line.Code)
+            .ToDictionary(group => group.Key, group => group.First().Type!);
         string? TypeOf(string? code) =>
             code is null ? null
             : types.TryGetValue(code, out var known) ? known
-            : names.ByCode(code) is { } there ? context.Directory.TypeAt(there, asOf)
+            : names.ByCode(code) is { } existing ? context.Directory.TypeAt(existing, asOf)
             : null;
         // a parent may come later or also lack a type, so work from the top down, one level per pass
-        for (var missing = true; missing; )
+        for (var hasChanged = true; hasChanged; )
         {
-            missing = false;
-            foreach (var line in lines.Where(l => !types.ContainsKey(l.Code)))
+            hasChanged = false;
+            foreach (var line in lines.Where(line => !types.ContainsKey(line.Code)))
                 if (line.Parent is null || TypeOf(line.Parent) is not null)
                 {
                     types[line.Code] = OrganisationWords.TypeByName(line.Name, TypeOf(line.Parent), asOf);
-                    missing = true;
+                    hasChanged = true;
                 }
         }
-        return [.. lines.Select(l => l with { Type = types.GetValueOrDefault(l.Code) })];
+        return [.. lines.Select(line => line with { Type = types.GetValueOrDefault(line.Code) })];
     }
 }

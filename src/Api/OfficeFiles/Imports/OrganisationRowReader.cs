@@ -9,22 +9,22 @@ internal static class OrganisationRowReader
     public static OrganisationLine Read(SheetPlan plan, BookRow row, DateOnly today, Findings findings)
     {
         var faults = ImmutableArray.CreateBuilder<LineFault>();
-        Cell At(Field field) => plan.Header[field] is >= 0 and var column ? row[column] : default;
+        Cell CellOf(Field field) => plan.Header[field] is >= 0 and var column ? row[column] : default;
         string? Text(Field field) =>
-            At(field).Kind is CellKind.Empty or CellKind.Error ? null
-            : plan.Text(At(field)) is { Length: > 0 } text ? text
+            CellOf(field).Kind is CellKind.Empty or CellKind.Error ? null
+            : plan.Text(CellOf(field)) is { Length: > 0 } text ? text
             : null;
-        void Fault(string code, string field, string vi, string en) =>
+        void AddFault(string code, string field, string vi, string en) =>
             faults.Add(new LineFault(code, field, new Text(vi, en)));
-        T? Known<T>(Field field, string id, Func<string, T?> read)
+        T? Parse<T>(Field field, string id, Func<string, T?> read)
             where T : class
         {
             if (Text(field) is not { } text)
                 return null;
-            var known = read(text);
-            if (known is null)
-                Fault("not-understood", id, $"Không hiểu “{text}”.", $"“{text}” is not understood.");
-            return known;
+            var value = read(text);
+            if (value is null)
+                AddFault("not-understood", id, $"Không hiểu “{text}”.", $"“{text}” is not understood.");
+            return value;
         }
 
         var written = Text(Field.Name) ?? "";
@@ -32,35 +32,35 @@ internal static class OrganisationRowReader
         if (plan.Letters != Letters.Unicode)
             findings.OldFont.Add(name);
         if (name.Length == 0)
-            Fault("no-name", "name", "Thiếu tên tổ chức đảng.", "The name is missing.");
+            AddFault("no-name", "name", "Thiếu tên tổ chức đảng.", "The name is missing.");
         var code = Text(Field.Code) is { } typedCode
-            ? OrganisationNames.Code(typedCode, At(Field.Code).Kind == CellKind.Number)
+            ? OrganisationNames.Code(typedCode, CellOf(Field.Code).Kind == CellKind.Number)
             : null;
-        if (code is null && Text(Field.Code) is { } wrong)
-            Fault(
+        if (code is null && Text(Field.Code) is { } invalidCode)
+            AddFault(
                 "no-such-code",
                 "code",
-                $"“{wrong}” không phải là mã tổ chức đảng.",
-                $"“{wrong}” is no code of an organisation."
+                $"“{invalidCode}” không phải là mã tổ chức đảng.",
+                $"“{invalidCode}” is no code of an organisation."
             );
         DateOnly? founded = null;
         if (Text(Field.Founded) is { } day)
         {
             founded = (
-                At(Field.Founded).Kind == CellKind.Day ? Days.OfNumber(At(Field.Founded).Number)
-                : Days.Of(day, today) is [var otherDay] ? otherDay
+                CellOf(Field.Founded).Kind == CellKind.Day ? Days.OfNumber(CellOf(Field.Founded).Number)
+                : Days.Of(day, today) is [var parsed] ? parsed
                 : null
             )?.First;
             if (founded is null)
-                Fault("no-such-day", "founded", $"{day} không phải là ngày.", $"{day} is no date.");
+                AddFault("no-such-day", "founded", $"{day} không phải là ngày.", $"{day} is no date.");
         }
-        var flags = Known(Field.Flags, "flags", OrganisationWords.Flags);
+        var flags = Parse(Field.Flags, "flags", OrganisationWords.Flags);
         return new OrganisationLine(new LinePlace(plan.Name, row.Number), code ?? "", false, name, Text(Field.Parent))
         {
             NameEn = Text(Field.NameEn),
-            Type = Known(Field.Type, "type", OrganisationWords.Type),
+            Type = Parse(Field.Type, "type", OrganisationWords.Type),
             Kind = Text(Field.Kind),
-            Area = Known(Field.Area, "area", OrganisationWords.Area),
+            Area = Parse(Field.Area, "area", OrganisationWords.Area),
             Flags = flags is null ? null : [.. flags],
             Founded = founded,
             Faults = faults.ToImmutable(),

@@ -11,12 +11,12 @@ internal sealed class PersonRowReader(
     OrganisationNames names,
     Group group,
     DateOnly asOf,
-    bool saysWhoIsOfficial,
+    bool marksFullMembers,
     Findings findings
 )
 {
     private readonly Header header = plan.Header;
-    private readonly bool exchanges = context.Answers.GetValueOrDefault(Questions.DayMonth) != Questions.Keep;
+    private readonly bool swapsDayAndMonth = context.Answers.GetValueOrDefault(Questions.DayMonth) != Questions.Keep;
     private readonly bool areAges = context.Answers.GetValueOrDefault(Questions.AgeOrYear) == Questions.Age;
     private readonly bool leavesOpen = context.Answers.GetValueOrDefault(Questions.OfficialUnknown) == Questions.Leave;
     private readonly ImmutableArray<OrganisationId> ofSheet = plan.TitleCells.IsEmpty
@@ -33,18 +33,18 @@ internal sealed class PersonRowReader(
         foreach (var column in header.Columns.Values)
             if (row[column].Kind == CellKind.Error)
                 findings.FormulaErrors.Add($"{plan.Name}!{XlsxBook.Letters(column)}{row.Number}");
-        var name = Name();
+        var name = ReadName();
         if (name.Length == 0)
-            Fault("no-name", "name", "Thiếu họ và tên.", "The name is missing.");
+            AddFault("no-name", "name", "Thiếu họ và tên.", "The name is missing.");
         if (name.AsSpan().ContainsAny('?', '\uFFFD'))
-            Fault(
+            AddFault(
                 "lost-letters",
                 "name",
                 $"Tên “{name}” đã mất dấu khi lưu tệp. Đề nghị mở bản gốc trong Excel, lưu dạng .xlsx hoặc “CSV UTF-8” rồi tải lại.",
                 $"The name “{name}” lost letters when the file was saved. Open the original in Excel, save it as .xlsx or “CSV UTF-8”, and upload it again."
             );
-        var (birth, sex) = Birth();
-        var (cells, words) = Cells(name);
+        var (birth, sex) = ReadBirth();
+        var (cells, words) = FindCells(name);
         var joined = DaysOf(Field.JoinDate, "joinDate");
         var official =
             DaysOf(Field.OfficialDate, "officialDate") is { Length: > 0 } officialDays ? officialDays[^1]
@@ -53,8 +53,8 @@ internal sealed class PersonRowReader(
         KnownDay? join = joined.Length > 0 ? joined[0] : null;
         if (join is { Part: not KnownPart.Day })
             findings.PartialJoin.Add(name);
-        var (state, marks, gone) = State(join, official);
-        var post = Post(cells);
+        var (state, marks, gone) = ReadState(join, official);
+        var post = ReadPost(cells);
         var line = new MemberLine(new LinePlace(plan.Name, row.Number), name, birth, cells)
         {
             CellWords = words,
@@ -66,7 +66,7 @@ internal sealed class PersonRowReader(
             DecisionDate = DaysOf(Field.DecisionDate, "decisionDate") is [{ Part: KnownPart.Day } decided, ..]
                 ? decided.First
                 : null,
-            Ethnicity = Text(Field.Ethnicity) is { } people ? MemberWords.Ethnicity(people) : null,
+            Ethnicity = Text(Field.Ethnicity) is { } ethnicity ? MemberWords.Ethnicity(ethnicity) : null,
             PersonalId = Number(
                 Field.PersonalId,
                 "personalId",
@@ -77,7 +77,7 @@ internal sealed class PersonRowReader(
             ),
             CardNumber = Number(Field.CardNumber, "cardNumber", MemberNumbers.Card, findings.CardZeros),
             MemberNumber = Text(Field.MemberNumber),
-            Email = Email(),
+            Email = ReadEmail(),
             Post = post?.Role,
             PostAt = post?.At,
             PostWords = Text(Field.Post),
@@ -89,7 +89,7 @@ internal sealed class PersonRowReader(
         return line with { Faults = faults.ToImmutable() };
     }
 
-    private string Name()
+    private string ReadName()
     {
         var name = Text(Field.Name) ?? $"{Text(Field.FamilyName)} {Text(Field.GivenName)}".Trim();
         if (plan.Letters != Letters.Unicode && name.Any(letter => letter > '~'))
@@ -100,15 +100,15 @@ internal sealed class PersonRowReader(
         return written;
     }
 
-    private (KnownDay?, string? Sex) Birth()
+    private (KnownDay?, string? Sex) ReadBirth()
     {
-        var sex = Text(Field.Sex) is { } said ? MemberWords.Sex(said) : null;
+        var sex = Text(Field.Sex) is { } sexText ? MemberWords.Sex(sexText) : null;
         var days = ImmutableArray<KnownDay>.Empty;
-        foreach (var (field, meant) in ((Field, string)[])[(Field.Female, "female"), (Field.Male, "male")])
+        foreach (var (field, impliedSex) in ((Field, string)[])[(Field.Female, "female"), (Field.Male, "male")])
         {
             if (Text(field) is not { } text)
                 continue;
-            sex ??= meant;
+            sex ??= impliedSex;
             if (Cell(field).Kind == CellKind.Day || !MemberWords.IsMark(text))
                 days = DaysOf(field, "birthDate");
         }
@@ -118,13 +118,13 @@ internal sealed class PersonRowReader(
             days = DaysOf(Field.BirthDate, "birthDate");
         if (days.IsEmpty)
         {
-            if (!faults.Any(f => f.Field == "birthDate"))
-                Fault("no-birth-date", "birthDate", "Thiếu ngày sinh.", "The date of birth is missing.");
+            if (!faults.Any(fault => fault.Field == "birthDate"))
+                AddFault("no-birth-date", "birthDate", "Thiếu ngày sinh.", "The date of birth is missing.");
             return (null, sex);
         }
         if (days[0].First > context.Today)
         {
-            Fault(
+            AddFault(
                 "no-such-day",
                 "birthDate",
                 $"Ngày sinh {days[0]} chưa đến.",
@@ -137,22 +137,22 @@ internal sealed class PersonRowReader(
         return (days[0], sex);
     }
 
-    private (ImmutableArray<OrganisationId>, string? Words) Cells(string name)
+    private (ImmutableArray<OrganisationId>, string? Words) FindCells(string name)
     {
         var code = Text(Field.CellCode);
-        var said = Text(Field.Cell);
+        var cellName = Text(Field.Cell);
         if (
             code is not null
             && names.ByCode(code, Cell(Field.CellCode).Kind == CellKind.Number) is { } known
             && names.IsCell(known)
         )
-            return ([known], said ?? code);
+            return ([known], cellName ?? code);
         // some write the code where the name belongs
-        if (said is not null && names.ByCode(said) is { } coded && names.IsCell(coded))
-            return ([coded], said);
-        var words = said ?? (code is null ? group.Words ?? plan.TitleWords : null);
+        if (cellName is not null && names.ByCode(cellName) is { } coded && names.IsCell(coded))
+            return ([coded], cellName);
+        var words = cellName ?? (code is null ? group.Words ?? plan.TitleWords : null);
         var found =
-            said is not null ? group.Find(said)
+            cellName is not null ? group.Find(cellName)
             : code is not null ? []
             : group.Words is not null ? group.Cells
             : ofSheet.IsEmpty && names.IsCell(plan.Scope) ? [plan.Scope]
@@ -161,23 +161,23 @@ internal sealed class PersonRowReader(
         {
             var typed = string.Join(" ", new[] { code, words }.OfType<string>());
             if (typed.Length == 0)
-                Fault("unknown-cell", "cell", "Không rõ thuộc chi bộ nào.", "The cell is not told.");
+                AddFault("unknown-cell", "cell", "Không rõ thuộc chi bộ nào.", "The cell is not told.");
             else
-                Fault("unknown-cell", "cell", $"Không tìm thấy chi bộ “{typed}”.", $"No cell “{typed}” was found.");
+                AddFault("unknown-cell", "cell", $"Không tìm thấy chi bộ “{typed}”.", $"No cell “{typed}” was found.");
         }
         if (found.Length < 2)
             return (found, words ?? code);
         var key = OrganisationNames.Key(words ?? plan.Name);
         if (
             context.Answers.TryGetValue(Questions.CellAmbiguous + key, out var answer)
-            && found.Where(c => c.ToString() == answer).ToArray() is [var chosen]
+            && found.Where(candidate => candidate.ToString() == answer).ToArray() is [var chosen]
         )
             found = [chosen];
         findings.AddAmbiguous(key, words ?? plan.Name, found);
         return (found, words);
     }
 
-    private (string? State, ImmutableArray<string> Marks, bool Gone) State(KnownDay? joined, KnownDay? official)
+    private (string? State, ImmutableArray<string> Marks, bool Gone) ReadState(KnownDay? joined, KnownDay? official)
     {
         var state = (string?)null;
         var marks = ImmutableArray<string>.Empty;
@@ -187,7 +187,7 @@ internal sealed class PersonRowReader(
             if (MemberWords.State(text) is { } known)
                 (state, marks, gone) = known;
             else
-                Fault(
+                AddFault(
                     "unknown-state",
                     "state",
                     $"Không hiểu trạng thái “{text}”.",
@@ -197,14 +197,14 @@ internal sealed class PersonRowReader(
         state ??= group.State ?? (official is not null && !gone ? MemberStates.Official : null);
         if (state is not null || gone || joined is not { } join)
             return (state, marks, gone);
-        var isOld = join.Last <= asOf.AddMonths(-12);
-        if (!saysWhoIsOfficial)
+        var isPastProbation = join.Last <= asOf.AddMonths(-12);
+        if (!marksFullMembers)
         {
-            if (!isOld)
+            if (!isPastProbation)
                 findings.Probationers++;
             return (
                 leavesOpen ? null
-                : isOld ? MemberStates.Official
+                : isPastProbation ? MemberStates.Official
                 : MemberStates.Probationary,
                 marks,
                 false
@@ -213,7 +213,7 @@ internal sealed class PersonRowReader(
         // an empty official date means a probationer only if the member joined recently enough
         if (join.Last > asOf.AddMonths(-24))
             return (MemberStates.Probationary, marks, false);
-        Fault(
+        AddFault(
             "unknown-state",
             "state",
             "Không ghi ngày chính thức, cũng không ghi là dự bị.",
@@ -222,7 +222,7 @@ internal sealed class PersonRowReader(
         return (null, marks, false);
     }
 
-    private (string Role, OrganisationId At)? Post(ImmutableArray<OrganisationId> cells)
+    private (string Role, OrganisationId At)? ReadPost(ImmutableArray<OrganisationId> cells)
     {
         if (Text(Field.Post) is not { } text || cells.IsEmpty)
             return null;
@@ -230,7 +230,12 @@ internal sealed class PersonRowReader(
         foreach (var question in meanings.Select(meaning => meaning.Question).OfType<ReadQuestion>())
             findings.Titles.Add(question);
         foreach (var words in meanings.Where(meaning => meaning.IsUnknown).Select(meaning => meaning.Title.Words))
-            Fault("unknown-post", "post", $"Không hiểu chức vụ “{words}”.", $"The post “{words}” is not understood.");
+            AddFault(
+                "unknown-post",
+                "post",
+                $"Không hiểu chức vụ “{words}”.",
+                $"The post “{words}” is not understood."
+            );
         var post = meanings.FirstOrDefault(meaning => meaning.Post is not null)?.Post;
         // while the cell is unclear, only a post at the province is certain
         return cells.Length == 1 || post?.At == context.Directory.Root ? post : null;
@@ -257,7 +262,7 @@ internal sealed class PersonRowReader(
         else if (state == NumberState.OldCard)
             findings.OldCards.Add(text);
         else if (state == NumberState.Wrong)
-            Fault("wrong-number", id, $"“{text}” không đủ số.", $"“{text}” has a wrong number of figures.");
+            AddFault("wrong-number", id, $"“{text}” không đủ số.", $"“{text}” has a wrong number of figures.");
         if (field == Field.PersonalId && value is not null && birth is { } born)
         {
             findings.NumberChecked++;
@@ -271,7 +276,7 @@ internal sealed class PersonRowReader(
         return value;
     }
 
-    private string? Email()
+    private string? ReadEmail()
     {
         if (
             Text(Field.Email) is not { } text
@@ -283,7 +288,7 @@ internal sealed class PersonRowReader(
             )
         )
             return Text(Field.Email);
-        Fault("wrong-address", "email", $"“{text}” không phải là địa chỉ thư.", $"“{text}” is no mail address.");
+        AddFault("wrong-address", "email", $"“{text}” không phải là địa chỉ thư.", $"“{text}” is no mail address.");
         return null;
     }
 
@@ -296,7 +301,7 @@ internal sealed class PersonRowReader(
         if (cell.Kind == CellKind.Day)
         {
             if (Days.OfNumber(cell.Number, cell.Shown) is { } day)
-                return [exchanges && plan.Exchanged.Contains(header[field]) ? Days.Exchanged(day) ?? day : day];
+                return [swapsDayAndMonth && plan.Exchanged.Contains(header[field]) ? Days.Exchanged(day) ?? day : day];
         }
         else if (areAges && plan.TwoFigures.Contains(header[field]))
             return
@@ -307,14 +312,14 @@ internal sealed class PersonRowReader(
                 ),
             ];
         else if (
-            exchanges
+            swapsDayAndMonth
             && plan.MonthFirst.Contains(header[field])
             && Days.OfMonthFirst(text, context.Today) is { } exchanged
         )
             return exchanged.Sort((a, b) => a.First.CompareTo(b.First));
         else if (Days.Of(text, context.Today) is { } days)
             return days.Sort((a, b) => a.First.CompareTo(b.First));
-        Fault("no-such-day", id, $"{text} không phải là ngày.", $"{text} is no date.");
+        AddFault("no-such-day", id, $"{text} không phải là ngày.", $"{text} is no date.");
         return [];
     }
 
@@ -329,6 +334,6 @@ internal sealed class PersonRowReader(
             : null;
     }
 
-    private void Fault(string code, string field, string vi, string en) =>
+    private void AddFault(string code, string field, string vi, string en) =>
         faults.Add(new LineFault(code, field, new Text(vi, en)));
 }

@@ -1,6 +1,6 @@
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>Where a member holds the post that a list names, seen from his cell.</summary>
+/// <summary>The level at which a member holds a post: their cell, the committee above it, or the province.</summary>
 public enum PostLevel
 {
     Cell,

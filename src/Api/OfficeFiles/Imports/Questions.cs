@@ -25,21 +25,21 @@ public static class Questions
         IReadOnlyCollection<SheetPlan> plans,
         Findings findings,
         OrganisationNames names,
-        bool saysWhoIsOfficial
+        bool marksFullMembers
     )
     {
         var questions = ImmutableArray.CreateBuilder<ReadQuestion>();
         if (
             surveys
-                .Where(s => s.Example is not null)
-                .OrderByDescending(s => s.Example!.Value.Field <= Field.Female)
+                .Where(survey => survey.Example is not null)
+                .OrderByDescending(survey => survey.Example!.Value.Field <= Field.Female)
                 .FirstOrDefault()
                 ?.Example
             is var (name, day, field)
         )
         {
-            var cells = surveys.Sum(s => s.ExchangedCells);
-            var other = Days.Exchanged(day)!;
+            var cells = surveys.Sum(survey => survey.ExchangedCells);
+            var swapped = Days.Exchanged(day)!;
             var (vi, en) =
                 field <= Field.Female ? ("sinh", "born on")
                 : field == Field.JoinDate ? ("vào Đảng", "joined on")
@@ -49,8 +49,8 @@ public static class Questions
                 new ReadQuestion(
                     DayMonth,
                     new Text(
-                        $"Excel có thể đã đảo ngày và tháng của {cells} ô: {name} {vi} {day} hay {other}?",
-                        $"Excel may have exchanged day and month in {cells} cells: was {name} {en} {day} or {other}?"
+                        $"Excel có thể đã đảo ngày và tháng của {cells} ô: {name} {vi} {day} hay {swapped}?",
+                        $"Excel may have exchanged day and month in {cells} cells: was {name} {en} {day} or {swapped}?"
                     ),
                     [
                         new(Exchange, new Text("Đảo lại", "Exchange them back")),
@@ -70,7 +70,7 @@ public static class Questions
                     [new(Take, new Text("Lấy cả", "Take them")), new(Skip, new Text("Bỏ qua", "Leave them out"))]
                 )
             );
-        if (plans.Any(p => p.TwoFigures.Count > 0))
+        if (plans.Any(plan => plan.TwoFigures.Count > 0))
             questions.Add(
                 new ReadQuestion(
                     AgeOrYear,
@@ -81,7 +81,9 @@ public static class Questions
                     [new(Year, new Text("Năm sinh", "Years of birth")), new(Age, new Text("Tuổi", "Ages"))]
                 )
             );
-        foreach (var (key, (cell, cells, people)) in findings.Ambiguous.OrderBy(a => a.Key, StringComparer.Ordinal))
+        foreach (
+            var (key, (cell, cells, people)) in findings.Ambiguous.OrderBy(pair => pair.Key, StringComparer.Ordinal)
+        )
             questions.Add(
                 new ReadQuestion(
                     CellAmbiguous + key,
@@ -91,14 +93,14 @@ public static class Questions
                     ),
                     [
                         new(Each, new Text("Chọn cho từng người", "Choose for each person")),
-                        .. cells.Select(c => new ReadChoice(
-                            c.Value.ToString(CultureInfo.InvariantCulture),
-                            names.Describe(c)
+                        .. cells.Select(candidate => new ReadChoice(
+                            candidate.Value.ToString(CultureInfo.InvariantCulture),
+                            names.Describe(candidate)
                         )),
                     ]
                 )
             );
-        if (!saysWhoIsOfficial && findings.Lines > 0)
+        if (!marksFullMembers && findings.Lines > 0)
             questions.Add(
                 new ReadQuestion(
                     OfficialUnknown,

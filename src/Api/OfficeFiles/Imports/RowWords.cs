@@ -58,7 +58,7 @@ internal static partial class RowWords
         Count().Replace(Number().Replace(text, ""), "").Trim(' ', ':', '-', '–', '.', ',', ';');
 
     /// <summary>1, 1.1, I, IV, A, a): how rows are numbered; or "8", "05 đồng chí" beside a heading.</summary>
-    public static bool IsNumberOrCount(string text) => Beside().IsMatch(text);
+    public static bool IsNumberOrCount(string text) => NumberOrCount().IsMatch(text);
 
     [GeneratedRegex(
         @"^\W*(?:cộng|tổng\s+(?:cộng|số|hợp)|tổng|danh\s+sách\s+(?:này\s+)?(?:có|gồm)|(?:tong\s+)?cong)(?=\s*[:.\d(]|\s*$|\s+(?:số|là|có|chi bộ|toàn|đảng|danh|đồng chí|đ/c)\b)|^\W*danh\s+sách\s+này",
@@ -82,5 +82,5 @@ internal static partial class RowWords
         @"^\(?\s*(?:[IVXLC]+|[A-Za-zĐđ]|\d+(?:\.\d+)*)\s*[.):]?\s*(?:đồng chí|đ/c|đc|đảng viên|đv|người)?\s*\.?\s*\)?$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex Beside();
+    private static partial Regex NumberOrCount();
 }

@@ -6,34 +6,34 @@ namespace Procedures.Api.OfficeFiles.Imports;
 internal sealed class SheetScan
 {
     private const int ShownRows = 15,
-        AskedNames = 200;
+        SampleRows = 200;
 
     public SheetScan(Book book, int sheet, ListKind kind, ReadContext context, OrganisationNames names)
     {
         var top = new List<BookRow>();
-        var known = false;
+        var isHeaderRead = false;
         foreach (var row in book.Rows(sheet))
         {
-            if (!known && top.Count < AskedNames)
+            if (!isHeaderRead && top.Count < SampleRows)
             {
                 top.Add(row.Copy());
                 continue;
             }
-            if (!known)
-                Begin();
-            known = true;
+            if (!isHeaderRead)
+                ReadHeader();
+            isHeaderRead = true;
             if (Plan is null)
                 break;
             Survey!.Inspect(row);
             if (Survey.Rows > ListFiles.MaxRows)
                 throw new UnreadableException(ReadRefusals.TooManyRows);
         }
-        if (!known)
-            Begin();
+        if (!isHeaderRead)
+            ReadHeader();
         Survey?.End(book.Merges(sheet));
         IsSecret |= TitleRows.IsSecret([book.PageHeader(sheet)]);
 
-        void Begin()
+        void ReadHeader()
         {
             var first = top.TakeWhile((row, i) => i < Headers.SearchedRows).ToList();
             var header = Headers.Find(first, kind, context.HeaderRow);

@@ -13,7 +13,7 @@ public sealed record SheetPlan(
     string? TitleWords
 )
 {
-    /// <summary>The last row with a day in it; what follows is the signature.</summary>
+    /// <summary>The last row that has a date. The rows below it are the signature block.</summary>
     public int LastRow { get; set; }
 
     /// <summary>Columns where Excel may have taken the day for the month.</summary>
@@ -25,7 +25,7 @@ public sealed record SheetPlan(
     /// <summary>Columns of two-digit numbers: years of birth, or ages.</summary>
     public HashSet<int> TwoFigures { get; } = [];
     public bool MarksWomen { get; set; }
-    public ILookup<int, Merge> Merges { get; set; } = Array.Empty<Merge>().ToLookup(m => m.Row);
+    public ILookup<int, Merge> Merges { get; set; } = Array.Empty<Merge>().ToLookup(merge => merge.Row);
 
     public string Text(in Cell cell) => cell.Raw is null ? "" : CellText.Clean(OldFonts.Decode(cell.Raw, Letters));
 }
@@ -37,8 +37,8 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
     {
         public int Swappable,
             Differing,
-            OtherDays,
-            SureTexts,
+            DatesAfterTwelfth,
+            TextsAfterTwelfth,
             OtherTexts,
             AmbiguousTexts,
             DayFirst,
@@ -71,8 +71,8 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
         Rows++;
         var header = plan.Header;
         var filled = 0;
-        var digits = false;
-        var worded = false;
+        var hasDateInDigits = false;
+        var hasDateInWords = false;
         for (var column = 0; column < row.Width; column++)
             filled += row[column].IsEmpty ? 0 : 1;
         var name = plan.Text(row[header[Field.Name] >= 0 ? header[Field.Name] : Math.Max(0, header[Field.GivenName])]);
@@ -90,15 +90,15 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
                 continue;
             }
             var isDay = Count(column, cell, text, field, name);
-            worded |= isDay && text.Any(char.IsLetter);
-            digits |=
+            hasDateInWords |= isDay && text.Any(char.IsLetter);
+            hasDateInDigits |=
                 (isDay && !text.Any(char.IsLetter)) || (text.Count(char.IsAsciiDigit) >= 4 && !text.Any(char.IsLetter));
             SaysWhoIsOfficial |= isDay && field == Field.OfficialDate;
         }
         if (header[Field.State] is >= 0 and var state && !row[state].IsEmpty)
             SaysWhoIsOfficial |= MemberWords.State(plan.Text(row[state])) is { State: not null };
         // the last person in a list may have no dates, but still has a row number
-        var goesOn =
+        var continuesList =
             plan.LastRow == row.Number - 1
             && plan.LastRow > header.LastRow
             && name.Length > 0
@@ -106,7 +106,7 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
             && int.TryParse(row[order].Text, out _)
             && !OrganisationNames.IsName(name)
             && !RowWords.IsSum(name);
-        if ((digits && (name.Length > 0 || filled > 2)) || (worded && filled > 2) || goesOn)
+        if ((hasDateInDigits && (name.Length > 0 || filled > 2)) || (hasDateInWords && filled > 2) || continuesList)
             plan.LastRow = row.Number;
     }
 
@@ -139,7 +139,7 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
                 column.DayFirst++;
             // a date whose first number could not be a month stayed text in Excel
             if (day.First.Day > 12)
-                column.SureTexts++;
+                column.TextsAfterTwelfth++;
             else if (text.Any(letter => !char.IsAsciiDigit(letter)))
             {
                 column.OtherTexts++;
@@ -151,7 +151,7 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
             }
         }
         else if (day.First.Day > 12)
-            column.OtherDays++;
+            column.DatesAfterTwelfth++;
         else
         {
             column.Swappable++;
@@ -193,10 +193,15 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
 
     public void End(IReadOnlyList<Merge> merges)
     {
-        plan.Merges = merges.Where(m => m.LastRow > m.Row && m.Row > plan.Header.LastRow).ToLookup(m => m.Row);
+        plan.Merges = merges
+            .Where(merge => merge.LastRow > merge.Row && merge.Row > plan.Header.LastRow)
+            .ToLookup(merge => merge.Row);
         foreach (var (number, column) in columns)
         {
-            if (column is { OtherDays: 0, OtherTexts: 0, Swappable: >= 3, SureTexts: >= 3, Differing: > 0 })
+            if (
+                column is
+                { DatesAfterTwelfth: 0, OtherTexts: 0, Swappable: >= 3, TextsAfterTwelfth: >= 3, Differing: > 0 }
+            )
             {
                 plan.Exchanged.Add(number);
                 ExchangedCells += column.Differing;
@@ -208,7 +213,7 @@ public sealed class Survey(SheetPlan plan, DateOnly today)
                     Example = column.Example;
             }
             // Excel converted the values that it could read with day and month swapped, and left the others as text
-            if (column is { SureTexts: 0, OtherDays: 0, MonthFirst: >= 3 })
+            if (column is { TextsAfterTwelfth: 0, DatesAfterTwelfth: 0, MonthFirst: >= 3 })
             {
                 plan.MonthFirst.Add(number);
                 plan.Exchanged.Add(number);

@@ -88,16 +88,16 @@ public sealed partial class TitleReader(
         OrganisationId[] committees = [.. directory.AncestorsAt(cell, day).SkipLast(1)];
         if (committees.Length < 2)
             return committees;
-        var fitting = committees.Where(committee => Says(OwnName(committee)));
+        var matches = committees.Where(committee => Mentions(OwnName(committee)));
         if (OfCommune().IsMatch(title.Key))
-            fitting = fitting.Append(committees[^1]);
-        if (Says("bo phan"))
-            fitting = fitting.Concat(OfType(OrganisationTypes.IsSectional));
-        if (Says("co so"))
-            fitting = fitting.Concat(OfType(OrganisationTypes.IsGrassroots));
-        return fitting.ToArray() is [var first, ..] ? [first] : committees;
+            matches = matches.Append(committees[^1]);
+        if (Mentions("bo phan"))
+            matches = matches.Concat(OfType(OrganisationTypes.IsSectional));
+        if (Mentions("co so"))
+            matches = matches.Concat(OfType(OrganisationTypes.IsGrassroots));
+        return matches.ToArray() is [var first, ..] ? [first] : committees;
 
-        bool Says(string words) => $" {title.Key} ".Contains($" {words} ", StringComparison.Ordinal);
+        bool Mentions(string words) => $" {title.Key} ".Contains($" {words} ", StringComparison.Ordinal);
 
         IEnumerable<OrganisationId> OfType(Func<string, bool> fits) =>
             committees.Where(committee => fits(directory.TypeAt(committee, day)));

@@ -6,7 +6,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <summary>Reads the rows above the header: the list's organisation, its date, and whether it is marked as secret.</summary>
 internal static partial class TitleRows
 {
-    private static readonly string[] Begins = ["chi bo", "dang bo", "dang uy", "chi uy"];
+    private static readonly string[] NamePrefixes = ["chi bo", "dang bo", "dang uy", "chi uy"];
 
     /// <summary>
     /// Returns the organisation that the title names within the importer's own. If the title names a cell, also returns all matching cells.
@@ -22,13 +22,17 @@ internal static partial class TitleRows
         var cells = ImmutableArray<OrganisationId>.Empty;
         var words = (string?)null;
         foreach (var text in texts)
-        foreach (var name in Named(text))
+        foreach (var name in NamesIn(text))
         {
             var found = names.Anywhere(name);
-            var within = found.Where(o => names.IsWithin(o, scope)).ToImmutableArray();
+            var within = found.Where(organisation => names.IsWithin(organisation, scope)).ToImmutableArray();
             if (within.Length == 1)
                 scope = within[0];
-            else if (within.Length == 0 && found.Count > 0 && !found.Any(o => names.IsWithin(scope, o)))
+            else if (
+                within.Length == 0
+                && found.Count > 0
+                && !found.Any(organisation => names.IsWithin(scope, organisation))
+            )
                 scope = found[0];
             if (within.Length > 0 && within.All(names.IsCell))
                 (cells, words) = (within, text);
@@ -59,25 +63,25 @@ internal static partial class TitleRows
                     or "tuyệt mật"
                     or "tài liệu mật"
                     or "bí mật nhà nước"
-            || Mark().IsMatch(text)
+            || SecrecyMark().IsMatch(text)
         );
 
-    private static IEnumerable<string> Named(string text)
+    private static IEnumerable<string> NamesIn(string text)
     {
         var key = CellText.Key(text);
-        var starts = Begins.SelectMany(begin => Positions(key, begin)).Order().ToArray();
+        var starts = NamePrefixes.SelectMany(prefix => Positions(key, prefix)).Order().ToArray();
         for (var i = 0; i < starts.Length; i++)
             yield return key[starts[i]..(i + 1 < starts.Length ? starts[i + 1] : key.Length)].Trim();
     }
 
-    private static IEnumerable<int> Positions(string key, string begin)
+    private static IEnumerable<int> Positions(string key, string prefix)
     {
         for (
-            var at = key.IndexOf(begin, StringComparison.Ordinal);
+            var at = key.IndexOf(prefix, StringComparison.Ordinal);
             at >= 0;
-            at = key.IndexOf(begin, at + 1, StringComparison.Ordinal)
+            at = key.IndexOf(prefix, at + 1, StringComparison.Ordinal)
         )
-            if ((at == 0 || key[at - 1] == ' ') && at + begin.Length < key.Length && key[at + begin.Length] == ' ')
+            if ((at == 0 || key[at - 1] == ' ') && at + prefix.Length < key.Length && key[at + prefix.Length] == ' ')
                 yield return at;
     }
 
@@ -91,5 +95,5 @@ internal static partial class TitleRows
         @"(?:(?:ĐỘ|MỨC|DẤU|TÀI LIỆU|TỐI|TUYỆT)\s*:?\s*|^\s*|\(\s*)MẬT(?:\s*\)|\s*$)|[Đđ]ộ mật\s*:\s*\p{L}*\s*mật",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex Mark();
+    private static partial Regex SecrecyMark();
 }

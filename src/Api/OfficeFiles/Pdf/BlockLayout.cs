@@ -23,14 +23,17 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
             _ => [],
         };
 
-    private IEnumerable<Strip> OfTable(W.Table table, IEnumerable<W.TableRow> written)
+    private IEnumerable<Strip> OfTable(W.Table table, IEnumerable<W.TableRow> tableRows)
     {
-        var isRuled = table.GetFirstChild<W.TableProperties>()!.TableStyle!.Val == WordStyles.Values;
-        var rows = written.Select(row => Read(row, isRuled ? SheetLayout.Padding : 0)).SelectMany(Fitted).ToList();
+        var hasBorders = table.GetFirstChild<W.TableProperties>()!.TableStyle!.Val == WordStyles.Values;
+        var rows = tableRows
+            .Select(row => Read(row, hasBorders ? SheetLayout.Padding : 0))
+            .SelectMany(SplitIfTall)
+            .ToList();
         var head = new List<Strip>();
         foreach (var (at, row) in rows.Index())
         {
-            var strip = isRuled ? Ruled(row, rows.ElementAtOrDefault(at + 1)) : SideBySide(row);
+            var strip = hasBorders ? WithBorders(row, rows.ElementAtOrDefault(at + 1)) : SideBySide(row);
             if (row.IsHead)
                 head.Add(strip);
             var repeatsHead = !row.IsHead && head.Sum(line => line.Height) < TallestRow;
@@ -70,7 +73,7 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
     }
 
     /// <summary>Cuts a tall row into rows of one line.</summary>
-    private IEnumerable<Row> Fitted(Row row)
+    private IEnumerable<Row> SplitIfTall(Row row)
     {
         if (row.Cells.TrueForAll(cell => cell.Lines.Sum(line => line.Before + line.Height + line.After) < TallestRow))
             return [row];
@@ -106,7 +109,7 @@ internal sealed class BlockLayout(ParagraphLayout paragraphs, double pageHeight)
         return new(height, marks);
     }
 
-    private static Strip Ruled(Row row, Row? below)
+    private static Strip WithBorders(Row row, Row? below)
     {
         var content = SideBySide(row);
         var height = content.Height + 2 * SheetLayout.Above + LineMark.Thickness;

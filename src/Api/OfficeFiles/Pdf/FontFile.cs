@@ -74,8 +74,8 @@ internal sealed class FontFile
     private int GlyphOf(int letter) => tables.Value.WindowsUnicodeCMap.CharacterCodeToGlyphIndex(letter);
 
     /// <summary>
-    /// A private code means another sign in every font. PDFsharp writes a wrong text for a sign of two code units. And lines are set only
-    /// from left to right.
+    /// Excludes private-use characters (they differ by font), surrogate pairs (PDFsharp writes them wrongly) and
+    /// right-to-left scripts.
     /// </summary>
     private static bool CanBeSet(char letter) =>
         char.GetUnicodeCategory(letter) is not (UnicodeCategory.PrivateUse or UnicodeCategory.Surrogate)

@@ -23,7 +23,7 @@ internal static class LineBreaks
     {
         var line = new List<Piece>();
         var used = indent;
-        foreach (var word in Words(pieces).SelectMany(word => Fitted(word, width - indent, typeface)))
+        foreach (var word in Words(pieces).SelectMany(word => SplitIfLong(word, width - indent, typeface)))
         {
             var needed = word.Sum(piece => piece.Width);
             var isBreak = word[0].IsBreak;
@@ -62,7 +62,7 @@ internal static class LineBreaks
     }
 
     /// <summary>A word that is longer than a line may be broken after any letter.</summary>
-    private static IEnumerable<List<Piece>> Fitted(List<Piece> word, double width, Typeface typeface)
+    private static IEnumerable<List<Piece>> SplitIfLong(List<Piece> word, double width, Typeface typeface)
     {
         if (word.Sum(piece => piece.Width) <= width)
             return [word];

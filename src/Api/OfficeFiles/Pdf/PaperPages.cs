@@ -19,17 +19,17 @@ internal sealed class PaperPages
 
     public PaperPages(WordPaper paper, Typeface typeface)
     {
-        var sheet = new ParsedPaper(paper);
+        var parsed = new ParsedPaper(paper);
         this.typeface = typeface;
         code = paper.Code;
         ownFooter = paper.Footer;
-        width = sheet.IsAcross ? SheetLayout.Height : SheetLayout.Width;
-        height = sheet.IsAcross ? SheetLayout.Width : SheetLayout.Height;
+        width = parsed.IsAcross ? SheetLayout.Height : SheetLayout.Width;
+        height = parsed.IsAcross ? SheetLayout.Width : SheetLayout.Height;
 
         var room = height - SheetLayout.Top - SheetLayout.Bottom;
         var lists = new WordLists();
         var layout = new BlockLayout(new ParagraphLayout(typeface, lists), room);
-        pages = PageBreaks.Of([.. sheet.Blocks(lists).SelectMany(block => layout.Of(block, sheet.LineWidth))], room);
+        pages = PageBreaks.Of([.. parsed.Blocks(lists).SelectMany(block => layout.Of(block, parsed.LineWidth))], room);
     }
 
     public int Count => pages.Count;

@@ -4,7 +4,7 @@ using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Procedures.Api.OfficeFiles.Pdf;
 
-/// <summary>Sets the paragraphs of a Word file in lines, by their styles.</summary>
+/// <summary>Lays out the paragraphs of a Word file in lines, by their styles.</summary>
 internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
 {
     /// <summary>Word puts the baseline at this share of a line of exact height.</summary>
@@ -19,35 +19,35 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
     public IEnumerable<Strip> Of(W.Paragraph paragraph, double width)
     {
         var properties = paragraph.ParagraphProperties!;
-        var context = WordStyles.StyleOf(properties.ParagraphStyleId?.Val?.Value ?? WordStyles.Body);
+        var style = WordStyles.StyleOf(properties.ParagraphStyleId?.Val?.Value ?? WordStyles.Body);
         if (WordCurve.PointsIn(paragraph) is [_, ..] curve)
         {
-            yield return new(context.Height, [.. curve.Zip(curve.Skip(1), Between)]);
+            yield return new(style.Height, [.. curve.Zip(curve.Skip(1), Between)]);
             yield break;
         }
-        var room = width - context.Left - context.Right;
-        var pieces = paragraph.Descendants<W.Run>().SelectMany(run => PiecesOf(run, context));
-        var lines = LineBreaks.Of(pieces, room, context.FirstLine, typeface).ToList();
-        var staysWithNext = context.StaysWithNext || properties.KeepNext is not null;
+        var room = width - style.Left - style.Right;
+        var pieces = paragraph.Descendants<W.Run>().SelectMany(run => PiecesOf(run, style));
+        var lines = LineBreaks.Of(pieces, room, style.FirstLine, typeface).ToList();
+        var staysWithNext = style.StaysWithNext || properties.KeepNext is not null;
         foreach (var (at, line) in lines.Index())
         {
             var isFirst = at == 0;
             var isLast = at == lines.Count - 1;
-            var indent = isFirst ? context.FirstLine : 0;
+            var indent = isFirst ? style.FirstLine : 0;
             List<Mark> marks =
             [
-                .. Set(line, context, context.Left + indent, room - indent),
-                .. Borders(context, width, isFirst, isLast),
+                .. PlaceLine(line, style, style.Left + indent, room - indent),
+                .. Borders(style, width, isFirst, isLast),
             ];
             if (isFirst && properties.NumberingProperties is { } item)
-                marks.Insert(0, Bullet(item.NumberingId!.Val!.Value, context));
+                marks.Insert(0, Bullet(item.NumberingId!.Val!.Value, style));
 
             // neither the first nor the last line of a paragraph stands alone on a page
             var staysInParagraph = isFirst || at == lines.Count - 2;
-            yield return new(context.Height, marks)
+            yield return new(style.Height, marks)
             {
-                Before = isFirst ? context.Before : 0,
-                After = isLast ? context.After : 0,
+                Before = isFirst ? style.Before : 0,
+                After = isLast ? style.After : 0,
                 StaysWithNext = isLast ? staysWithNext : staysInParagraph,
             };
         }
@@ -56,9 +56,9 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
     private static LineMark Between((int X, int Y) from, (int X, int Y) to) =>
         new(from.X, from.Y, to.X - from.X, to.Y - from.Y);
 
-    private IEnumerable<Piece> PiecesOf(W.Run run, WordStyles.ParagraphStyle context)
+    private IEnumerable<Piece> PiecesOf(W.Run run, WordStyles.ParagraphStyle style)
     {
-        var blank = BlankOf(run.RunProperties ?? new(), context);
+        var blank = BlankOf(run.RunProperties ?? new(), style);
         if (run.GetFirstChild<W.Break>() is not null)
             yield return blank with
             {
@@ -66,7 +66,7 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
             };
         // nobody can type into a PDF, so a field of Word becomes a line for handwriting
         var written = run.Parent is W.SdtContentRun ? DottedLine : run.InnerText;
-        var text = context.Capitals ? written.ToUpperInvariant() : written;
+        var text = style.Capitals ? written.ToUpperInvariant() : written;
         foreach (var (at, word) in text.Split(' ').Index())
         {
             if (at > 0)
@@ -85,33 +85,33 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
     }
 
     /// <summary>Returns a piece without text, in the font of a run.</summary>
-    private Piece BlankOf(W.RunProperties run, WordStyles.ParagraphStyle context)
+    private Piece BlankOf(W.RunProperties run, WordStyles.ParagraphStyle style)
     {
         if (run.RunStyle?.Val == WordStyles.Nation)
-            context = context with { Size = SheetLayout.Nation, Bold = true, Underlined = true };
-        var size = run.FontSize?.Val?.Value is { } own ? int.Parse(own, CultureInfo.InvariantCulture) : context.Size;
+            style = style with { Size = SheetLayout.Nation, Bold = true, Underlined = true };
+        var size = run.FontSize?.Val?.Value is { } own ? int.Parse(own, CultureInfo.InvariantCulture) : style.Size;
         var rise = 0;
         if (run.VerticalTextAlignment?.Val?.Value is { } position)
         {
             size = size * 2 / 3;
             rise = position == W.VerticalPositionValues.Superscript ? SuperscriptRise : SubscriptRise;
         }
-        var font = typeface.Font(size, context.Bold || run.Bold is not null, context.Italic || run.Italic is not null);
-        return new("", font, 0, context.Underlined || run.Underline is not null, rise);
+        var font = typeface.Font(size, style.Bold || run.Bold is not null, style.Italic || run.Italic is not null);
+        return new("", font, 0, style.Underlined || run.Underline is not null, rise);
     }
 
-    private static IEnumerable<Mark> Set(TextLine line, WordStyles.ParagraphStyle context, double left, double room)
+    private static IEnumerable<Mark> PlaceLine(TextLine line, WordStyles.ParagraphStyle style, double left, double room)
     {
         var spare = room - line.Pieces.Sum(piece => piece.Width);
         var spaces = line.Pieces.Count(piece => piece.IsSpace);
-        var isStretched = context.Stands == W.JustificationValues.Both && line.IsFull;
-        if (context.Stands == W.JustificationValues.Center)
+        var isStretched = style.Stands == W.JustificationValues.Both && line.IsFull;
+        if (style.Stands == W.JustificationValues.Center)
             left += spare / 2;
-        if (context.Stands == W.JustificationValues.Right)
+        if (style.Stands == W.JustificationValues.Right)
             left += spare;
         foreach (var piece in line.Pieces)
         {
-            var baseline = context.Height * Baseline - piece.Rise;
+            var baseline = style.Height * Baseline - piece.Rise;
             var width = isStretched && piece.IsSpace ? piece.Width + spare / spaces : piece.Width;
             yield return new TextMark(left, baseline, piece.Text, piece.Font);
             if (piece.IsUnderlined)
@@ -120,22 +120,22 @@ internal sealed class ParagraphLayout(Typeface typeface, WordLists lists)
         }
     }
 
-    private TextMark Bullet(int list, WordStyles.ParagraphStyle context)
+    private TextMark Bullet(int list, WordStyles.ParagraphStyle style)
     {
         itemsOfList[list] = itemsOfList.GetValueOrDefault(list) + 1;
         var text = lists.MarkOf(list, itemsOfList[list]) + " ";
-        return new(context.Left - SheetLayout.Indent, context.Height * Baseline, text, typeface.Font(context.Size));
+        return new(style.Left - SheetLayout.Indent, style.Height * Baseline, text, typeface.Font(style.Size));
     }
 
-    private static IEnumerable<Mark> Borders(WordStyles.ParagraphStyle context, double width, bool isFirst, bool isLast)
+    private static IEnumerable<Mark> Borders(WordStyles.ParagraphStyle style, double width, bool isFirst, bool isLast)
     {
-        if (isLast && context.Id is WordStyles.Void or WordStyles.Rule)
-            yield return new LineMark(0, context.Height, width);
-        if (context.Id != WordStyles.Void)
+        if (isLast && style.Id is WordStyles.Void or WordStyles.Rule)
+            yield return new LineMark(0, style.Height, width);
+        if (style.Id != WordStyles.Void)
             yield break;
         if (isFirst)
             yield return new LineMark(0, 0, width);
-        yield return new LineMark(0, 0, Height: context.Height);
-        yield return new LineMark(width, 0, Height: context.Height);
+        yield return new LineMark(0, 0, Height: style.Height);
+        yield return new LineMark(width, 0, Height: style.Height);
     }
 }

@@ -4,19 +4,19 @@ using AngleSharp.Text;
 
 namespace Procedures.Api.OfficeFiles.Pdf;
 
-/// <summary>A sign that none of our fonts has.</summary>
+/// <summary>A character that none of our fonts has.</summary>
 /// <param name="Around">the words around it, with a box in its place</param>
 public sealed record MissingSign(string Sign, string Around);
 
 /// <summary>Decides which letters of a text a PDF can print.</summary>
 public static class PrintedLetters
 {
-    /// <summary>It is printed in place of a sign that no font has.</summary>
+    /// <summary>Printed in place of a character that no font has.</summary>
     public const string Box = "□";
 
     private const int LettersAround = 20;
 
-    /// <summary>Returns each sign of a paper that a PDF prints as a box, with the first place where it stands.</summary>
+    /// <summary>Returns each character that a PDF prints as a box, with its first occurrence.</summary>
     public static IReadOnlyList<MissingSign> MissingIn(string html)
     {
         // a tree of a long paper would take hundreds of megabytes

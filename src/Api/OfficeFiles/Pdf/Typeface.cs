@@ -27,7 +27,7 @@ internal sealed class Typeface : IDisposable
     /// <summary>In twentieths of a point.</summary>
     public double WidthOf(string text, XFont font) => ruler.MeasureString(text, font).Width * Mark.PerPoint;
 
-    /// <summary>Cuts a word where a letter needs another font. A sign that no font has becomes a box.</summary>
+    /// <summary>Splits a word where the font must change. A character that no font has becomes a box.</summary>
     public IEnumerable<(string Text, XFont Font)> PartsOf(string word, XFont font)
     {
         var part = new StringBuilder();

@@ -25,17 +25,17 @@ internal sealed class CmsSignature(SignedCms cms, byte[] encoded)
 
     private SignerInfo Signer => cms.SignerInfos[0];
 
-    /// <summary>Null: it is no detached signature of one signer, with his certificate and a strong hash.</summary>
+    /// <summary>Null unless it is a detached signature with one signer, their certificate and a strong hash.</summary>
     public static CmsSignature? Read(byte[] encoded, byte[] signedBytes)
     {
         try
         {
-            var alone = new SignedCms();
-            alone.Decode(encoded);
+            var withoutContent = new SignedCms();
+            withoutContent.Decode(encoded);
             var overFile = new SignedCms(new ContentInfo(signedBytes), detached: true);
             overFile.Decode(encoded);
             var isSupported =
-                alone.ContentInfo.Content.Length == 0
+                withoutContent.ContentInfo.Content.Length == 0
                 && overFile.SignerInfos is [{ Certificate: not null, DigestAlgorithm.Value: { } oid }]
                 && HashAlgorithmName.TryFromOid(oid, out var hash)
                 && StrongHashes.Contains(hash);
@@ -78,7 +78,7 @@ internal sealed class CmsSignature(SignedCms cms, byte[] encoded)
     {
         try
         {
-            if (NamesOtherBytes())
+            if (HasHashMismatch())
                 return SignatureFault.Altered;
             var content = new CmsProcessableByteArray(cms.ContentInfo.Content);
             var signer = new CmsSignedData(content, new MemoryStream(encoded)).GetSignerInfos().GetSigners().Single();
@@ -94,7 +94,7 @@ internal sealed class CmsSignature(SignedCms cms, byte[] encoded)
     }
 
     /// <summary>Whether the hash that the signer has signed differs from the hash of the file.</summary>
-    private bool NamesOtherBytes()
+    private bool HasHashMismatch()
     {
         var signedHash = Signer
             .SignedAttributes.Cast<CryptographicAttributeObject>()

@@ -41,7 +41,7 @@ internal static class DrawingBudget
 
     private sealed record MeasuredPage(int Marks);
 
-    /// <summary>The library makes it, with these arguments.</summary>
+    /// <summary>PdfPig creates this class by reflection, and requires these constructor parameters.</summary>
     private sealed class PageMeter(
         IPdfTokenScanner scanner,
         IResourceStore resources,
@@ -84,8 +84,11 @@ internal static class DrawingBudget
             foreach (var operation in operations)
             {
                 Require((marks += MarksOf(operation)) <= MostMarksOnPage);
-                if (operation is InvokeNamedXObject drawing && ResourceStore.TryGetXObject(drawing.Name, out var drawn))
-                    CountForm(drawn, page, depth + 1);
+                if (
+                    operation is InvokeNamedXObject invocation
+                    && ResourceStore.TryGetXObject(invocation.Name, out var form)
+                )
+                    CountForm(form, page, depth + 1);
             }
         }
 
@@ -95,11 +98,11 @@ internal static class DrawingBudget
             var entries = form.StreamDictionary;
             if (entries.TryGet(NameToken.Subtype, PdfScanner, out NameToken? kind) && kind.Data != "Form")
                 return;
-            if (entries.TryGet(NameToken.Resources, PdfScanner, out DictionaryToken? own))
-                ResourceStore.LoadResourceDictionary(own);
+            if (entries.TryGet(NameToken.Resources, PdfScanner, out DictionaryToken? formResources))
+                ResourceStore.LoadResourceDictionary(formResources);
             var content = new MemoryInputBytes(form.Decode(FilterProvider, PdfScanner));
             Count(PageContentParser.Parse(page, content, ParsingOptions.Logger), page, depth);
-            if (own is not null)
+            if (formResources is not null)
                 ResourceStore.UnloadResourceDictionary();
         }
     }

@@ -6,7 +6,7 @@ namespace Procedures.Api.OfficeFiles.Signatures;
 /// <summary>Reads the objects of a PDF, whether they are direct or indirect.</summary>
 internal static class PdfObjects
 {
-    /// <summary>No real tree of pages or fields is deeper. One that is may be a circle.</summary>
+    /// <summary>No real tree of pages or fields is deeper. A deeper one may contain a cycle.</summary>
     private const int DeepestTree = 32;
 
     public static DictionaryToken Catalog(this PdfDocument pdf) => pdf.Structure.Catalog.CatalogDictionary;

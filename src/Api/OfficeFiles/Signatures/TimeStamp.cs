@@ -11,7 +11,7 @@ internal sealed class TimeStamp(Rfc3161TimestampToken token, byte[] stamped)
         HashAlgorithmName.TryFromOid(token.TokenInfo.HashAlgorithmId.Value!, out var algorithm)
         && !token.TokenInfo.GetMessageHash().Span.SequenceEqual(CryptographicOperations.HashData(algorithm, stamped));
 
-    /// <summary>Null: it is no token.</summary>
+    /// <summary>Null if the bytes are not a time stamp token.</summary>
     public static TimeStamp? Read(byte[] encoded, byte[] stamped) =>
         Rfc3161TimestampToken.TryDecode(encoded, out var token, out _) ? new(token, stamped) : null;
 

@@ -14,8 +14,8 @@ internal readonly record struct Block(OpenXmlElement Element, IEnumerable<W.Tabl
             return;
         }
         file.WriteStartElement(Element);
-        foreach (var about in Element.ChildElements)
-            file.WriteElement(about);
+        foreach (var child in Element.ChildElements)
+            file.WriteElement(child);
         foreach (var row in Rows)
             file.WriteElement(row);
         file.WriteEndElement();

@@ -4,56 +4,58 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// Computes the column widths of a table as a browser would, in twentieths of a point.
 /// Not all word processors fit columns to their content.
 /// </summary>
-internal sealed class ColumnWidths(int most)
+internal sealed class ColumnWidths(int maxColumns)
 {
-    private readonly int[] word = new int[most],
-        line = new int[most];
+    private readonly int[] wordWidths = new int[maxColumns],
+        lineWidths = new int[maxColumns];
     private int count;
 
     /// <summary>Measures the text of a cell. A cell that spans several columns does not affect their widths.</summary>
-    public void Take(int column, int across, string words)
+    public void Take(int column, int columnSpan, string words)
     {
-        count = Math.Max(count, column + across);
-        if (across > 1)
+        count = Math.Max(count, column + columnSpan);
+        if (columnSpan > 1)
             return;
         int longest = 0,
-            here = 0,
-            all = 0;
+            currentWord = 0,
+            total = 0;
         foreach (var letter in words)
         {
-            var wide = WidthOf(letter);
-            all += wide;
-            here = char.IsWhiteSpace(letter) && letter != '\u00a0' ? 0 : here + wide;
-            longest = Math.Max(longest, here);
+            var letterWidth = WidthOf(letter);
+            total += letterWidth;
+            currentWord = char.IsWhiteSpace(letter) && letter != '\u00a0' ? 0 : currentWord + letterWidth;
+            longest = Math.Max(longest, currentWord);
         }
-        word[column] = Math.Max(word[column], longest);
-        line[column] = Math.Max(line[column], all);
+        wordWidths[column] = Math.Max(wordWidths[column], longest);
+        lineWidths[column] = Math.Max(lineWidths[column], total);
     }
 
     /// <summary>
     /// Gives every column room for its longest word, as far as possible. The remaining width goes to the columns with longer texts.
     /// </summary>
-    public int[] Within(int all, int padding)
+    public int[] Within(int total, int padding)
     {
-        var least = word.Take(count).Select(width => width + 2 * padding + 40).ToArray();
-        var wished = line.Take(count)
-            .Zip(least, (width, needed) => Math.Max(width + 2 * padding + 40, needed))
+        var minimum = wordWidths.Take(count).Select(width => width + 2 * padding + 40).ToArray();
+        var preferred = lineWidths
+            .Take(count)
+            .Zip(minimum, (width, needed) => Math.Max(width + 2 * padding + 40, needed))
             .ToArray();
-        var needed = least.Sum();
-        var wishes = wished.Sum();
+        var needed = minimum.Sum();
+        var preferredTotal = preferred.Sum();
         var widths =
-            wishes <= all ? Shared(wished, wished, all - wishes)
-            : needed < all ? Shared(least, [.. wished.Zip(least, (wish, need) => wish - need)], all - needed)
-            : Shared(new int[count], least, all);
+            preferredTotal <= total ? Distribute(preferred, preferred, total - preferredTotal)
+            : needed < total
+                ? Distribute(minimum, [.. preferred.Zip(minimum, (wanted, need) => wanted - need)], total - needed)
+            : Distribute(new int[count], minimum, total);
         if (count > 0)
-            widths[^1] += all - widths.Sum();
+            widths[^1] += total - widths.Sum();
         return widths;
     }
 
-    private static int[] Shared(int[] has, int[] by, int rest)
+    private static int[] Distribute(int[] widths, int[] weights, int rest)
     {
-        var sum = Math.Max(by.Sum(part => (long)part), 1);
-        return [.. has.Zip(by, (width, part) => width + (int)((long)rest * part / sum))];
+        var sum = Math.Max(weights.Sum(part => (long)part), 1);
+        return [.. widths.Zip(weights, (width, part) => width + (int)((long)rest * part / sum))];
     }
 
     /// <summary>Returns the approximate width of a letter in Times New Roman at 14 points.</summary>

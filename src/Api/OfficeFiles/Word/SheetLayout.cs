@@ -46,11 +46,11 @@ internal static class SheetLayout
     public const int Edge = 283,
         NumberAt = 567;
 
-    /// <summary>A paper's footer: its letters, its line, and its distance from the page's edge.</summary>
+    /// <summary>The footer's font size, line height and distance from the page's edge.</summary>
     public const int FooterLetters = 20,
         FooterLine = 240,
         FooterAt = 800;
 
-    /// <summary>The code is 12.5 mm wide, in the units of pictures.</summary>
+    /// <summary>The width of the QR code: 12.5 mm in English Metric Units (EMU).</summary>
     public const long Code = 450_000;
 }

@@ -5,8 +5,8 @@ using W = DocumentFormat.OpenXml.Wordprocessing;
 namespace Procedures.Api.OfficeFiles.Word;
 
 /// <summary>Converts the HTML of a printed paper. Each element of a template becomes a paragraph or a table with its own style.</summary>
-/// <param name="across">the available line width</param>
-internal sealed class WordBlocks(WordLists lists, int across)
+/// <param name="lineWidth">the available line width</param>
+internal sealed class WordBlocks(WordLists lists, int lineWidth)
 {
     private const int LongText = 1_000;
 
@@ -28,29 +28,29 @@ internal sealed class WordBlocks(WordLists lists, int across)
         "svg",
     ];
 
-    public int Across => across;
+    public int Across => lineWidth;
 
     /// <param name="style">of paragraphs that have none of their own</param>
-    public List<Block> In(INode place, string style)
+    public List<Block> In(INode parent, string style)
     {
         var blocks = new List<Block>();
-        var loose = new WordLine();
-        var face = new Face { KeepsLines = place is IElement around && around.ClassList.Contains("words") };
-        foreach (var node in place.ChildNodes)
+        var inlineText = new WordLine();
+        var face = new Face { KeepsLines = parent is IElement around && around.ClassList.Contains("words") };
+        foreach (var node in parent.ChildNodes)
         {
             if (node is not IElement element || !Blocks.Contains(element.LocalName))
             {
-                loose.Add(node, face);
+                inlineText.Add(node, face);
                 continue;
             }
-            if (loose.InStyle(style) is { } before)
+            if (inlineText.InStyle(style) is { } before)
                 blocks.Add(new(before));
-            loose = new();
+            inlineText = new();
             if (element.ClassList.Contains("ends"))
                 KeepEndWithNext(blocks);
             blocks.AddRange(Of(element, style));
         }
-        if (loose.InStyle(style) is { } last)
+        if (inlineText.InStyle(style) is { } last)
             blocks.Add(new(last));
         return blocks;
     }
@@ -69,20 +69,20 @@ internal sealed class WordBlocks(WordLists lists, int across)
         switch (element)
         {
             case IHtmlTableElement table:
-                return [WordTable.Of(table, this), Apart];
+                return [WordTable.Of(table, this), Spacer];
             case var _ when classes.Contains("heads"):
-                return [Beside(element, [SheetLayout.Head, across - SheetLayout.Head], WordStyles.Head), Apart];
+                return [SideBySide(element, [SheetLayout.Head, lineWidth - SheetLayout.Head], WordStyles.Head), Spacer];
             case var _ when classes.Contains("ends"):
                 return
                 [
-                    Apart.KeptWithNext(),
-                    Beside(element, Parts(classes.Contains("three") ? 3 : 2), WordStyles.Sign),
-                    Apart,
+                    Spacer.KeptWithNext(),
+                    SideBySide(element, EqualWidths(classes.Contains("three") ? 3 : 2), WordStyles.Sign),
+                    Spacer,
                 ];
             case var _ when classes.Contains("flow"):
-                return [Beside(element, Parts(2), WordStyles.SmallCell), Apart];
+                return [SideBySide(element, EqualWidths(2), WordStyles.SmallCell), Spacer];
             case var _ when classes.Contains("framed"):
-                return [Framed(element), Apart];
+                return [Framed(element), Spacer];
             // a letter has no heading with its type; its subject is printed below its number
             case var _ when classes.Contains("letter"):
                 return Lines(element.Children.Where(line => line.LocalName != "h1"), _ => WordStyles.Letter);
@@ -100,12 +100,12 @@ internal sealed class WordBlocks(WordLists lists, int across)
             case { LocalName: "hr" }:
                 return [new(WordLine.Empty(WordStyles.Rule))];
             default:
-                var own = StyleOf(element, classes, style);
-                if (new WordLine().Add(element, default).InStyle(own) is not { } paragraph)
+                var ownStyle = StyleOf(element, classes, style);
+                if (new WordLine().Add(element, default).InStyle(ownStyle) is not { } paragraph)
                     return [];
-                if (own == WordStyles.Body && IsHeading(element))
+                if (ownStyle == WordStyles.Body && IsHeading(element))
                     return [new Block(paragraph).KeptWithNext()];
-                return own == WordStyles.About
+                return ownStyle == WordStyles.About
                     ?
                     [
                         new(paragraph),
@@ -129,7 +129,7 @@ internal sealed class WordBlocks(WordLists lists, int across)
             "h1" => WordStyles.Title,
             "h2" or "h3" => WordStyles.Section,
             _ when classes.Contains("about") => WordStyles.About,
-            // an italic ground of an older template stands upright when it follows an upright one
+            // in older templates, a legal basis is italic unless it follows an upright one
             _ when classes.Contains("ground") && !element.Matches(".basis ~ *") => WordStyles.Ground,
             _ when classes.Contains("act") => WordStyles.Act,
             _ when classes.Contains("restricted") => WordStyles.Restricted,
@@ -139,9 +139,9 @@ internal sealed class WordBlocks(WordLists lists, int across)
         };
 
     /// <summary>An empty paragraph that separates two tables. Word would merge adjacent tables.</summary>
-    private static Block Apart => new(WordLine.Empty(WordStyles.Between));
+    private static Block Spacer => new(WordLine.Empty(WordStyles.Between));
 
-    private int[] Parts(int count) => [.. Enumerable.Repeat(across / count, count)];
+    private int[] EqualWidths(int count) => [.. Enumerable.Repeat(lineWidth / count, count)];
 
     private static IEnumerable<Block> Lines(IEnumerable<IElement> lines, Func<int, string> styleOf) =>
         lines
@@ -170,7 +170,7 @@ internal sealed class WordBlocks(WordLists lists, int across)
     }
 
     /// <summary>Puts elements side by side, without borders and on one page. Used for the letterhead and the signatures.</summary>
-    private Block Beside(IElement element, int[] widths, string style) =>
+    private Block SideBySide(IElement element, int[] widths, string style) =>
         new(
             Table(WordStyles.Columns, widths),
             element
@@ -184,27 +184,27 @@ internal sealed class WordBlocks(WordLists lists, int across)
                 ]))
         );
 
-    /// <summary>A box of a drawing: a table of one cell.</summary>
+    /// <summary>A box of a diagram, as a table with one cell.</summary>
     private Block Framed(IElement element)
     {
         var cell = element.Owner!.CreateElement("td");
         cell.Append([.. element.ChildNodes.Select(node => node.Clone())]);
         return new(
-            Table(WordStyles.Values, [across]),
-            [new W.TableRow(new W.TableRowProperties(new W.CantSplit()), Cell(cell, across, WordStyles.SmallCell))]
+            Table(WordStyles.Values, [lineWidth]),
+            [new W.TableRow(new W.TableRowProperties(new W.CantSplit()), Cell(cell, lineWidth, WordStyles.SmallCell))]
         );
     }
 
     /// <summary>A cell holds at least one paragraph, and ends with one.</summary>
-    public W.TableCell Cell(IElement? content, int width, string style, W.TableCellProperties? about = null)
+    public W.TableCell Cell(IElement? content, int width, string style, W.TableCellProperties? properties = null)
     {
-        about ??= new();
-        about.TableCellWidth = new W.TableCellWidth { Width = $"{width}", Type = W.TableWidthUnitValues.Dxa };
-        var cell = new W.TableCell(about);
+        properties ??= new();
+        properties.TableCellWidth = new W.TableCellWidth { Width = $"{width}", Type = W.TableWidthUnitValues.Dxa };
+        var cell = new W.TableCell(properties);
         if (content is not null)
             cell.Append(
                 new WordBlocks(lists, width - 2 * SheetLayout.Padding)
-                    .Standing(content, style)
+                    .ConvertCellContent(content, style)
                     .Select(block => block.Whole())
             );
         if (cell.LastChild is not W.Paragraph)
@@ -213,7 +213,7 @@ internal sealed class WordBlocks(WordLists lists, int across)
     }
 
     /// <summary>Converts the content of a column. For a table cell that is its children; any other element is converted as a whole.</summary>
-    private IEnumerable<Block> Standing(IElement content, string style) =>
+    private IEnumerable<Block> ConvertCellContent(IElement content, string style) =>
         content is IHtmlTableCellElement ? In(content, style) : Of(content, style);
 
     /// <summary>A table without its rows.</summary>

@@ -7,14 +7,14 @@ using WS = DocumentFormat.OpenXml.Office2010.Word.DrawingShape;
 
 namespace Procedures.Api.OfficeFiles.Word;
 
-/// <summary>A small curve of a page (<c>svg.spark</c>) as a shape of Word. It stands on a line of its own.</summary>
+/// <summary>Converts a sparkline (<c>svg.spark</c>) to a Word shape on a line of its own.</summary>
 internal static class WordCurve
 {
     /// <summary>In twentieths of a point. The curve fits into a line of a table.</summary>
     private const int Width = 1100,
         Height = 220;
 
-    /// <summary>So many units of pictures make a twentieth of a point.</summary>
+    /// <summary>English Metric Units (EMU) in a twentieth of a point.</summary>
     private const long PictureUnits = 635;
 
     /// <summary>The pictures in the margins are numbered from 1.</summary>

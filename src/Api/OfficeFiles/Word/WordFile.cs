@@ -52,15 +52,15 @@ public static class WordFile
             body.WriteStartElement(new W.Body());
             foreach (var (at, paper) in papers.Index())
             {
-                var sheet = new ParsedPaper(paper);
-                foreach (var block in sheet.Blocks(lists))
+                var parsed = new ParsedPaper(paper);
+                foreach (var block in parsed.Blocks(lists))
                     block.WriteTo(body);
-                var section = margins.Of(paper with { IsAcross = sheet.IsAcross });
+                var section = margins.Of(paper with { IsAcross = parsed.IsAcross });
                 // every paper but the last ends with a paragraph that holds its section's page settings
                 if (at == papers.Count - 1)
                     body.WriteElement(section);
                 else
-                    body.WriteElement(Ending(section));
+                    body.WriteElement(SectionBreak(section));
             }
             body.WriteEndElement();
             body.WriteEndElement();
@@ -68,7 +68,7 @@ public static class WordFile
         lists.WriteTo(document);
     }
 
-    private static W.Paragraph Ending(W.SectionProperties section)
+    private static W.Paragraph SectionBreak(W.SectionProperties section)
     {
         var last = WordLine.Empty(WordStyles.Between);
         last.ParagraphProperties!.SectionProperties = section;

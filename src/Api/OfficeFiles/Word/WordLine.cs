@@ -11,17 +11,15 @@ internal sealed class WordLine
 {
     /// <summary>Room for a figure that is written by hand.</summary>
     private const int Gap = 8;
-    private const char Unbroken = '\u00a0';
+    private const char NoBreakSpace = '\u00a0';
 
     private readonly List<OpenXmlElement> runs = [];
     private readonly StringBuilder words = new();
     private Face face,
-        spaced;
-    private bool begun,
-        space;
-    private int breaks;
-
-    public bool IsEmpty => runs.Count == 0 && words.Length == 0;
+        spaceFace;
+    private bool hasText,
+        hasPendingSpace;
+    private int pendingBreaks;
 
     public WordLine Add(INode node, Face around)
     {
@@ -33,9 +31,9 @@ internal sealed class WordLine
             if (element.LocalName == "br")
                 Break();
             else if (element.ClassList.Contains("gap"))
-                Add(new string(Unbroken, Gap), within);
+                Add(new string(NoBreakSpace, Gap), within);
             else if (element.ClassList.Contains("typed"))
-                Ask(element.TextContent.Trim());
+                AddInputField(element.TextContent.Trim());
             else
                 foreach (var child in element.ChildNodes)
                     Add(child, within);
@@ -46,7 +44,7 @@ internal sealed class WordLine
     /// <summary>The paragraph; null where a browser shows none.</summary>
     public W.Paragraph? InStyle(string style)
     {
-        End();
+        EndRun();
         if (runs.Count == 0)
             return null;
         var paragraph = new W.Paragraph(Styled(style));
@@ -67,8 +65,8 @@ internal sealed class WordLine
                 Break();
             else if (letter.Value is ' ' or '\t' or '\n' or '\r' or '\f')
             {
-                if (begun && !space)
-                    (space, spaced) = (true, within);
+                if (hasText && !hasPendingSpace)
+                    (hasPendingSpace, spaceFace) = (true, within);
             }
             else if (!letter.IsBmp || letter != Rune.ReplacementChar && XmlConvert.IsXmlChar((char)letter.Value))
                 Put(letter, within);
@@ -76,41 +74,41 @@ internal sealed class WordLine
 
     private void Break()
     {
-        breaks++;
-        (begun, space) = (false, false);
+        pendingBreaks++;
+        (hasText, hasPendingSpace) = (false, false);
     }
 
     private void Put(Rune letter, Face within)
     {
-        Begin();
+        WritePending();
         Write(letter, within);
     }
 
     /// <summary>Writes the pending line breaks and space. They wait until more text follows, so that a paragraph never ends with them.</summary>
-    private void Begin()
+    private void WritePending()
     {
-        for (; breaks > 0; breaks--)
+        for (; pendingBreaks > 0; pendingBreaks--)
         {
-            End();
+            EndRun();
             runs.Add(new W.Run(new W.Break()));
         }
-        if (space)
-            Write(new Rune(' '), spaced);
-        (begun, space) = (true, false);
+        if (hasPendingSpace)
+            Write(new Rune(' '), spaceFace);
+        (hasText, hasPendingSpace) = (true, false);
     }
 
     private void Write(Rune letter, Face within)
     {
         if (within != face)
         {
-            End();
+            EndRun();
             face = within;
         }
         Span<char> units = stackalloc char[2];
         words.Append(units[..letter.EncodeToUtf16(units)]);
     }
 
-    private void End()
+    private void EndRun()
     {
         if (words.Length == 0)
             return;
@@ -121,10 +119,10 @@ internal sealed class WordLine
     }
 
     /// <summary>Adds an input field. Its prompt disappears when the user starts typing.</summary>
-    private void Ask(string prompt)
+    private void AddInputField(string prompt)
     {
-        Begin();
-        End();
+        WritePending();
+        EndRun();
         runs.Add(
             new W.SdtRun(
                 new W.SdtProperties(

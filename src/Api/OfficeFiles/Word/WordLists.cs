@@ -8,29 +8,29 @@ internal sealed class WordLists
 {
     private const string Bullet = "–";
 
-    private readonly List<bool> counted = [];
+    private readonly List<bool> numbered = [];
 
     /// <returns>the id by which the items refer to the list</returns>
-    public int Begin(bool isCounted)
+    public int Begin(bool isNumbered)
     {
-        counted.Add(isCounted);
-        return counted.Count;
+        numbered.Add(isNumbered);
+        return numbered.Count;
     }
 
     /// <summary>What Word prints before an item.</summary>
-    public string MarkOf(int list, int item) => counted[list - 1] ? $"{item}." : Bullet;
+    public string MarkOf(int list, int item) => numbered[list - 1] ? $"{item}." : Bullet;
 
     public void WriteTo(MainDocumentPart document)
     {
-        if (counted.Count == 0)
+        if (numbered.Count == 0)
             return;
         document.AddNewPart<NumberingDefinitionsPart>("lists").Numbering = new W.Numbering([
             Marks(0, W.NumberFormatValues.Bullet, Bullet),
             Marks(1, W.NumberFormatValues.Decimal, "%1."),
-            .. counted.Select(
-                (isCounted, at) =>
+            .. numbered.Select(
+                (isNumbered, at) =>
                     new W.NumberingInstance(
-                        new W.AbstractNumId { Val = isCounted ? 1 : 0 },
+                        new W.AbstractNumId { Val = isNumbered ? 1 : 0 },
                         new W.LevelOverride(new W.StartOverrideNumberingValue { Val = 1 }) { LevelIndex = 0 }
                     )
                     {
@@ -40,12 +40,12 @@ internal sealed class WordLists
         ]);
     }
 
-    private static W.AbstractNum Marks(int id, W.NumberFormatValues how, string mark) =>
+    private static W.AbstractNum Marks(int id, W.NumberFormatValues format, string mark) =>
         new(
             new W.MultiLevelType { Val = W.MultiLevelValues.SingleLevel },
             new W.Level(
                 new W.StartNumberingValue { Val = 1 },
-                new W.NumberingFormat { Val = how },
+                new W.NumberingFormat { Val = format },
                 new W.LevelText { Val = mark },
                 new W.LevelJustification { Val = W.LevelJustificationValues.Left }
             )

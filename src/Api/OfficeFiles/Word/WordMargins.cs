@@ -12,7 +12,7 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// </summary>
 internal sealed class WordMargins(MainDocumentPart document)
 {
-    private readonly string numbers = Add(
+    private readonly string pageNumberHeader = AddHeader(
         document,
         new W.Paragraph(
             new W.ParagraphProperties { ParagraphStyleId = new W.ParagraphStyleId { Val = WordStyles.PageNumber } },
@@ -20,15 +20,15 @@ internal sealed class WordMargins(MainDocumentPart document)
         )
     );
 
-    private readonly string nothing = Add(document, WordLine.Empty(WordStyles.PageNumber));
+    private readonly string emptyHeader = AddHeader(document, WordLine.Empty(WordStyles.PageNumber));
 
     public W.SectionProperties Of(WordPaper paper) =>
         new([
-            new W.HeaderReference { Type = W.HeaderFooterValues.Default, Id = numbers },
+            new W.HeaderReference { Type = W.HeaderFooterValues.Default, Id = pageNumberHeader },
             new W.HeaderReference
             {
                 Type = W.HeaderFooterValues.First,
-                Id = paper.Code is { } code ? AddCode(code) : nothing,
+                Id = paper.Code is { } code ? AddCode(code) : emptyHeader,
             },
             .. FootersOf(paper),
             paper.IsAcross
@@ -70,20 +70,20 @@ internal sealed class WordMargins(MainDocumentPart document)
         ];
     }
 
-    private static string Add(MainDocumentPart document, W.Paragraph words)
+    private static string AddHeader(MainDocumentPart document, W.Paragraph paragraph)
     {
-        var part = New(document);
-        part.Header = new W.Header(words);
+        var part = NewHeader(document);
+        part.Header = new W.Header(paragraph);
         return document.GetIdOfPart(part);
     }
 
     /// <summary>Adds a header with a sequential id, so that the same paper always gives the same file.</summary>
-    private static HeaderPart New(MainDocumentPart document) =>
+    private static HeaderPart NewHeader(MainDocumentPart document) =>
         document.AddNewPart<HeaderPart>($"header{document.HeaderParts.Count() + 1}");
 
     private string AddCode(byte[] code)
     {
-        var part = New(document);
+        var part = NewHeader(document);
         var picture = part.AddImagePart(ImagePartType.Png, "code");
         using (var png = new MemoryStream(code))
             picture.FeedData(png);

@@ -59,10 +59,10 @@ internal static class WordStyles
     private static readonly ParagraphStyle[] Paragraphs =
     [
         new(Body, "Normal") { FirstLine = Indent, After = SheetLayout.Between },
-        new(Head, "Đầu văn bản") { Stands = Middle },
+        new(Head, "Đầu văn bản") { Stands = Centre },
         new(Title, "Tên loại văn bản")
         {
-            Stands = Middle,
+            Stands = Centre,
             Size = SheetLayout.Title,
             Bold = true,
             Capitals = true,
@@ -72,19 +72,19 @@ internal static class WordStyles
         },
         new(About, "Trích yếu")
         {
-            Stands = Middle,
+            Stands = Centre,
             Bold = true,
             StaysWithNext = true,
         },
         new(Dashes, "Gạch dưới trích yếu")
         {
-            Stands = Middle,
+            Stands = Centre,
             After = 240,
             StaysWithNext = true,
         },
         new(Letter, "Trích yếu công văn")
         {
-            Stands = Middle,
+            Stands = Centre,
             Size = Small,
             Italic = true,
             Height = 300,
@@ -99,7 +99,7 @@ internal static class WordStyles
         },
         new(Act, "Quyết nghị")
         {
-            Stands = Middle,
+            Stands = Centre,
             Bold = true,
             Capitals = true,
             Before = SheetLayout.Between,
@@ -122,14 +122,14 @@ internal static class WordStyles
         },
         new(Void, "Hết hiệu lực")
         {
-            Stands = Middle,
+            Stands = Centre,
             Bold = true,
             Capitals = true,
             After = 240,
         },
         new(Footer, "Ghi chú cuối trang")
         {
-            Stands = Middle,
+            Stands = Centre,
             Size = FooterLetters,
             Bold = true,
             Height = FooterLine,
@@ -142,10 +142,10 @@ internal static class WordStyles
             Size = Small,
             Height = 300,
         },
-        new(Sign, "Người ký") { Stands = Middle },
+        new(Sign, "Người ký") { Stands = Centre },
         new(SignRoom, "Chỗ ký")
         {
-            Stands = Middle,
+            Stands = Centre,
             Italic = true,
             After = Signing,
         },
@@ -159,7 +159,7 @@ internal static class WordStyles
         new(Rule, "Đường kẻ") { Height = 120, After = 240 },
         new(WordStyles.Between, "Khoảng cách sau bảng") { Size = 2, Height = 120 },
         new(Cell, "Ô của bảng") { Stands = W.JustificationValues.Left },
-        new(CellHead, "Đầu bảng") { Stands = Middle, Bold = true },
+        new(CellHead, "Đầu bảng") { Stands = Centre, Bold = true },
         new(SmallCell, "Ô của bảng nhiều cột")
         {
             Stands = W.JustificationValues.Left,
@@ -168,16 +168,16 @@ internal static class WordStyles
         },
         new(SmallCellHead, "Đầu bảng nhiều cột")
         {
-            Stands = Middle,
+            Stands = Centre,
             Bold = true,
             Size = Small,
             Height = 300,
         },
     ];
 
-    private static W.JustificationValues Middle => W.JustificationValues.Center;
+    private static W.JustificationValues Centre => W.JustificationValues.Center;
 
-    public static ParagraphStyle StyleOf(string style) => Paragraphs.First(context => context.Id == style);
+    public static ParagraphStyle StyleOf(string style) => Paragraphs.First(paragraph => paragraph.Id == style);
 
     public static W.Styles All()
     {
@@ -214,7 +214,7 @@ internal static class WordStyles
                         LineRule = W.LineSpacingRuleValues.Auto,
                     },
                     new W.Indentation { FirstLine = "0" },
-                    new W.Justification { Val = Middle }
+                    new W.Justification { Val = Centre }
                 )
             )
             {
@@ -248,78 +248,83 @@ internal static class WordStyles
                 "Bảng",
                 Padding,
                 [
-                    Drawn<W.TopBorder>(),
-                    Drawn<W.LeftBorder>(),
-                    Drawn<W.BottomBorder>(),
-                    Drawn<W.RightBorder>(),
-                    Drawn<W.InsideHorizontalBorder>(),
-                    Drawn<W.InsideVerticalBorder>(),
+                    ThinBorder<W.TopBorder>(),
+                    ThinBorder<W.LeftBorder>(),
+                    ThinBorder<W.BottomBorder>(),
+                    ThinBorder<W.RightBorder>(),
+                    ThinBorder<W.InsideHorizontalBorder>(),
+                    ThinBorder<W.InsideVerticalBorder>(),
                 ]
             )
         );
         return styles;
     }
 
-    private static W.Style Paragraph(ParagraphStyle context)
+    private static W.Style Paragraph(ParagraphStyle paragraph)
     {
-        var words = new W.StyleRunProperties();
-        if (context.Bold)
-            words.Append(new W.Bold());
-        if (context.Italic)
-            words.Append(new W.Italic());
-        if (context.Capitals)
-            words.Append(new W.Caps());
-        if (context.Size != Letters)
-            words.Append(
-                new W.FontSize { Val = $"{context.Size}" },
-                new W.FontSizeComplexScript { Val = $"{context.Size}" }
+        var font = new W.StyleRunProperties();
+        if (paragraph.Bold)
+            font.Append(new W.Bold());
+        if (paragraph.Italic)
+            font.Append(new W.Italic());
+        if (paragraph.Capitals)
+            font.Append(new W.Caps());
+        if (paragraph.Size != Letters)
+            font.Append(
+                new W.FontSize { Val = $"{paragraph.Size}" },
+                new W.FontSizeComplexScript { Val = $"{paragraph.Size}" }
             );
-        if (context.Underlined)
-            words.Append(new W.Underline { Val = W.UnderlineValues.Single });
+        if (paragraph.Underlined)
+            font.Append(new W.Underline { Val = W.UnderlineValues.Single });
 
-        var stands = new W.StyleParagraphProperties();
-        if (context.StaysWithNext)
-            stands.Append(new W.KeepNext());
-        stands.Append(new W.WidowControl());
-        if (context.Id is Void or Rule)
-            stands.Append(Border(context.Id));
-        stands.Append(
+        var layout = new W.StyleParagraphProperties();
+        if (paragraph.StaysWithNext)
+            layout.Append(new W.KeepNext());
+        layout.Append(new W.WidowControl());
+        if (paragraph.Id is Void or Rule)
+            layout.Append(Border(paragraph.Id));
+        layout.Append(
             new W.SpacingBetweenLines
             {
-                Before = $"{context.Before}",
-                After = $"{context.After}",
-                Line = $"{context.Height}",
+                Before = $"{paragraph.Before}",
+                After = $"{paragraph.After}",
+                Line = $"{paragraph.Height}",
                 LineRule = W.LineSpacingRuleValues.Exact,
             },
-            context.Id == Item
-                ? new W.Indentation { Left = $"{context.Left}", Hanging = $"{Indent}" }
-                : new W.Indentation { FirstLine = $"{context.FirstLine}", Right = $"{context.Right}" },
-            new W.Justification { Val = context.Stands }
+            paragraph.Id == Item
+                ? new W.Indentation { Left = $"{paragraph.Left}", Hanging = $"{Indent}" }
+                : new W.Indentation { FirstLine = $"{paragraph.FirstLine}", Right = $"{paragraph.Right}" },
+            new W.Justification { Val = paragraph.Stands }
         );
 
-        var isBody = context.Id == Body;
-        var style = new W.Style(new W.StyleName { Val = context.Name })
+        var isBody = paragraph.Id == Body;
+        var style = new W.Style(new W.StyleName { Val = paragraph.Name })
         {
             Type = W.StyleValues.Paragraph,
-            StyleId = context.Id,
+            StyleId = paragraph.Id,
             Default = isBody ? true : null,
             CustomStyle = isBody ? null : true,
         };
         if (!isBody)
             style.Append(new W.BasedOn { Val = Body });
-        style.Append(new W.PrimaryStyle(), stands, words);
+        style.Append(new W.PrimaryStyle(), layout, font);
         return style;
     }
 
     /// <summary>
     /// Returns the borders: a frame for the notice on a lapsed paper, or the bottom edge of an empty paragraph for a horizontal rule.
     /// </summary>
-    private static W.ParagraphBorders Border(string of) =>
-        of == Rule
-            ? new(Drawn<W.BottomBorder>())
-            : new(Drawn<W.TopBorder>(), Drawn<W.LeftBorder>(), Drawn<W.BottomBorder>(), Drawn<W.RightBorder>());
+    private static W.ParagraphBorders Border(string styleId) =>
+        styleId == Rule
+            ? new(ThinBorder<W.BottomBorder>())
+            : new(
+                ThinBorder<W.TopBorder>(),
+                ThinBorder<W.LeftBorder>(),
+                ThinBorder<W.BottomBorder>(),
+                ThinBorder<W.RightBorder>()
+            );
 
-    private static T Drawn<T>()
+    private static T ThinBorder<T>()
         where T : W.BorderType, new() =>
         new()
         {

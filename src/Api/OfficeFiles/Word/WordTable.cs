@@ -10,7 +10,7 @@ internal sealed class WordTable
     private const int MostColumns = 63;
 
     /// <summary>A table with this many columns or more uses a smaller font, as on the printed page.</summary>
-    private const int Many = 7;
+    private const int ColumnsForSmallFont = 7;
 
     /// <summary>A cell with so many letters may be taller than a page. Word would cut it off if its row had to stay whole.</summary>
     private const int LongText = 500;
@@ -35,59 +35,59 @@ internal sealed class WordTable
         this.blocks = blocks;
         var measured = new ColumnWidths(MostColumns);
         foreach (var row in Rows(table))
-        foreach (var (cell, column, across, _) in row.Cells)
-            measured.Take(column, across, cell.TextContent);
+        foreach (var (cell, column, columnSpan, _) in row.Cells)
+            measured.Take(column, columnSpan, cell.TextContent);
         widths = measured.Within(blocks.Across, SheetLayout.Padding);
     }
 
     public static Block Of(IHtmlTableElement table, WordBlocks blocks)
     {
-        var read = new WordTable(table, blocks);
-        return new(WordBlocks.Table(WordStyles.Values, read.widths), read.Written(table));
+        var converter = new WordTable(table, blocks);
+        return new(WordBlocks.Table(WordStyles.Values, converter.widths), converter.BuildRows(table));
     }
 
-    private IEnumerable<W.TableRow> Written(IHtmlTableElement table)
+    private IEnumerable<W.TableRow> BuildRows(IHtmlTableElement table)
     {
-        var reaching = new Dictionary<int, (int Across, int Rows)>();
+        var rowSpans = new Dictionary<int, (int Across, int Rows)>();
         foreach (var (isHead, cells) in Rows(table))
         {
-            var about = new W.TableRowProperties();
+            var properties = new W.TableRowProperties();
             if (cells.All(cell => cell.Cell.TextContent.Length < LongText))
-                about.Append(new W.CantSplit());
+                properties.Append(new W.CantSplit());
             if (isHead)
-                about.Append(new W.TableHeader());
-            var row = new W.TableRow(about);
+                properties.Append(new W.TableHeader());
+            var row = new W.TableRow(properties);
             var placed = cells.ToDictionary(cell => cell.Column);
             for (var column = 0; column < widths.Length; )
             {
-                var across = 1;
+                var columnSpan = 1;
                 if (placed.TryGetValue(column, out var cell))
                 {
-                    across = Math.Min(cell.Across, widths.Length - column);
+                    columnSpan = Math.Min(cell.Across, widths.Length - column);
                     row.Append(
                         Cell(
                             cell.Cell,
                             column,
-                            across,
+                            columnSpan,
                             isHead,
                             cell.Down > 1 ? new W.VerticalMerge { Val = W.MergedCellValues.Restart } : null
                         )
                     );
                     if (cell.Down > 1)
-                        reaching[column] = (across, cell.Down - 1);
+                        rowSpans[column] = (columnSpan, cell.Down - 1);
                 }
-                else if (reaching.TryGetValue(column, out var above))
+                else if (rowSpans.TryGetValue(column, out var above))
                 {
-                    across = above.Across;
-                    row.Append(Cell(null, column, across, isHead, new W.VerticalMerge()));
+                    columnSpan = above.Across;
+                    row.Append(Cell(null, column, columnSpan, isHead, new W.VerticalMerge()));
                     if (above.Rows == 1)
-                        reaching.Remove(column);
+                        rowSpans.Remove(column);
                     else
-                        reaching[column] = (above.Across, above.Rows - 1);
+                        rowSpans[column] = (above.Across, above.Rows - 1);
                 }
                 else
                     row.Append(Cell(null, column, 1, isHead, null));
-                column += across;
+                column += columnSpan;
             }
             // a shaded row across the table is a heading
             if (cells is [{ Across: > 1 } only] && only.Cell.ClassList.Contains("shut"))
@@ -96,13 +96,19 @@ internal sealed class WordTable
         }
     }
 
-    private W.TableCell Cell(IHtmlTableCellElement? cell, int column, int across, bool isHead, W.VerticalMerge? merge)
+    private W.TableCell Cell(
+        IHtmlTableCellElement? cell,
+        int column,
+        int columnSpan,
+        bool isHead,
+        W.VerticalMerge? merge
+    )
     {
-        var small = widths.Length >= Many;
+        var small = widths.Length >= ColumnsForSmallFont;
         var fill = cell?.ClassList.Select(Fills.GetValueOrDefault).OfType<string>().FirstOrDefault();
         return blocks.Cell(
             cell,
-            widths.AsSpan(column, across).ToArray().Sum(),
+            widths.AsSpan(column, columnSpan).ToArray().Sum(),
             isHead
                 ? small
                     ? WordStyles.SmallCellHead
@@ -112,7 +118,7 @@ internal sealed class WordTable
                     : WordStyles.Cell,
             new W.TableCellProperties
             {
-                GridSpan = across > 1 ? new W.GridSpan { Val = across } : null,
+                GridSpan = columnSpan > 1 ? new W.GridSpan { Val = columnSpan } : null,
                 VerticalMerge = merge,
                 Shading = fill is null ? null : new W.Shading { Val = W.ShadingPatternValues.Clear, Fill = fill },
             }
@@ -122,7 +128,7 @@ internal sealed class WordTable
     /// <summary>Assigns each cell its column. Cells that span down from the rows above occupy their columns.</summary>
     private static IEnumerable<(bool IsHead, IReadOnlyList<Placed> Cells)> Rows(IHtmlTableElement table)
     {
-        var taken = new int[MostColumns];
+        var occupiedRows = new int[MostColumns];
         var isHead = true;
         foreach (
             var row in table
@@ -134,18 +140,18 @@ internal sealed class WordTable
             var column = 0;
             foreach (var cell in row.Children.OfType<IHtmlTableCellElement>())
             {
-                while (column < MostColumns && taken[column] > 0)
+                while (column < MostColumns && occupiedRows[column] > 0)
                     column++;
                 if (column == MostColumns)
                     break;
-                var across = Math.Clamp(cell.ColumnSpan, 1, MostColumns - column);
-                var down = Math.Max(cell.RowSpan, 1);
-                cells.Add(new(cell, column, across, down));
-                for (; across > 0; across--)
-                    taken[column++] = down;
+                var columnSpan = Math.Clamp(cell.ColumnSpan, 1, MostColumns - column);
+                var rowSpan = Math.Max(cell.RowSpan, 1);
+                cells.Add(new(cell, column, columnSpan, rowSpan));
+                for (; columnSpan > 0; columnSpan--)
+                    occupiedRows[column++] = rowSpan;
             }
             for (var at = 0; at < MostColumns; at++)
-                taken[at] = Math.Max(taken[at] - 1, 0);
+                occupiedRows[at] = Math.Max(occupiedRows[at] - 1, 0);
             // leading rows of headings are the head, also where a template has no <thead>
             isHead &=
                 row.ParentElement is { LocalName: "thead" }
