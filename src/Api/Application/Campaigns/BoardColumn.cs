@@ -15,18 +15,17 @@ public sealed record BoardColumn(string Name, DateOnly? Due, string? Show, Func<
     public static IReadOnlyList<BoardColumn> Of(BoardView board, Language language)
     {
         // "Hoàn thành" can also be the name of a grade. In that case, use another name for this column.
-        var name =
-            new Text("Hoàn thành", "Done").In(language) is var usual
-            && board.Results.All(result => result.Name != usual)
-                ? usual
-                : new Text("Đã xong", "Finished").In(language);
+        var usual = language.Say("Hoàn thành", "Done");
+        var name = board.Results.All(result => result.Name != usual)
+            ? usual
+            : new Text("Đã xong", "Finished").In(language);
         BoardColumn[] done =
         [
             new(name, null, SubCaseFilter.Done, counts => counts.Done),
             new(new Text("Tỷ lệ", "Share").In(language), null, null, counts => counts.Done),
         ];
         var columns = new List<BoardColumn>();
-        foreach (var (at, milestone) in board.Milestones.Index())
+        foreach (var (index, milestone) in board.Milestones.Index())
         {
             if (milestone.IsDone)
                 columns.AddRange(done);
@@ -34,17 +33,17 @@ public sealed record BoardColumn(string Name, DateOnly? Due, string? Show, Func<
             else if (milestone is { SameAs: null, IsOfSome: false })
                 columns.Add(
                     new(milestone.Name, milestone.Due, $"{SubCaseFilter.Reached}.{milestone.Id}", counts =>
-                        counts.Reached[at]
+                        counts.Reached[index]
                     )
                 );
         }
         if (board.Milestones.All(milestone => !milestone.IsDone))
             columns.AddRange(done);
-        foreach (var (at, result) in board.Results.Index())
+        foreach (var (index, result) in board.Results.Index())
             columns.Add(
-                new(result.Name, null, $"{SubCaseFilter.Result}.{result.Id}", counts => counts.Results[at])
+                new(result.Name, null, $"{SubCaseFilter.Result}.{result.Id}", counts => counts.Results[index])
                 {
-                    Most = board.Total.Most.ElementAtOrDefault(at) is null ? null : counts => counts.Most[at],
+                    Most = board.Total.Most.ElementAtOrDefault(index) is null ? null : counts => counts.Most[index],
                 }
             );
         return columns;

@@ -11,8 +11,8 @@ namespace Procedures.Api.Application.Campaigns;
 public sealed class BoardList(CampaignQueries campaigns, CampaignCaseList cases) : ITakenList
 {
     public const string Campaign = "campaign";
-    private const double Wide = 36,
-        Narrow = 14;
+    private const double WideColumn = 36,
+        NarrowColumn = 14;
 
     public string Id => Campaign;
     public Text Lines { get; } = new("đơn vị", "units");
@@ -29,21 +29,20 @@ public sealed class BoardList(CampaignQueries campaigns, CampaignCaseList cases)
             return null;
         if (board.Units.Count == 0 && !board.OfPeople)
             return await cases.OpenAsync(viewer, filter, language, cancel);
-        string Say(string vi, string en) => language == Language.English ? en : vi;
         var columns = BoardColumn.Of(board, language);
         return new(
             new(board.Unit.Name),
             [
-                new(Say("Đơn vị", "Unit"), Wide),
-                new(Say("Phạm vi", "Scope"), Narrow),
+                new(language.Say("Đơn vị", "Unit"), WideColumn),
+                new(language.Say("Phạm vi", "Scope"), NarrowColumn),
                 .. columns.Select(column => new SheetColumn(
                     column.Show is null ? $"{column.Name} (%)" : column.Name,
-                    Narrow
+                    NarrowColumn
                 )),
-                new(Say("Quá hạn", "Late"), Narrow),
+                new(language.Say("Quá hạn", "Late"), NarrowColumn),
                 .. board.Structure.Select(column => new SheetColumn(
-                    column.IsOfPeople ? $"{column.Name} ({Say("người", "people")})" : column.Name,
-                    Narrow
+                    column.IsOfPeople ? $"{column.Name} ({language.Say("người", "people")})" : column.Name,
+                    NarrowColumn
                 )),
             ],
             UnitsAsync()

@@ -16,49 +16,40 @@ public sealed record BesideView(string Procedure, int Done, int Scope);
 internal static class BoardProcedures
 {
     /// <summary>Returns the index of the procedure that the board counts; null if there is only one.</summary>
-    public static int? Shown(Campaign drawn, UnitFilter? filter) =>
-        drawn.Opens.Length < 2
+    public static int? Shown(Campaign campaign, UnitFilter? filter) =>
+        campaign.Opens.Length < 2
             ? null
-            : Math.Max(
-                0,
-                drawn
-                    .Opens.Index()
-                    .FirstOrDefault(
-                        opens => opens.Item.Procedure == filter?.Procedure,
-                        (Index: 0, Item: drawn.Opens[0])
-                    )
-                    .Index
-            );
+            : Math.Max(0, campaign.Opens.ToList().FindIndex(opens => opens.Procedure == filter?.Procedure));
 
     public static IReadOnlyList<BoardProcedureView> Of(
-        Campaign drawn,
-        int? shown,
+        Campaign campaign,
+        int? shownIndex,
         DefinitionBook definitions,
         ViewContext context
     ) =>
-        shown is null
+        shownIndex is null
             ? []
             :
             [
-                .. drawn
+                .. campaign
                     .Opens.Index()
                     .Select(opens => new BoardProcedureView(
                         opens.Item.Procedure,
                         definitions.Latest(opens.Item.Procedure) is { } definition
                             ? context.Say(definition.Name)
                             : opens.Item.Procedure,
-                        opens.Index == shown
+                        opens.Index == shownIndex
                     )),
             ];
 
     /// <summary>
-    /// Returns the year of the ratings that the campaign's cases produce, or null. Such a campaign notes people without a rating in the
-    /// same records.
+    /// Returns the year that the campaign rates, or null. A rating campaign is one that records its excluded people as
+    /// "rating" records.
     /// </summary>
-    public static int? RatingYearOf(SeenCampaign seen) =>
-        seen.Drawn.Noted?.Record == "rating" ? seen.Stored.Launch.Period?.End.Year : null;
+    public static int? RatingYearOf(SeenCampaign visible) =>
+        visible.Drawn.Noted?.Record == "rating" ? visible.Stored.Launch.Period?.End.Year : null;
 
     /// <summary>Whether a milestone or a result appears on the board of that procedure.</summary>
-    public static bool Has(Campaign drawn, int? shown, string? of) =>
-        shown is not { } at || Campaign.IsOf(of, drawn.Opens[at].Procedure);
+    public static bool Has(Campaign campaign, int? shownIndex, string? procedure) =>
+        shownIndex is not { } index || Campaign.IsOf(procedure, campaign.Opens[index].Procedure);
 }

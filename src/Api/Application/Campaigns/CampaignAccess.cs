@@ -8,14 +8,14 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>A campaign with the viewer's rights in it.</summary>
-/// <param name="Knows">the viewer is in the circle of a need-to-know campaign</param>
+/// <param name="Knows">the campaign is restricted, and the viewer has access</param>
 /// <param name="SeesCase">the viewer may open the launching case</param>
-/// <param name="Keeps">the launching step is the viewer's work</param>
+/// <param name="Keeps">the viewer manages the campaign: its launching step is assigned to them</param>
 public sealed record SeenCampaign(StoredCampaign Stored, Campaign Drawn, bool Knows, bool SeesCase, bool Keeps);
 
 /// <summary>
-/// Decides who may read a board. Every unit in the campaign sees its own rows. A campaign that opens need-to-know cases, or was launched
-/// from a need-to-know step, is visible only to the circle of the launching case. For everybody else it does not exist.
+/// Decides who may read a board. Every unit sees its own rows. A campaign that opens restricted cases, or was launched
+/// from a restricted step, is visible only to the people with access to the launching case.
 /// </summary>
 public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, ReferenceDataCache referenceData)
 {
@@ -31,28 +31,28 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
             ? await SeenAsync(viewer, stored, cancel)
             : null;
 
-    /// <summary>The campaign as each of its units sees it. Null if only a circle may know of it.</summary>
+    /// <summary>The campaign as its units see it. Null if it is restricted.</summary>
     internal SeenCampaign? ForUnits(StoredCampaign stored) =>
-        !stored.Class.IsNeedToKnow() && DrawingOf(stored) is { } drawn
-            ? new(stored, drawn, Knows: false, SeesCase: false, Keeps: false)
+        !stored.Class.IsNeedToKnow() && stored.DefinitionIn(referenceData.Current) is { } definition
+            ? new(stored, definition, Knows: false, SeesCase: false, Keeps: false)
             : null;
-
-    private Campaign? DrawingOf(StoredCampaign stored) =>
-        referenceData.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign;
 
     /// <summary>Returns null if the viewer may not see the campaign.</summary>
     public async Task<SeenCampaign?> SeenAsync(Viewer viewer, StoredCampaign stored, CancellationToken cancel = default)
     {
-        if (DrawingOf(stored) is not { } drawn || viewer.IsOpenOnly && stored.Class.IsNeedToKnow())
+        if (
+            stored.DefinitionIn(referenceData.Current) is not { } definition
+            || viewer.IsOpenOnly && stored.Class.IsNeedToKnow()
+        )
             return null;
         var found = await cases.FindAsync(viewer.ForReads(), stored.Id, cancel);
-        var knows = stored.Class.IsNeedToKnow() && found?.Drawings.Whole == true;
-        if (stored.Class.IsNeedToKnow() && !knows)
+        var hasRestrictedAccess = stored.Class.IsNeedToKnow() && found?.Drawings.Whole == true;
+        if (stored.Class.IsNeedToKnow() && !hasRestrictedAccess)
             return null;
         if (found is null && (await campaigns.WithRowsInAsync(viewer.Paths, [stored.Id], cancel)).Count == 0)
             return null;
-        var keeps = await campaigns.IsKeeperAsync(stored, viewer.Person, cancel);
-        return new SeenCampaign(stored, drawn, knows, found is not null, keeps);
+        var isManager = await campaigns.IsKeeperAsync(stored, viewer.Person, cancel);
+        return new SeenCampaign(stored, definition, hasRestrictedAccess, found is not null, isManager);
     }
 
     /// <summary>
@@ -69,15 +69,28 @@ public sealed class CampaignAccess(CampaignStore campaigns, CaseStore cases, Ref
         if (list.Count == 0)
             return found;
         CaseId[] ids = [.. list.Select(campaign => campaign.Id).Distinct()];
-        var (visible, known) = await cases.SeenAsync(viewer.ForReads(), ids, cancel);
-        var launching = visible.ToHashSet();
-        var own = await campaigns.WithRowsInAsync(viewer.Paths, ids.Where(id => !launching.Contains(id)), cancel);
+        var (visible, withRestrictedAccess) = await cases.SeenAsync(viewer.ForReads(), ids, cancel);
+        var visibleCases = visible.ToHashSet();
+        var withOwnRows = await campaigns.WithRowsInAsync(
+            viewer.Paths,
+            ids.Where(id => !visibleCases.Contains(id)),
+            cancel
+        );
         foreach (var stored in list)
         {
-            var knows = stored.Class.IsNeedToKnow() && launching.Contains(stored.Id) && known.Contains(stored.Id);
-            if (stored.Class.IsNeedToKnow() ? knows : launching.Contains(stored.Id) || own.Contains(stored.Id))
-                if (DrawingOf(stored) is { } drawn)
-                    found.Add(new(stored, drawn, knows, launching.Contains(stored.Id), Keeps: false));
+            var hasRestrictedAccess =
+                stored.Class.IsNeedToKnow()
+                && visibleCases.Contains(stored.Id)
+                && withRestrictedAccess.Contains(stored.Id);
+            if (
+                stored.Class.IsNeedToKnow()
+                    ? hasRestrictedAccess
+                    : visibleCases.Contains(stored.Id) || withOwnRows.Contains(stored.Id)
+            )
+                if (stored.DefinitionIn(referenceData.Current) is { } definition)
+                    found.Add(
+                        new(stored, definition, hasRestrictedAccess, visibleCases.Contains(stored.Id), Keeps: false)
+                    );
         }
         return found;
     }

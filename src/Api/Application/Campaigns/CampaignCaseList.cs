@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Campaigns;
 /// <summary>Exports the list behind a number of a board: each organisation or person, the state of its case, and who has the case.</summary>
 public sealed class CampaignCaseList(CampaignQueries campaigns) : ITakenList
 {
-    private const double Wide = 36;
+    private const double WideColumn = 36;
 
     public string Id => "campaign-cases";
     public Text Lines { get; } = new("trường hợp", "cases");
@@ -23,19 +23,20 @@ public sealed class CampaignCaseList(CampaignQueries campaigns) : ITakenList
     {
         if (await BoardList.BoardAsync(campaigns, viewer, filter, null, language, cancel) is not { } board)
             return null;
-        string Say(string vi, string en) => language == Language.English ? en : vi;
         var show = filter["show"] ?? SubCaseFilter.All;
         var id = new CaseId(Guid.Parse(board.Id));
         return new(
             new(board.Unit.Name),
             [
-                new(board.OfPeople ? Say("Họ và tên", "Name") : Say("Đơn vị", "Unit"), Wide),
-                .. board.OfPeople ? [new SheetColumn(Say("Chi bộ", "Cell"), Wide)] : Array.Empty<SheetColumn>(),
+                new(board.OfPeople ? language.Say("Họ và tên", "Name") : language.Say("Đơn vị", "Unit"), WideColumn),
+                .. board.OfPeople
+                    ? [new SheetColumn(language.Say("Chi bộ", "Cell"), WideColumn)]
+                    : Array.Empty<SheetColumn>(),
                 .. board.Table.Select(column => new SheetColumn(column.Name)),
-                new(Say("Đang ở bước", "Step"), Wide),
-                new(Say("Người giữ", "With"), 28),
-                new(Say("Tình trạng", "State"), Wide),
-                new(Say("Số hồ sơ", "Case"), 16),
+                new(language.Say("Đang ở bước", "Step"), WideColumn),
+                new(language.Say("Người giữ", "With"), 28),
+                new(language.Say("Tình trạng", "State"), WideColumn),
+                new(language.Say("Số hồ sơ", "Case"), 16),
             ],
             Paged
                 .AllAsync(
@@ -55,7 +56,7 @@ public sealed class CampaignCaseList(CampaignQueries campaigns) : ITakenList
                     [
                         subCase.Name,
                         .. board.OfPeople ? [subCase.Organisation.Label] : Array.Empty<SheetValue>(),
-                        .. board.Table.Select((_, at) => (SheetValue)subCase.Shown.ElementAtOrDefault(at)),
+                        .. board.Table.Select((_, index) => (SheetValue)subCase.Shown.ElementAtOrDefault(index)),
                         subCase.Waits,
                         subCase.Holder,
                         subCase.Words,

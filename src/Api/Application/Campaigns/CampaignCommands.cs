@@ -8,12 +8,12 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Commands on a campaign outside its work items: open the launching case, and stop or resume the opening of sub-cases.</summary>
+/// <summary>Commands on a campaign outside its tasks: open the launching case, and stop or resume the opening of sub-cases.</summary>
 public sealed class CampaignCommands(
     CampaignStore campaigns,
     CampaignAccess access,
     CaseCommands cases,
-    CaseQueries reads,
+    CaseQueries caseQueries,
     CaseRunner runner
 )
 {
@@ -28,10 +28,10 @@ public sealed class CampaignCommands(
     )
     {
         var result = await cases.OpenAsync(viewer, request, idempotency);
-        if (result.Other is not { } other)
+        if (result.Other is not { } existingCase)
             return result;
-        var running = (await campaigns.OfAsync(other, cancel)).FirstOrDefault();
-        return running is null || await reads.CaseAsync(viewer, other, Language.Vietnamese) is null
+        var running = (await campaigns.OfAsync(existingCase, cancel)).FirstOrDefault();
+        return running is null || await caseQueries.CaseAsync(viewer, existingCase, Language.Vietnamese) is null
             ? result
             : result with
             {
@@ -39,7 +39,10 @@ public sealed class CampaignCommands(
             };
     }
 
-    /// <summary>Moves a milestone to another day. The cases are updated a moment later, and units that have not reached it get a mail.</summary>
+    /// <summary>
+    /// Moves a milestone to another date. The cases are updated a moment later, and units that have not reached it get
+    /// an email.
+    /// </summary>
     /// <returns>the refusal; null on success</returns>
     public async Task<Refusal?> MoveAsync(
         Viewer viewer,
@@ -51,26 +54,25 @@ public sealed class CampaignCommands(
         CancellationToken cancel = default
     )
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen)
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } visible)
             return Refusals.NotFound;
-        if (!seen.Keeps)
+        if (!visible.Keeps)
             return Refusal.NotAllowed;
         if (to is not { } day)
             return Refusal.At("to", "invalid", new("Đề nghị nhập ngày mới.", "Enter the new day."));
-        var by = new Actor(
+        var actor = new Actor(
             viewer.Person,
             viewer.Name,
             viewer.Posts.FirstOrDefault()?.Role,
             viewer.Posts.FirstOrDefault()?.Organisation,
             viewer.Administrator
         );
-        return (
-            await runner.HandleAsync(
-                id,
-                new MoveMilestone(seen.Stored.Step, milestone ?? "", day, reason ?? "") { By = by },
-                cancel: cancel
-            ) as RunResult.Refused
-        )?.Refusal;
+        var result = await runner.HandleAsync(
+            id,
+            new MoveMilestone(visible.Stored.Step, milestone ?? "", day, reason ?? "") { By = actor },
+            cancel: cancel
+        );
+        return (result as RunResult.Refused)?.Refusal;
     }
 
     /// <summary>Stops or resumes the opening of cases. Only the person who launched the campaign may do this.</summary>
@@ -83,12 +85,12 @@ public sealed class CampaignCommands(
         CancellationToken cancel = default
     )
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen)
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } visible)
             return Refusals.NotFound;
-        if (!seen.Keeps)
+        if (!visible.Keeps)
             return Refusal.NotAllowed;
         await campaigns.MoveAsync(
-            seen.Stored,
+            visible.Stored,
             stop ? CampaignStates.Opening : CampaignStates.Stopped,
             stop ? CampaignStates.Stopped : CampaignStates.Opening,
             cancel

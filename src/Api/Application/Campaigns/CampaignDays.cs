@@ -4,8 +4,8 @@ using Procedures.Api.Storage.Campaigns;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>
-/// Runs campaigns day by day when the clock is moved. It opens launched cases, ends campaigns that have enough results, and sends each mail
-/// on the morning of its day.
+/// Runs campaigns day by day when the clock is moved. It opens launched cases, ends campaigns that have enough results,
+/// and sends each email on the morning of its day.
 /// </summary>
 internal sealed class CampaignDays(
     CampaignStore campaigns,
@@ -14,7 +14,7 @@ internal sealed class CampaignDays(
     CampaignReminders reminders
 ) : IPassingDays
 {
-    /// <summary>When reminders and weekly mails leave.</summary>
+    /// <summary>The time at which reminders and weekly emails are sent.</summary>
     public static readonly TimeSpan Morning = TimeSpan.FromHours(7.5);
 
     public async Task<Instant?> NextAsync(Instant after, CancellationToken cancel = default)

@@ -18,10 +18,10 @@ public sealed class CampaignKeeper(
     CaseClock clock
 )
 {
-    private const int AtOnce = 500;
+    private const int BatchSize = 500;
 
-    // The day and open count with which each launching case was last asked. It is asked once a day, and whenever the results may be enough.
-    private readonly ConcurrentDictionary<(CaseId, string), (DateOnly Day, int? Open)> asked = [];
+    // The date and open count at the last check. A campaign is checked daily, and whenever it may be able to end.
+    private readonly ConcurrentDictionary<(CaseId, string), (DateOnly Day, int? Open)> lastChecks = [];
 
     /// <summary>How many campaigns the last run checked.</summary>
     internal int Running { get; private set; }
@@ -37,24 +37,21 @@ public sealed class CampaignKeeper(
         foreach (var campaign in running)
         {
             var today = clock.Today;
-            var drawn = referenceData
-                .Current.Definitions.Find(campaign.Version)
-                ?.Nodes.GetValueOrDefault(campaign.Step)
-                ?.Campaign;
-            if (drawn is null)
+            var definition = campaign.DefinitionIn(referenceData.Current);
+            if (definition is null)
                 continue;
             var hasOpen = withOpen.Contains((campaign.Id, campaign.Step));
-            var open = await OpenThatMatterAsync(campaign, drawn, hasOpen, cancel);
-            if (asked.TryGetValue((campaign.Id, campaign.Step), out var last) && last == (today, open))
+            var openCount = await CountOpenIfDecisiveAsync(campaign, definition, hasOpen, cancel);
+            if (lastChecks.TryGetValue((campaign.Id, campaign.Step), out var last) && last == (today, openCount))
                 continue;
             var counts = Sum.Of(
                 await campaigns.TalliesAsync(campaign, today, cancel: cancel),
-                drawn,
+                definition,
                 referenceData.Current.Directory,
-                ScopeFinder.TopOf(drawn, campaign.Organisation, referenceData.Current.Directory, today),
+                ScopeFinder.TopOf(definition, campaign.Organisation, referenceData.Current.Directory, today),
                 today
             );
-            if (!drawn.Told.IsEmpty)
+            if (!definition.Told.IsEmpty)
                 counts = GivenAnswer.Add(
                     counts,
                     await campaigns.AnswersAsync(campaign, referenceData.Current.Directory, cancel)
@@ -68,19 +65,19 @@ public sealed class CampaignKeeper(
                 is RunResult.Done { Wrote: true }
             )
                 ended++;
-            asked[(campaign.Id, campaign.Step)] = (today, open);
+            lastChecks[(campaign.Id, campaign.Step)] = (today, openCount);
         }
         return ended;
     }
 
     /// <summary>Returns how many cases are open; null while that number cannot end the campaign.</summary>
-    private async Task<int?> OpenThatMatterAsync(
+    private async Task<int?> CountOpenIfDecisiveAsync(
         StoredCampaign campaign,
-        Campaign drawn,
+        Campaign definition,
         bool hasOpen,
         CancellationToken cancel
     ) =>
-        drawn.Waits switch
+        definition.Waits switch
         {
             Campaign.None => null,
             Campaign.All => hasOpen ? null : 0,
@@ -98,7 +95,7 @@ public sealed class CampaignKeeper(
                 Discarded = campaign.State == CampaignStates.Discarded,
             };
             var after = -1L;
-            while (await campaigns.OpenedAfterAsync(campaign, after, AtOnce, cancel) is { Count: > 0 } cases)
+            while (await campaigns.OpenedAfterAsync(campaign, after, BatchSize, cancel) is { Count: > 0 } cases)
             {
                 await runner.HandleManyAsync([.. cases.Select(@case => (@case.Case, (Command)end))], cancel);
                 after = cases[^1].Row;

@@ -4,15 +4,16 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>A letter to one receiver about a unit's cases in a campaign.</summary>
-/// <param name="Unit">the unit in which the receiver holds his post</param>
+/// <summary>A reminder email to one recipient about a unit's cases in a campaign.</summary>
+/// <param name="Unit">the unit in which the recipient holds a post</param>
 public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArray<CampaignLetter.Line> Lines)
 {
     /// <summary>The number of the unit's cases that have not reached a milestone.</summary>
     public sealed record Line(int At, Milestone Milestone, int Count, DateOnly? Due)
     {
         /// <summary>
-        /// Returns words such as "hồ sơ: chưa có lịch". Before the due day, they name the milestone that is still to be reached.
+        /// Returns words such as "hồ sơ: chưa có lịch". Before the due date, they name the milestone that is still to
+        /// be reached.
         /// </summary>
         public Text Words(bool ahead) =>
             ahead
@@ -25,7 +26,8 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
         OrganisationTypes.IsCell(directory.TypeAt(unit, today)) ? Roles.CellSecretary : Roles.OrganisationOfficer;
 
     /// <summary>
-    /// Merges lines into one letter for each receiver, with one line for each milestone and due day. The order of adding does not matter.
+    /// Merges lines into one letter for each recipient, with one line for each milestone and due date. The order of
+    /// adding does not matter.
     /// </summary>
     public sealed class Pile(ReferenceData referenceData, DateOnly today)
     {
@@ -33,30 +35,32 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
 
         public IEnumerable<CampaignLetter> Letters => letters.Values;
 
-        /// <param name="to">"handler", "head", or role@place as a ladder names them</param>
+        /// <param name="to">"handler", "head", or role@place, as in a reminder schedule</param>
         /// <param name="organisation">of the cases</param>
         public void Add(IEnumerable<string> to, Line line, OrganisationId organisation)
         {
             foreach (
-                var holder in to.SelectMany(receiver => ReceiversOf(receiver, line.Milestone, organisation))
+                var holder in to.SelectMany(recipient => RecipientsOf(recipient, line.Milestone, organisation))
                     .DistinctBy(holder => (holder.Person, holder.Organisation))
             )
             {
                 var key = (holder.Person, holder.Organisation);
-                var lines = letters.TryGetValue(key, out var known) ? known.Lines : [];
-                var same = lines.FirstOrDefault(otherLine => (otherLine.At, otherLine.Due) == (line.At, line.Due));
+                var lines = letters.TryGetValue(key, out var letter) ? letter.Lines : [];
+                var sameLine = lines.FirstOrDefault(existing => (existing.At, existing.Due) == (line.At, line.Due));
                 letters[key] = new(
                     holder.Organisation,
-                    known?.To ?? holder,
-                    same is null ? lines.Add(line) : lines.Replace(same, same with { Count = same.Count + line.Count })
+                    letter?.To ?? holder,
+                    sameLine is null
+                        ? lines.Add(line)
+                        : lines.Replace(sameLine, sameLine with { Count = sameLine.Count + line.Count })
                 );
             }
         }
 
-        private ImmutableArray<Holder> ReceiversOf(string to, Milestone milestone, OrganisationId organisation)
+        private ImmutableArray<Holder> RecipientsOf(string to, Milestone milestone, OrganisationId organisation)
         {
             var directory = referenceData.Directory;
-            var handlers = milestone.Who.IsEmpty
+            var assignees = milestone.Who.IsEmpty
                 ? directory.Holders(RoleAt(organisation, directory, today), organisation, today)
                 :
                 [
@@ -70,10 +74,10 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
                 ];
             return to switch
             {
-                "handler" => handlers,
+                "handler" => assignees,
                 "head" =>
                 [
-                    .. handlers
+                    .. assignees
                         .Select(holder => holder.Organisation)
                         .Distinct()
                         .SelectMany(place =>
@@ -86,7 +90,8 @@ public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArr
                             )
                         ),
                 ],
-                _ when to.Split('@') is [var role, var of] => directory.Place(of, organisation, today) is { } place
+                _ when to.Split('@') is [var role, var placeName] => directory.Place(placeName, organisation, today)
+                    is { } place
                     ? directory.Holders(role, place, today)
                     : [],
                 _ => [],

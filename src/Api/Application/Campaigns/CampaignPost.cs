@@ -6,10 +6,10 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Puts campaign letters into the outbox: at most one for each unit, receiver and day, regardless of who asks.</summary>
+/// <summary>Puts campaign letters into the outbox: at most one for each unit, recipient and day, regardless of who asks.</summary>
 public sealed class CampaignPost(Outbox outbox, ReferenceDataCache referenceData, CaseClock clock)
 {
-    /// <summary>Whether the receiver got a letter today or on the last working day.</summary>
+    /// <summary>Whether the recipient got a letter today or on the last working day.</summary>
     public Task<bool> IsWrittenAsync(
         StoredCampaign campaign,
         CampaignLetter letter,
@@ -17,12 +17,14 @@ public sealed class CampaignPost(Outbox outbox, ReferenceDataCache referenceData
         CancellationToken cancel
     )
     {
-        var before = referenceData.Current.CalendarOf(letter.Unit, today).LastWorkingDayOnOrBefore(today.AddDays(-1));
-        return outbox.HasEitherAsync(KeyOf(campaign, letter, today), KeyOf(campaign, letter, before), cancel);
+        var lastWorkingDay = referenceData
+            .Current.CalendarOf(letter.Unit, today)
+            .LastWorkingDayOnOrBefore(today.AddDays(-1));
+        return outbox.HasEitherAsync(KeyOf(campaign, letter, today), KeyOf(campaign, letter, lastWorkingDay), cancel);
     }
 
     /// <param name="ahead">nothing in it is late yet</param>
-    /// <param name="about">a suffix of the key for a letter on another subject, so that it does not replace the day's reminder</param>
+    /// <param name="keySuffix">a suffix of the key for a letter on another subject, so that it does not replace the day's reminder</param>
     /// <returns>false if the letter is in the outbox already</returns>
     public Task<bool> QueueAsync(
         StoredCampaign campaign,
@@ -31,26 +33,25 @@ public sealed class CampaignPost(Outbox outbox, ReferenceDataCache referenceData
         string? note,
         bool ahead,
         CancellationToken cancel,
-        string about = ""
+        string keySuffix = ""
     )
     {
-        // A mail about a need-to-know campaign gives only the number of cases.
-        var (kind, model) = campaign.Class.IsNeedToKnow()
-            ? (MailKinds.Restricted, (MailModel)new RestrictedMail(today, letter.Lines.Sum(line => line.Count)))
-            : (
-                MailKinds.Campaign,
-                new CampaignMail(
-                    campaign.Id,
-                    campaign.Name,
-                    letter.Unit,
-                    referenceData.Current.Directory.NameOf(letter.Unit),
-                    [.. letter.Lines.Select(line => new CampaignMailLine(line.Words(ahead), line.Count, line.Due))],
-                    string.IsNullOrWhiteSpace(note) ? null : note.Trim(),
-                    ahead
-                )
+        // An email about a restricted campaign gives only the number of cases.
+        var isRestricted = campaign.Class.IsNeedToKnow();
+        var kind = isRestricted ? MailKinds.Restricted : MailKinds.Campaign;
+        MailModel model = isRestricted
+            ? new RestrictedMail(today, letter.Lines.Sum(line => line.Count))
+            : new CampaignMail(
+                campaign.Id,
+                campaign.Name,
+                letter.Unit,
+                referenceData.Current.Directory.NameOf(letter.Unit),
+                [.. letter.Lines.Select(line => new CampaignMailLine(line.Words(ahead), line.Count, line.Due))],
+                string.IsNullOrWhiteSpace(note) ? null : note.Trim(),
+                ahead
             );
         return outbox.QueueAsync(
-            KeyOf(campaign, letter, today) + about,
+            KeyOf(campaign, letter, today) + keySuffix,
             kind,
             null,
             campaign.Class,

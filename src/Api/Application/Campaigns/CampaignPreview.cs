@@ -42,7 +42,7 @@ public sealed class CampaignPreview(
     Views views
 )
 {
-    private const int Shown = 20;
+    private const int MaxListed = 20;
 
     /// <summary>The refusal of a launch that would open no case; null for any other command.</summary>
     public async Task<Refusal?> RefuseEmptyAsync(CaseState @case, Command command)
@@ -70,7 +70,7 @@ public sealed class CampaignPreview(
         );
     }
 
-    /// <summary>Null when there is nothing to launch at this work item, or the viewer may not see it.</summary>
+    /// <summary>Null when there is nothing to launch at this task, or the viewer may not see it.</summary>
     public async Task<LaunchPreviewView?> OfAsync(
         Viewer viewer,
         WorkItemKey key,
@@ -127,8 +127,8 @@ public sealed class CampaignPreview(
         var units = new Dictionary<OrganisationId, int>();
         var reasons = new Dictionary<string, int>();
         var places = new HashSet<OrganisationId>();
-        var already = new List<string>();
-        var open = await OpenAsync(campaign, cancel);
+        var alreadyOpen = new List<string>();
+        var open = await OpenCaseNumbersAsync(campaign, cancel);
         var unattended = new List<string>();
         var toOpen = 0;
         await foreach (var subject in scopes.FindAsync(campaign, launched, organisation, current, cancel))
@@ -136,7 +136,7 @@ public sealed class CampaignPreview(
             if (subject.Excluded is { } reason)
                 reasons[reason] = reasons.GetValueOrDefault(reason) + 1;
             else if (open.TryGetValue((subject.Key.Opens, subject.Person, subject.Organisation), out var number))
-                already.Add($"{subject.Name}: {number}");
+                alreadyOpen.Add($"{subject.Name}: {number}");
             else
             {
                 toOpen++;
@@ -153,25 +153,25 @@ public sealed class CampaignPreview(
             launched.On,
             null,
             [
-                .. Below(top, units, context)
+                .. SumByChildUnit(top, units, context)
                     .Select(unit => new PreviewUnitView(context.Organisation(unit.Unit), unit.Count)),
             ],
             [
                 .. campaign
-                    .Excluded.Where(named => reasons.ContainsKey(named.Id))
-                    .Select(named => new ReasonView(
-                        named.Id,
-                        context.SayWithRuleValues(named.Label),
-                        reasons[named.Id]
+                    .Excluded.Where(exclusion => reasons.ContainsKey(exclusion.Id))
+                    .Select(exclusion => new ReasonView(
+                        exclusion.Id,
+                        context.SayWithRuleValues(exclusion.Label),
+                        reasons[exclusion.Id]
                     )),
             ],
-            new(unattended.Count, [.. unattended.Take(Shown)]),
-            new(already.Count, [.. already.Take(Shown)])
+            new(unattended.Count, [.. unattended.Take(MaxListed)]),
+            new(alreadyOpen.Count, [.. alreadyOpen.Take(MaxListed)])
         );
     }
 
     /// <summary>Returns the numbers of the open cases, by subject.</summary>
-    private async Task<Dictionary<(int, PersonId?, OrganisationId), string>> OpenAsync(
+    private async Task<Dictionary<(int, PersonId?, OrganisationId), string>> OpenCaseNumbersAsync(
         Campaign campaign,
         CancellationToken cancel
     )
@@ -183,18 +183,25 @@ public sealed class CampaignPreview(
         return open;
     }
 
-    private static bool IsUnattended(Opens opens, OrganisationId organisation, ReferenceData current, DateOnly today) =>
-        current.Definitions.Latest(opens.Procedure) is { } definition
-        && First(definition) is { Who: { IsEmpty: false } who }
-        && !who.Any(otherWho =>
-            otherWho.Role is { } role
-            && (otherWho.Of is null ? organisation : current.Directory.Place(otherWho.Of, organisation, today))
-                is { } place
-            && current.Directory.Holders(role, place, today).Any(holder => holder.How != Holder.OnBehalf)
-        );
+    private static bool IsUnattended(Opens opens, OrganisationId organisation, ReferenceData current, DateOnly today)
+    {
+        if (current.Definitions.Latest(opens.Procedure) is not { } definition)
+            return false;
+        return FirstHumanStep(definition) is { Who: { IsEmpty: false } assignees }
+            && !assignees.Any(who => IsFilled(who.Role, who.Of));
 
-    /// <summary>The step to which a new case goes first.</summary>
-    private static HumanStep? First(Definition definition)
+        bool IsFilled(string? role, string? placeName)
+        {
+            if (role is null)
+                return false;
+            var place = placeName is null ? organisation : current.Directory.Place(placeName, organisation, today);
+            return place is { } unit
+                && current.Directory.Holders(role, unit, today).Any(holder => holder.How != Holder.OnBehalf);
+        }
+    }
+
+    /// <summary>The first step of a new case that a person handles.</summary>
+    private static HumanStep? FirstHumanStep(Definition definition)
     {
         var node = definition[definition.First];
         for (
@@ -208,7 +215,7 @@ public sealed class CampaignPreview(
         return node as HumanStep;
     }
 
-    private static IEnumerable<(OrganisationId Unit, int Count)> Below(
+    private static IEnumerable<(OrganisationId Unit, int Count)> SumByChildUnit(
         OrganisationId top,
         Dictionary<OrganisationId, int> counts,
         ViewContext context

@@ -38,7 +38,7 @@ public sealed class CampaignQueries(
         CancellationToken cancel = default
     ) => PageAsync(viewer, _ => true, cursor, language, cancel);
 
-    /// <summary>The same without the campaigns of lower units, and without the questions that recurring cases ask.</summary>
+    /// <summary>Like <see cref="ListAsync"/>, without lower units' campaigns and recurring questions to units.</summary>
     public Task<Page<CampaignListView>> MainAsync(
         Viewer viewer,
         string? cursor,
@@ -52,8 +52,8 @@ public sealed class CampaignQueries(
         var reader = views.ReaderOf(unit);
         var context = views.Context(reader, Language.Vietnamese);
         var running = await campaigns.RunningWithinAsync(context.Organisations.ReachAt(unit, context.Today));
-        List<SeenCampaign> seen = [.. running.Where(IsMain).Select(access.ForUnits).OfType<SeenCampaign>()];
-        return (await CountAsync(seen, context, default)).FindAll(campaign => campaign.Scope > 0);
+        List<SeenCampaign> visible = [.. running.Where(IsMain).Select(access.ForUnits).OfType<SeenCampaign>()];
+        return (await CountAsync(visible, context, default)).FindAll(campaign => campaign.Scope > 0);
 
         bool IsMain(StoredCampaign stored)
         {
@@ -74,11 +74,17 @@ public sealed class CampaignQueries(
     {
         var reader = views.ReaderOf(unit);
         var ofCase = await campaigns.OfAsync(new CaseId(Guid.Parse(campaign.Id)), default);
-        var stored = ofCase.FirstOrDefault(other => other.Step == campaign.Step);
-        if (stored is null || access.ForUnits(stored) is not { } seen)
+        var stored = ofCase.FirstOrDefault(candidate => candidate.Step == campaign.Step);
+        if (stored is null || access.ForUnits(stored) is not { } visible)
             return [];
         var context = views.Context(reader, Language.Vietnamese);
-        var tallies = await OwnAsync(seen, reader, context, BoardProcedures.Shown(seen.Drawn, null), default);
+        var tallies = await VisibleTalliesAsync(
+            visible,
+            reader,
+            context,
+            BoardProcedures.Shown(visible.Drawn, null),
+            default
+        );
         return Sum.Below(unit, tallies, context.Organisations, context.Today).ToDictionary();
     }
 
@@ -86,10 +92,13 @@ public sealed class CampaignQueries(
     private bool IsOfLowerUnit(CampaignHead head, Viewer viewer)
     {
         var directory = referenceData.Current.Directory;
-        var drawn = referenceData.Current.Definitions.Find(head.Version)?.Nodes.GetValueOrDefault(head.Step)?.Campaign;
-        if (head.IsReadersWork || drawn is null)
+        var definition = referenceData
+            .Current.Definitions.Find(head.Version)
+            ?.Nodes.GetValueOrDefault(head.Step)
+            ?.Campaign;
+        if (head.IsReadersWork || definition is null)
             return false;
-        var top = ScopeFinder.TopOf(drawn, head.Organisation, directory, viewer.Today);
+        var top = ScopeFinder.TopOf(definition, head.Organisation, directory, viewer.Today);
         return viewer.Posts.All(post => post.Organisation != top)
             && viewer.Posts.Any(post => directory.IsWithin(top, post.Organisation, viewer.Today));
     }
@@ -97,17 +106,17 @@ public sealed class CampaignQueries(
     /// <summary>A campaign without a name is stored under its step and its number. Readers know it by its procedure.</summary>
     private Text NameOf(StoredCampaign stored)
     {
-        var drawing = referenceData.Current.Definitions.Find(stored.Version)!;
-        var step = drawing[stored.Step].Label;
-        if (!stored.Name.StartsWith($"{step.Vi} {drawing.Prefix} ", StringComparison.Ordinal))
+        var workflow = referenceData.Current.Definitions.Find(stored.Version)!;
+        var step = workflow[stored.Step].Label;
+        if (!stored.Name.StartsWith($"{step.Vi} {workflow.Prefix} ", StringComparison.Ordinal))
             return new(stored.Name);
         var number = stored.Name[step.Vi.Length..];
-        return new($"{drawing.Name.Vi}: {stored.Name}", $"{drawing.Name.En}: {step.En}{number}");
+        return new($"{workflow.Name.Vi}: {stored.Name}", $"{workflow.Name.En}: {step.En}{number}");
     }
 
     private bool IsRoutineQuestion(CampaignHead head) =>
-        referenceData.Current.Definitions.Find(head.Version) is { Start.OpensByItself: true } drawing
-        && drawing.Nodes.GetValueOrDefault(head.Step) is HumanStep { AsksUnits: true };
+        referenceData.Current.Definitions.Find(head.Version) is { Start.OpensByItself: true } workflow
+        && workflow.Nodes.GetValueOrDefault(head.Step) is HumanStep { AsksUnits: true };
 
     private async Task<Page<CampaignListView>> PageAsync(
         Viewer viewer,
@@ -126,40 +135,46 @@ public sealed class CampaignQueries(
                 : (new Instant(long.MaxValue), new CaseId(Guid.Empty));
         var heads = await campaigns.BeforeAsync(viewer.ForReads(), launched, after, cancel);
         var page = new List<SeenCampaign>();
-        foreach (var some in heads.Where(isWanted).Chunk(SubCaseStore.Size + 1))
+        foreach (var batch in heads.Where(isWanted).Chunk(SubCaseStore.Size + 1))
             if (page.Count <= SubCaseStore.Size)
-                page.AddRange(await access.SeenAsync(viewer, await campaigns.OfAsync(some, cancel), cancel));
-        var seen = page.Take(SubCaseStore.Size).ToList();
+                page.AddRange(await access.SeenAsync(viewer, await campaigns.OfAsync(batch, cancel), cancel));
+        var visible = page.Take(SubCaseStore.Size).ToList();
         return new(
-            await CountAsync(seen, context, cancel),
-            page.Count > seen.Count ? Cursor.Write(seen[^1].Stored.LaunchedAt.Milliseconds, seen[^1].Stored.Id) : null
+            await CountAsync(visible, context, cancel),
+            page.Count > visible.Count
+                ? Cursor.Write(visible[^1].Stored.LaunchedAt.Milliseconds, visible[^1].Stored.Id)
+                : null
         );
     }
 
     /// <summary>Counts each campaign for the viewer's units.</summary>
     private async Task<List<CampaignListView>> CountAsync(
-        List<SeenCampaign> seen,
+        List<SeenCampaign> visible,
         ViewContext context,
         CancellationToken cancel
     )
     {
         var viewer = context.Viewer;
         var tallies = new Dictionary<(CaseId, string), Dictionary<OrganisationId, Tally>>();
-        foreach (var alike in seen.GroupBy(campaign => SeesWhole(campaign, viewer)))
+        foreach (var group in visible.GroupBy(campaign => SeesWhole(campaign, viewer)))
         {
-            var shown = alike.Select(campaign => (campaign.Stored, BoardProcedures.Shown(campaign.Drawn, null)));
-            OrganisationId[]? only = alike.Key ? null : [.. OwnOrganisations(context)];
+            var shown = group.Select(campaign => (campaign.Stored, BoardProcedures.Shown(campaign.Drawn, null)));
+            OrganisationId[]? only = group.Key ? null : [.. OwnOrganisations(context)];
             foreach (var (campaign, counts) in await campaigns.TalliesAsync([.. shown], only, context.Today, cancel))
                 tallies[campaign] = counts;
         }
         var parts = new Dictionary<string, ILookup<(CaseId, string), (string Counted, int N)>>();
-        var items = new List<CampaignListView>(seen.Count);
-        foreach (var (stored, drawn, knows, _, _) in seen)
+        var items = new List<CampaignListView>(visible.Count);
+        foreach (var (stored, definition, hasRestrictedAccess, _, _) in visible)
         {
             var total = Sum.Of(
                 (
-                    await OwnAsync(tallies[(stored.Id, stored.Step)], knows, viewer, context, path =>
-                        PartAsync(stored, BoardProcedures.Shown(drawn, null), path)
+                    await VisibleTalliesAsync(
+                        tallies[(stored.Id, stored.Step)],
+                        hasRestrictedAccess,
+                        viewer,
+                        context,
+                        path => PartAsync(stored, BoardProcedures.Shown(definition, null), path)
                     )
                 ).Values,
                 context.Today
@@ -190,11 +205,11 @@ public sealed class CampaignQueries(
             if (!parts.TryGetValue(path, out var counts))
                 parts.Add(
                     path,
-                    counts = await subCases.CountsAsync(seen.Select(campaign => campaign.Stored.Id), path, cancel)
+                    counts = await subCases.CountsAsync(visible.Select(campaign => campaign.Stored.Id), path, cancel)
                 );
             var tally = new Tally(context.Today, opens);
-            foreach (var (counted, n) in counts[(stored.Id, stored.Step)])
-                tally.Add(counted, n);
+            foreach (var (counted, count) in counts[(stored.Id, stored.Step)])
+                tally.Add(counted, count);
             return tally;
         }
     }
@@ -212,74 +227,73 @@ public sealed class CampaignQueries(
         CancellationToken cancel = default
     )
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen)
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } visible)
             return null;
         var context = views.Context(viewer, language);
-        var top = TopFor(viewer, seen, context);
-        var shown = unit is { } asked ? new OrganisationId(asked) : top;
+        var top = TopFor(viewer, visible, context);
+        var shownUnit = unit is { } requested ? new OrganisationId(requested) : top;
         if (
-            context.Organisations.Find(shown) is null
-            || unit is not null && shown != top && !viewer.Sees(context.Organisations.PathAt(shown, context.Today))
+            context.Organisations.Find(shownUnit) is null
+            || unit is not null
+                && shownUnit != top
+                && !viewer.Sees(context.Organisations.PathAt(shownUnit, context.Today))
         )
             return null;
-        var opens = BoardProcedures.Shown(seen.Drawn, filter);
-        var all = (await OwnAsync(seen, viewer, context, opens, cancel))
-            .Where(pair => context.Organisations.IsWithin(pair.Key, shown, context.Today))
+        var opens = BoardProcedures.Shown(visible.Drawn, filter);
+        var all = (await VisibleTalliesAsync(visible, viewer, context, opens, cancel))
+            .Where(pair => context.Organisations.IsWithin(pair.Key, shownUnit, context.Today))
             .ToDictionary();
-        var choices = UnitChoices.Of(all.Keys, seen.Drawn, context);
-        var some = filter?.MilestoneIn(seen.Drawn);
-        var counted = some is { } milestone
-            ? await OfMilestoneAsync(seen, milestone, shown, opens, viewer, context, cancel)
+        var choices = UnitChoices.Of(all.Keys, visible.Drawn, context);
+        var milestoneIndex = filter?.MilestoneIn(visible.Drawn);
+        var counted = milestoneIndex is { } milestone
+            ? await OfMilestoneAsync(visible, milestone, shownUnit, opens, viewer, context, cancel)
             : all;
-        var within =
+        var filtered =
             filter is null || filter == UnitFilter.None
                 ? counted
                 : counted.Where(pair => filter.Holds(pair.Key, context.Organisations, context.Today)).ToDictionary();
-        var units = Sum.Below(shown, within, context.Organisations, context.Today);
+        var units = Sum.Below(shownUnit, filtered, context.Organisations, context.Today);
+        var unitPath = context.Organisations.PathAt(shownUnit, context.Today);
+        var isFiltered = milestoneIndex is not null || all.Count > filtered.Count;
+        var seesUnit = viewer.Paths.Any(path => unitPath.StartsWith(path, StringComparison.Ordinal));
         // There are no stored sums below the grassroots level, because a unit there has only a few rows.
+        var hasSums = units.Count > 0 || (filtered.Count > 0 && seesUnit);
         var total =
-            some is not null
-            || all.Count > within.Count
-            || within.Count > 0
-                && viewer.Paths.Any(path =>
-                    context.Organisations.PathAt(shown, context.Today).StartsWith(path, StringComparison.Ordinal)
-                )
-            || units.Count > 0
-                ? Sum.Of(within.Values, context.Today)
-                : await subCases.TallyAsync(
-                    seen.Stored,
-                    context.Organisations.PathAt(shown, context.Today),
-                    context.Today,
-                    cancel,
-                    opens
-                );
-        var path = context.Organisations.ReachAt(shown, context.Today);
-        var view = View(seen, opens, total, units, shown, cursor, viewer, context) with
+            isFiltered || hasSums
+                ? Sum.Of(filtered.Values, context.Today)
+                : await subCases.TallyAsync(visible.Stored, unitPath, context.Today, cancel, opens);
+        var isMainPage = opens is null && units.Count > 0 && !isFiltered && cursor is null;
+        var path = context.Organisations.ReachAt(shownUnit, context.Today);
+        var view = BuildBoard(visible, opens, total, units, shownUnit, cursor, viewer, context) with
         {
             Choices = choices,
-            Procedures = BoardProcedures.Of(seen.Drawn, opens, referenceData.Current.Definitions, context),
-            RatingYear = BoardProcedures.RatingYearOf(seen),
+            Procedures = BoardProcedures.Of(visible.Drawn, opens, referenceData.Current.Definitions, context),
+            RatingYear = BoardProcedures.RatingYearOf(visible),
             Plan =
-                opens is null
-                && units.Count > 0
-                && within.Count == all.Count
-                && some is null
-                && cursor is null
-                && (seen.Knows || viewer.Sees(path))
-                    ? await plans.OfAsync(seen.Stored, seen.Drawn, path, context, cancel)
+                isMainPage && (visible.Knows || viewer.Sees(path))
+                    ? await plans.OfAsync(visible.Stored, visible.Drawn, path, context, cancel)
                     : null,
         };
         return opens is null || view.Units.Count == 0
             ? view
             : view with
             {
-                Units = await BesideAsync(seen, opens.Value, view.Units, shown, filter, viewer, context, cancel),
+                Units = await WithOtherProceduresAsync(
+                    visible,
+                    opens.Value,
+                    view.Units,
+                    shownUnit,
+                    filter,
+                    viewer,
+                    context,
+                    cancel
+                ),
             };
     }
 
     /// <summary>Adds to each unit the progress of the campaign's other procedures.</summary>
-    private async Task<IReadOnlyList<CampaignUnitView>> BesideAsync(
-        SeenCampaign seen,
+    private async Task<IReadOnlyList<CampaignUnitView>> WithOtherProceduresAsync(
+        SeenCampaign visible,
         int shown,
         IReadOnlyList<CampaignUnitView> units,
         OrganisationId top,
@@ -289,42 +303,42 @@ public sealed class CampaignQueries(
         CancellationToken cancel
     )
     {
-        var beside = units.ToDictionary(unit => unit.Unit.Id, _ => new List<BesideView>());
-        foreach (var (index, opens) in seen.Drawn.Opens.Index().Where(opens => opens.Index != shown))
+        var otherProcedures = units.ToDictionary(unit => unit.Unit.Id, _ => new List<BesideView>());
+        foreach (var (index, opens) in visible.Drawn.Opens.Index().Where(opens => opens.Index != shown))
         {
-            var all = (await OwnAsync(seen, viewer, context, index, cancel))
+            var all = (await VisibleTalliesAsync(visible, viewer, context, index, cancel))
                 .Where(pair =>
                     context.Organisations.IsWithin(pair.Key, top, context.Today)
                     && filter?.Holds(pair.Key, context.Organisations, context.Today) != false
                 )
                 .ToDictionary();
             foreach (var (unit, tally) in Sum.Below(top, all, context.Organisations, context.Today))
-                beside.GetValueOrDefault(unit.Value)?.Add(new(opens.Procedure, tally.Done, tally.Scope));
+                otherProcedures.GetValueOrDefault(unit.Value)?.Add(new(opens.Procedure, tally.Done, tally.Scope));
         }
-        return [.. units.Select(unit => unit with { Beside = beside[unit.Unit.Id] })];
+        return [.. units.Select(unit => unit with { Beside = otherProcedures[unit.Unit.Id] })];
     }
 
     /// <summary>Counts only the sub-cases of a unit that have this milestone, as far as the viewer may see them.</summary>
     private async Task<Dictionary<OrganisationId, Tally>> OfMilestoneAsync(
-        SeenCampaign seen,
+        SeenCampaign visible,
         int milestone,
-        OrganisationId shown,
+        OrganisationId shownUnit,
         int? opens,
         Viewer viewer,
         ViewContext context,
         CancellationToken cancel
     )
     {
-        var path = context.Organisations.ReachAt(shown, context.Today);
+        var path = context.Organisations.ReachAt(shownUnit, context.Today);
         var found = new Dictionary<OrganisationId, Tally>();
         foreach (
-            var part in seen.Knows || viewer.Sees(path)
+            var part in visible.Knows || viewer.Sees(path)
                 ? [path]
                 : viewer.Paths.Where(own => own.StartsWith(path, StringComparison.Ordinal))
         )
         foreach (
             var (organisation, tally) in await campaigns.TalliesAsync(
-                seen.Stored,
+                visible.Stored,
                 milestone,
                 part,
                 context.Today,
@@ -348,13 +362,13 @@ public sealed class CampaignQueries(
         CancellationToken cancel = default
     )
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen)
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } visible)
             return null;
         var context = views.Context(viewer, language);
-        var shown = unit is { } asked ? new OrganisationId(asked) : TopFor(viewer, seen, context);
-        if (context.Organisations.Find(shown) is null)
+        var shownUnit = unit is { } requested ? new OrganisationId(requested) : TopFor(viewer, visible, context);
+        if (context.Organisations.Find(shownUnit) is null)
             return null;
-        var path = context.Organisations.ReachAt(shown, context.Today);
+        var path = context.Organisations.ReachAt(shownUnit, context.Today);
         // A viewer who sees only a part of the unit gets that part.
         var paths = viewer.Sees(path)
             ? [path]
@@ -362,18 +376,18 @@ public sealed class CampaignQueries(
         if (paths is not [var within])
             return null;
         var ofOneUnit =
-            OrganisationTypes.IsGrassroots(context.Organisations.TypeAt(shown, context.Today))
-            || !context.Organisations.ChildrenAt(shown, context.Today).Any();
+            OrganisationTypes.IsGrassroots(context.Organisations.TypeAt(shownUnit, context.Today))
+            || !context.Organisations.ChildrenAt(shownUnit, context.Today).Any();
         var (items, next) = await subCases.ReadAsync(
-            seen.Stored,
-            seen.Drawn,
+            visible.Stored,
+            visible.Drawn,
             within,
             filter with
             {
-                Opens = BoardProcedures.Shown(seen.Drawn, filter.Units),
+                Opens = BoardProcedures.Shown(visible.Drawn, filter.Units),
             },
             byDue: ofOneUnit,
-            seen.Knows,
+            visible.Knows,
             context.Today,
             cancel
         );
@@ -382,19 +396,19 @@ public sealed class CampaignQueries(
             viewer.IsOpenOnly ? default : viewer.Person,
             cancel
         );
-        var drawings = seen
+        var workflows = visible
             .Drawn.Opens.Select(opens => referenceData.Current.Definitions.Latest(opens.Procedure))
             .ToArray();
-        var shownOf = ofOneUnit
-            ? await tables.ReadAsync(seen.Drawn, [.. items.Select(item => item.Row)], within, context, cancel)
+        var tableValues = ofOneUnit
+            ? await tables.ReadAsync(visible.Drawn, [.. items.Select(item => item.Row)], within, context, cancel)
             : null;
         return new(
             [
                 .. items.Select(
                     (item, at) =>
-                        CampaignWords.Of(item, seen.Drawn, work, drawings, context) with
+                        CampaignWords.Of(item, visible.Drawn, work, workflows, context) with
                         {
-                            Shown = shownOf?[at] ?? [],
+                            Shown = tableValues?[at] ?? [],
                         }
                 ),
             ],
@@ -402,56 +416,118 @@ public sealed class CampaignQueries(
         );
     }
 
-    private BoardView View(
-        SeenCampaign seen,
+    private BoardView BuildBoard(
+        SeenCampaign visible,
         int? opens,
         Tally total,
         IReadOnlyList<(OrganisationId Unit, Tally Tally)> units,
-        OrganisationId shown,
+        OrganisationId shownUnit,
         string? cursor,
         Viewer viewer,
         ViewContext context
     )
     {
-        var stored = seen.Stored;
-        var drawn = seen.Drawn;
+        var stored = visible.Stored;
+        var definition = visible.Drawn;
         var results = CampaignWords
-            .Results(drawn, total, referenceData.Current.Definitions, context)
+            .Results(definition, total, referenceData.Current.Definitions, context)
             .Where(result =>
-                BoardProcedures.Has(drawn, opens, drawn.Results.FirstOrDefault(named => named.Id == result.Id)?.Of)
+                BoardProcedures.Has(
+                    definition,
+                    opens,
+                    definition.Results.FirstOrDefault(defined => defined.Id == result.Id)?.Of
+                )
             )
             .ToArray();
-        var columns = CampaignWords.Milestones(drawn, stored, context);
+        var columns = CampaignWords.Milestones(definition, stored, context);
         int[] milestones =
         [
-            .. drawn
+            .. definition
                 .Milestones.Index()
-                .Where(indexed => BoardProcedures.Has(drawn, opens, indexed.Item.Of))
+                .Where(indexed => BoardProcedures.Has(definition, opens, indexed.Item.Of))
                 .Select(indexed => indexed.Index),
         ];
-        CountsView Counts(Tally tally) =>
-            new(
-                tally.Scope,
-                tally.ScopeAtLaunch,
-                tally.Added,
-                tally.Removed,
-                tally.Excluded,
-                tally.Planned + tally.Open,
-                tally.Done,
-                tally.Share.Percent,
-                tally.Late,
-                [.. milestones.Select(at => tally.Reached[at])],
-                [.. milestones.Select(at => tally.LateAt[at])],
-                [.. milestones.Select(at => tally.Missed[at])],
-                [.. results.Select(result => tally.Results.GetValueOrDefault(result.Id))]
-            )
-            {
-                Most =
-                [
-                    .. results.Select(result => tally.Allowed.TryGetValue(result.Id, out var most) ? most : (int?)null),
-                ],
-                Structure = tally.StructureOf(drawn),
-            };
+        CountsView Counts(Tally tally) => CountsOf(tally, definition, milestones, results);
+        var (page, next) = PageOfUnits(units, cursor, context);
+        return new(
+            stored.Id.ToString(),
+            stored.Step,
+            context.Say(NameOf(stored)),
+            stored.State,
+            CampaignWords.State(stored.State, context),
+            stored.Total - total.Planned,
+            stored.Total,
+            context.Now.InVietnam,
+            CampaignWords.DueOf(definition.Until, stored),
+            context.Organisation(shownUnit),
+            visible.Keeps,
+            CampaignReminders.MayRemindBelow(viewer, visible, shownUnit, context),
+            visible.SeesCase,
+            CampaignWords.Headline(definition, total, context),
+            CampaignWords.Scope(total, context),
+            Counts(total),
+            [.. milestones.Select(at => columns[at])],
+            results,
+            CampaignWords.Reasons(definition, total, context),
+            [.. page.Select(unit => new CampaignUnitView(context.Organisation(unit.Unit), Counts(unit.Tally)))],
+            next
+        )
+        {
+            Counted = CampaignWords.Counted(definition, context),
+            Structure =
+            [
+                .. definition.Structure.Select(column => new ColumnView(column.Id, context.Say(column.Label))
+                {
+                    IsOfPeople = column.People is not null,
+                }),
+            ],
+            Undone = CampaignWords.Undone(definition, total, referenceData.Current.Definitions, context),
+            Table =
+            [
+                .. (definition.Table?.Columns ?? []).Select(column => new ColumnView(
+                    column.Id,
+                    context.Say(column.Label)
+                )
+                {
+                    Typed = column.IsOfRegister ? null : column.Typed,
+                }),
+            ],
+            Save = definition.Table?.Save is { } save ? context.Say(save) : null,
+            OfPeople = definition.Opens.Any(opens => opens.For is not OrganisationsIn),
+        };
+    }
+
+    private static CountsView CountsOf(Tally tally, Campaign definition, int[] milestones, ColumnView[] results) =>
+        new(
+            tally.Scope,
+            tally.ScopeAtLaunch,
+            tally.Added,
+            tally.Removed,
+            tally.Excluded,
+            tally.Planned + tally.Open,
+            tally.Done,
+            tally.Share.Percent,
+            tally.Late,
+            [.. milestones.Select(at => tally.Reached[at])],
+            [.. milestones.Select(at => tally.LateAt[at])],
+            [.. milestones.Select(at => tally.Missed[at])],
+            [.. results.Select(result => tally.Results.GetValueOrDefault(result.Id))]
+        )
+        {
+            Most =
+            [
+                .. results.Select(result => tally.Allowed.TryGetValue(result.Id, out var most) ? most : (int?)null),
+            ],
+            Structure = tally.StructureOf(definition),
+        };
+
+    /// <summary>Units with the most overdue cases come first.</summary>
+    private static ((OrganisationId Unit, Tally Tally)[] Page, string? Next) PageOfUnits(
+        IReadOnlyList<(OrganisationId Unit, Tally Tally)> units,
+        string? cursor,
+        ViewContext context
+    )
+    {
         var ordered = units
             .OrderByDescending(unit => unit.Tally.Late)
             .ThenBy(unit => unit.Unit, TreePlace.OrderIn(context.Organisations, context.Today))
@@ -473,92 +549,50 @@ public sealed class CampaignQueries(
                     TreePlace.Write(TreePlace.Of(page[^1].Unit, context.Organisations, context.Today))
                 )
                 : null;
-        return new(
-            stored.Id.ToString(),
-            stored.Step,
-            context.Say(NameOf(stored)),
-            stored.State,
-            CampaignWords.State(stored.State, context),
-            stored.Total - total.Planned,
-            stored.Total,
-            context.Now.InVietnam,
-            CampaignWords.DueOf(drawn.Until, stored),
-            context.Organisation(shown),
-            seen.Keeps,
-            CampaignReminders.MayRemindBelow(viewer, seen, shown, context),
-            seen.SeesCase,
-            CampaignWords.Headline(drawn, total, context),
-            CampaignWords.Scope(total, context),
-            Counts(total),
-            [.. milestones.Select(at => columns[at])],
-            results,
-            CampaignWords.Reasons(drawn, total, context),
-            [.. page.Select(unit => new CampaignUnitView(context.Organisation(unit.Unit), Counts(unit.Tally)))],
-            next
-        )
-        {
-            Counted = CampaignWords.Counted(drawn, context),
-            Structure =
-            [
-                .. drawn.Structure.Select(named => new ColumnView(named.Id, context.Say(named.Label))
-                {
-                    IsOfPeople = named.People is not null,
-                }),
-            ],
-            Undone = CampaignWords.Undone(drawn, total, referenceData.Current.Definitions, context),
-            Table =
-            [
-                .. (drawn.Table?.Columns ?? []).Select(column => new ColumnView(column.Id, context.Say(column.Label))
-                {
-                    Typed = column.IsOfRegister ? null : column.Typed,
-                }),
-            ],
-            Save = drawn.Table?.Save is { } save ? context.Say(save) : null,
-            OfPeople = drawn.Opens.Any(opens => opens.For is not OrganisationsIn),
-        };
+        return (page, next);
     }
 
-    /// <summary>What is counted in the grassroots organisations that the viewer sees.</summary>
+    /// <summary>Returns the tallies of the grassroots organisations that the viewer sees.</summary>
     /// <param name="opens">the index of one procedure of the campaign; null: all procedures</param>
-    private async Task<Dictionary<OrganisationId, Tally>> OwnAsync(
-        SeenCampaign seen,
+    private async Task<Dictionary<OrganisationId, Tally>> VisibleTalliesAsync(
+        SeenCampaign visible,
         Viewer viewer,
         ViewContext context,
         int? opens,
         CancellationToken cancel
     )
     {
-        var stored = seen.Stored;
-        if (SeesWhole(seen, viewer))
+        var stored = visible.Stored;
+        if (SeesWhole(visible, viewer))
             return await sums.GetAsync(
                 (stored.Id, stored.Step, opens),
                 async () => WithQuotas(await campaigns.TalliesAsync(stored, context.Today, opens, cancel)),
                 version: (stored.State, stored.NotifiedMoves, await campaigns.CountsVersionAsync(stored))
             );
         var own = await campaigns.TalliesAtAsync(stored, OwnOrganisations(context), context.Today, opens, cancel);
-        return await OwnAsync(WithQuotas(own), seen.Knows, viewer, context, path =>
+        return await VisibleTalliesAsync(WithQuotas(own), visible.Knows, viewer, context, path =>
             subCases.TallyAsync(stored, path, context.Today, cancel, opens)
         );
 
         Dictionary<OrganisationId, Tally> WithQuotas(Dictionary<OrganisationId, Tally> tallies)
         {
             foreach (var tally in tallies.Values)
-                tally.Allow(seen.Drawn, rule => context.Rules.At(rule, stored.Launch.Period?.End ?? context.Today));
+                tally.Allow(visible.Drawn, rule => context.Rules.At(rule, stored.Launch.Period?.End ?? context.Today));
             return tallies;
         }
     }
 
     /// <param name="all">by grassroots organisation</param>
     /// <param name="part">counts a unit below a grassroots organisation</param>
-    private static async Task<Dictionary<OrganisationId, Tally>> OwnAsync(
+    private static async Task<Dictionary<OrganisationId, Tally>> VisibleTalliesAsync(
         Dictionary<OrganisationId, Tally> all,
-        bool knows,
+        bool hasRestrictedAccess,
         Viewer viewer,
         ViewContext context,
         Func<string, Task<Tally>> part
     )
     {
-        if (knows || viewer.Paths.Contains(OrganisationDirectory.Everywhere))
+        if (hasRestrictedAccess || viewer.Paths.Contains(OrganisationDirectory.Everywhere))
             return all;
         var own = all.Where(pair =>
                 context.Organisations.Find(pair.Key) is not null
@@ -582,8 +616,8 @@ public sealed class CampaignQueries(
         return own;
     }
 
-    private static bool SeesWhole(SeenCampaign seen, Viewer viewer) =>
-        seen.Knows || viewer.Sees(OrganisationDirectory.Everywhere);
+    private static bool SeesWhole(SeenCampaign visible, Viewer viewer) =>
+        visible.Knows || viewer.Sees(OrganisationDirectory.Everywhere);
 
     /// <summary>Includes dissolved organisations, because their work is still counted.</summary>
     private static IEnumerable<OrganisationId> OwnOrganisations(ViewContext context) =>
@@ -592,17 +626,14 @@ public sealed class CampaignQueries(
         );
 
     /// <summary>Returns the launching organisation if the viewer sees it, otherwise the viewer's own organisation.</summary>
-    private static OrganisationId TopFor(Viewer viewer, SeenCampaign seen, ViewContext context)
+    private static OrganisationId TopFor(Viewer viewer, SeenCampaign visible, ViewContext context)
     {
-        var top = ScopeFinder.TopOf(seen.Drawn, seen.Stored.Organisation, context.Organisations, context.Today);
+        var top = ScopeFinder.TopOf(visible.Drawn, visible.Stored.Organisation, context.Organisations, context.Today);
         var path = context.Organisations.PathAt(top, context.Today);
-        return
-            viewer.Sees(path)
-            || viewer.Paths is not [var only]
-            || !only.StartsWith(path, StringComparison.Ordinal) && path != OrganisationDirectory.Everywhere
-            || UnitOf(only) is not { } own
-            ? top
-            : own;
+        if (viewer.Sees(path) || viewer.Paths is not [var ownPath])
+            return top;
+        var isWithin = ownPath.StartsWith(path, StringComparison.Ordinal) || path == OrganisationDirectory.Everywhere;
+        return isWithin ? UnitOf(ownPath) ?? top : top;
     }
 
     private static OrganisationId? UnitOf(string path) =>

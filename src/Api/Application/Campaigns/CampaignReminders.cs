@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>A letter to one unit.</summary>
 /// <param name="Lines">"17 chưa có lịch, hạn 15/03/2027"</param>
-/// <param name="Written">the receiver got a letter today or on the last working day, so no other is sent</param>
+/// <param name="Written">the recipient got a letter today or on the last working day, so no other is sent</param>
 public sealed record CampaignReminderView(
     OrganisationReference Unit,
     string To,
@@ -23,21 +23,22 @@ public sealed record CampaignReminderView(
 );
 
 /// <summary>
-/// Reminds units of milestones that they have not reached. A user can send the letters after previewing them. They are also sent
-/// automatically on the days of a milestone's ladder. A unit gets one mail a day, however many of its cases are behind.
+/// Reminds units of milestones that they have not reached. A user can send the letters after previewing them. They are
+/// also sent automatically on the days of a milestone's reminder schedule. A unit gets one email a day, however many of
+/// its cases are behind.
 /// </summary>
 public sealed class CampaignReminders(
     CampaignStore campaigns,
     CampaignAccess access,
     SubCaseStore subCases,
-    CampaignPost post,
+    CampaignPost mailer,
     ReferenceDataCache referenceData,
     Views views,
     CaseClock clock,
     CampaignWeeks weeks
 )
 {
-    private readonly ConcurrentDictionary<(CaseId, string), DateOnly> reminded = [];
+    private readonly ConcurrentDictionary<(CaseId, string), DateOnly> lastRemindedOn = [];
 
     /// <summary>
     /// Previews the letters to these units; null if the viewer may not see the campaign. Units with nothing late get no letter.
@@ -51,18 +52,18 @@ public sealed class CampaignReminders(
         CancellationToken cancel = default
     )
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen)
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } visible)
             return null;
         var context = views.Context(viewer, language);
         var letters = new List<CampaignReminderView>();
-        foreach (var letter in await LettersAsync(seen, viewer, units, context.Today, cancel))
+        foreach (var letter in await LettersAsync(visible, viewer, units, context.Today, cancel))
             letters.Add(
                 new(
                     context.Organisation(letter.Unit),
                     letter.To.Name,
                     context.Role(letter.To.Role),
-                    [.. letter.Lines.Select(line => Words(line, context))],
-                    await post.IsWrittenAsync(seen.Stored, letter, context.Today, cancel)
+                    [.. letter.Lines.Select(line => Describe(line, context))],
+                    await mailer.IsWrittenAsync(visible.Stored, letter, context.Today, cancel)
                 )
             );
         return letters;
@@ -78,24 +79,24 @@ public sealed class CampaignReminders(
         CancellationToken cancel = default
     )
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen)
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } visible)
             return (0, Refusals.NotFound);
         if (Remarks.TooLong(note, "note") is { } tooLong)
             return (0, tooLong);
         var today = clock.Today;
         var sent = 0;
-        foreach (var letter in await LettersAsync(seen, viewer, units, today, cancel))
+        foreach (var letter in await LettersAsync(visible, viewer, units, today, cancel))
             if (
-                !await post.IsWrittenAsync(seen.Stored, letter, today, cancel)
-                && await post.QueueAsync(seen.Stored, letter, today, note, ahead: false, cancel)
+                !await mailer.IsWrittenAsync(visible.Stored, letter, today, cancel)
+                && await mailer.QueueAsync(visible.Stored, letter, today, note, ahead: false, cancel)
             )
                 sent++;
         return (sent, null);
     }
 
     /// <summary>
-    /// Queues today's ladder reminders of all running campaigns. On the first working day of a week, also queues the mails about what has
-    /// changed. Returns how many mails were queued.
+    /// Queues today's scheduled reminders of all running campaigns. On the first working day of a week, also queues the
+    /// emails about what has changed. Returns how many emails were queued.
     /// </summary>
     public async Task<int> RunDueAsync(Instant now, CancellationToken cancel = default)
     {
@@ -104,55 +105,49 @@ public sealed class CampaignReminders(
             return 0;
         foreach (var campaign in await campaigns.RunningAsync(cancel))
         {
-            if (reminded.GetValueOrDefault((campaign.Id, campaign.Step)) == now.Day)
+            if (lastRemindedOn.GetValueOrDefault((campaign.Id, campaign.Step)) == now.Day)
                 continue;
-            if (
-                referenceData
-                    .Current.Definitions.Find(campaign.Version)
-                    ?.Nodes.GetValueOrDefault(campaign.Step)
-                    ?.Campaign is
-                { } drawn
-            )
+            if (campaign.DefinitionIn(referenceData.Current) is { } definition)
                 queued +=
-                    await ClimbAsync(campaign, drawn, now.Day, cancel)
-                    + await weeks.NotifyAsync(campaign, drawn, cancel);
-            reminded[(campaign.Id, campaign.Step)] = now.Day;
+                    await QueueScheduledAsync(campaign, definition, now.Day, cancel)
+                    + await weeks.NotifyAsync(campaign, definition, cancel);
+            lastRemindedOn[(campaign.Id, campaign.Step)] = now.Day;
         }
         return queued;
     }
 
-    private async Task<int> ClimbAsync(
+    private async Task<int> QueueScheduledAsync(
         StoredCampaign campaign,
-        Campaign drawn,
+        Campaign definition,
         DateOnly today,
         CancellationToken cancel
     )
     {
         var current = referenceData.Current;
         var queued = 0;
-        var pile = new CampaignLetter.Pile(current, today);
-        foreach (var (at, milestone) in drawn.Milestones.Index())
+        var batch = new CampaignLetter.Pile(current, today);
+        foreach (var (index, milestone) in definition.Milestones.Index())
         {
-            if (milestone.Ladder is not { } ladder)
+            if (milestone.Ladder is not { } schedule)
                 continue;
-            foreach (var (due, organisation, count) in await campaigns.WaitingAsync(campaign, at, cancel))
+            foreach (var (due, organisation, count) in await campaigns.WaitingAsync(campaign, index, cancel))
             {
                 if (current.Directory.Find(organisation) is null)
                     continue;
-                var rungs = current
-                    .Rules.At(ladder, today, current.Province)
+                var reminders = current
+                    .Rules.At(schedule, today, current.Province)
                     .Ladder.Reminders(due, current.CalendarOf(organisation, today))
-                    .Where(rung => rung.On == today);
-                pile.Add(
-                    rungs.SelectMany(rung => rung.Rung.To).Distinct(),
-                    new(at, milestone, count, due),
+                    .Where(reminder => reminder.On == today);
+                batch.Add(
+                    reminders.SelectMany(reminder => reminder.Rung.To).Distinct(),
+                    new(index, milestone, count, due),
                     organisation
                 );
             }
         }
-        foreach (var letter in pile.Letters)
+        foreach (var letter in batch.Letters)
             if (
-                await post.QueueAsync(
+                await mailer.QueueAsync(
                     campaign,
                     letter,
                     today,
@@ -166,7 +161,7 @@ public sealed class CampaignReminders(
     }
 
     private async Task<List<CampaignLetter>> LettersAsync(
-        SeenCampaign seen,
+        SeenCampaign visible,
         Viewer viewer,
         IReadOnlyCollection<int> units,
         DateOnly today,
@@ -182,20 +177,22 @@ public sealed class CampaignReminders(
             var unit in units
                 .Distinct()
                 .Select(id => new OrganisationId(id))
-                .Where(id => directory.Find(id) is not null && MayRemind(viewer, seen, directory.PathAt(id, today), id))
+                .Where(id =>
+                    directory.Find(id) is not null && MayRemind(viewer, visible, directory.PathAt(id, today), id)
+                )
         )
         {
-            var tally = await subCases.TallyAsync(seen.Stored, directory.PathAt(unit, today), today, cancel);
+            var tally = await subCases.TallyAsync(visible.Stored, directory.PathAt(unit, today), today, cancel);
             ImmutableArray<CampaignLetter.Line> lines =
             [
-                .. seen
+                .. visible
                     .Drawn.Milestones.Index()
                     .Where(indexed => tally.Missed[indexed.Index] > 0 && IsConcerned(indexed.Item, unit))
                     .Select(indexed => new CampaignLetter.Line(
                         indexed.Index,
                         indexed.Item,
                         tally.Missed[indexed.Index],
-                        CampaignWords.DueOf(indexed.Item.Due, seen.Stored)
+                        CampaignWords.DueOf(indexed.Item.Due, visible.Stored)
                     )),
             ];
             if (!lines.IsEmpty)
@@ -209,28 +206,28 @@ public sealed class CampaignReminders(
         return letters;
     }
 
-    /// <summary>The keeper of the campaign may remind a unit. So may the leaders of a committee above that unit.</summary>
-    private static bool MayRemind(Viewer viewer, SeenCampaign seen, string path, OrganisationId unit) =>
-        seen.Keeps
-        || viewer.Posts.Any(post =>
-            post.May.Contains(PostRight.Lead)
-            && post.Organisation != unit
-            && path.StartsWith(post.Path, StringComparison.Ordinal)
+    /// <summary>The campaign's manager may remind a unit. So may the leaders of a committee above it.</summary>
+    private static bool MayRemind(Viewer viewer, SeenCampaign visible, string path, OrganisationId unit) =>
+        visible.Keeps
+        || viewer.Posts.Any(mailer =>
+            mailer.May.Contains(PostRight.Lead)
+            && mailer.Organisation != unit
+            && path.StartsWith(mailer.Path, StringComparison.Ordinal)
         );
 
     /// <summary>Whether the viewer may remind any unit on this unit's board. A cell's board has only the cell itself.</summary>
-    internal static bool MayRemindBelow(Viewer viewer, SeenCampaign seen, OrganisationId unit, ViewContext context)
+    internal static bool MayRemindBelow(Viewer viewer, SeenCampaign visible, OrganisationId unit, ViewContext context)
     {
         var path = context.Organisations.PathAt(unit, context.Today);
         var isCell = OrganisationTypes.IsCell(context.Organisations.TypeAt(unit, context.Today));
         return isCell
-            ? MayRemind(viewer, seen, path, unit)
-            : seen.Keeps
-                || viewer.Posts.Any(post =>
-                    post.May.Contains(PostRight.Lead) && path.StartsWith(post.Path, StringComparison.Ordinal)
+            ? MayRemind(viewer, visible, path, unit)
+            : visible.Keeps
+                || viewer.Posts.Any(mailer =>
+                    mailer.May.Contains(PostRight.Lead) && path.StartsWith(mailer.Path, StringComparison.Ordinal)
                 );
     }
 
-    private static string Words(CampaignLetter.Line line, ViewContext context) =>
+    private static string Describe(CampaignLetter.Line line, ViewContext context) =>
         $"{line.Count.ToString("#,0", Vietnamese.Culture)} {context.Say(line.Words(ahead: false))}{(line.Due is { } due ? context.Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
 }

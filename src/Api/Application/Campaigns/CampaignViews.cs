@@ -16,7 +16,7 @@ public sealed record CampaignListView(
     int Late
 )
 {
-    /// <summary>The name in both languages, for a list that is kept for all readers.</summary>
+    /// <summary>The name in both languages, because the list is cached for all readers.</summary>
     internal Text Names { get; init; } = new(Name);
 }
 
@@ -44,7 +44,7 @@ public sealed record ColumnView(
     public string? Typed { get; init; }
 }
 
-/// <summary>What is counted of some sub-cases.</summary>
+/// <summary>The counts of a group of sub-cases.</summary>
 /// <param name="Share">the done share of the scope, truncated and never rounded: "0,57 %"</param>
 /// <param name="Reached">by the board's milestones</param>
 /// <param name="LateAt">by milestone: overdue, or reached late</param>
@@ -75,21 +75,21 @@ public sealed record CountsView(
 
 public sealed record CampaignUnitView(OrganisationReference Unit, CountsView Counts)
 {
-    /// <summary>The campaign's other procedures.</summary>
+    /// <summary>The progress of the campaign's other procedures.</summary>
     public IReadOnlyList<BesideView> Beside { get; init; } = [];
 }
 
 /// <summary>Why somebody in the scope has no case.</summary>
 public sealed record ReasonView(string Id, string Words, int Count);
 
-/// <summary>The board of a campaign as one viewer may see it: his own units and below.</summary>
+/// <summary>The board of a campaign, limited to the viewer's units and those below them.</summary>
 /// <param name="Id">of the launching case</param>
 /// <param name="State">preparing, opening, stopped, running or ended</param>
 /// <param name="Opened">of <paramref name="ToOpen"/> cases, while they are being opened</param>
-/// <param name="At">the hour of the figures</param>
+/// <param name="At">when the figures were counted</param>
 /// <param name="Headline">"Đến 17 giờ ngày 15/04/2027: 20/3.494 … đạt 0,57 %"</param>
 /// <param name="ScopeWords">"Phạm vi lúc phát động 3.494, thêm 1, bớt 2, nay 3.493"; null while nothing has changed</param>
-/// <param name="Units">the latest first; empty where the unit has none below it: then its sub-cases are listed</param>
+/// <param name="Units">most overdue cases first; empty if the unit has no lower units, and its sub-cases are listed instead</param>
 public sealed record BoardView(
     string Id,
     string Step,
@@ -120,7 +120,7 @@ public sealed record BoardView(
     /// <summary>Where the campaign opens several procedures: each has its board.</summary>
     public IReadOnlyList<BoardProcedureView> Procedures { get; init; } = [];
 
-    /// <summary>The year whose ratings it brings; null: it brings none.</summary>
+    /// <summary>The year that the campaign rates; null if it is not a rating campaign.</summary>
     public int? RatingYear { get; init; }
 
     /// <summary>The filters that can narrow the list of units.</summary>
@@ -145,7 +145,7 @@ public sealed record BoardView(
     public PlanView? Plan { get; init; }
 }
 
-/// <summary>Compares how many sub-cases should have reached a milestone by their own planned days with how many have.</summary>
+/// <summary>Compares how many sub-cases should have reached a milestone by their own planned dates with how many have.</summary>
 /// <param name="Name">of the milestone</param>
 /// <param name="Behind">how many fewer than planned have reached it by today; negative if more have</param>
 /// <param name="Points">the last weeks, and today</param>
@@ -156,8 +156,8 @@ public sealed record PlanPointView(DateOnly On, int Planned, int Reached);
 /// <summary>One subject in the scope.</summary>
 /// <param name="Case">null if the subject has no case</param>
 /// <param name="Words">the status: "Chưa có lịch, quá hạn 4 ngày"</param>
-/// <param name="Waits">the step at which it is</param>
-/// <param name="Holder">who has it</param>
+/// <param name="Waits">the current step</param>
+/// <param name="Holder">the assignee</param>
 public sealed record SubCaseView(
     string? Case,
     string? Number,
@@ -174,14 +174,14 @@ public sealed record SubCaseView(
     /// <summary>The values for the columns of the board's table. Filled only when a unit sees its own sub-cases.</summary>
     public IReadOnlyList<string> Shown { get; init; } = [];
 
-    /// <summary>The viewer's open work item in this sub-case, and the shared sheet that contains it.</summary>
+    /// <summary>The viewer's open task in this sub-case, and the shared sheet that contains it.</summary>
     public string? Work { get; init; }
     public string? Sheet { get; init; }
 
     /// <summary>The organisation has missed a milestone and can be reminded of it.</summary>
     public bool IsBehind { get; init; }
 
-    /// <summary>Working days until the next due day; null if the sub-case is late already, or nothing is due.</summary>
+    /// <summary>Working days until the next due date; null if the sub-case is late already, or nothing is due.</summary>
     public int? DaysLeft { get; init; }
 }
 

@@ -10,8 +10,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>
-/// Mails the keepers of a campaign what has changed in each unit, on the first working day of the week. If nothing has changed, no mail is
-/// sent.
+/// Emails a campaign's managers the changes in each unit, if any, on the first working day of the week.
 /// </summary>
 public sealed class CampaignWeeks(
     CampaignStore campaigns,
@@ -29,8 +28,8 @@ public sealed class CampaignWeeks(
             && calendar.LastWorkingDayOnOrBefore(today.AddDays(-1)) < monday;
     }
 
-    /// <summary>How many mails were queued.</summary>
-    public async Task<int> NotifyAsync(StoredCampaign campaign, Campaign drawn, CancellationToken cancel)
+    /// <summary>How many emails were queued.</summary>
+    public async Task<int> NotifyAsync(StoredCampaign campaign, Campaign definition, CancellationToken cancel)
     {
         var today = clock.Today;
         var current = referenceData.Current;
@@ -38,15 +37,15 @@ public sealed class CampaignWeeks(
             campaign.Class.IsNeedToKnow() || !IsFirstWorkingDay(today, current.CalendarOf(campaign.Organisation, today))
         )
             return 0;
-        var keepers = await campaigns.KeepersAsync(campaign, cancel);
-        if (keepers.Count == 0)
+        var managers = await campaigns.KeepersAsync(campaign, cancel);
+        if (managers.Count == 0)
             return 0;
         var tallies = await campaigns.TalliesAsync(campaign, today, cancel: cancel);
         var total = Sum.Of(tallies.Values, today);
         ImmutableArray<CampaignWeekUnit> units =
         [
             .. Sum.Below(
-                    ScopeFinder.TopOf(drawn, campaign.Organisation, current.Directory, today),
+                    ScopeFinder.TopOf(definition, campaign.Organisation, current.Directory, today),
                     tallies,
                     current.Directory,
                     today
@@ -60,13 +59,13 @@ public sealed class CampaignWeeks(
                 )),
         ];
         var queued = 0;
-        foreach (var (person, name) in keepers)
+        foreach (var (person, name) in managers)
         {
-            var before = await BeforeAsync(campaign, person, today, cancel);
+            var lastReported = await LastReportedAsync(campaign, person, today, cancel);
             ImmutableArray<CampaignWeekUnit> changed =
             [
                 .. units.Where(unit =>
-                    before.GetValueOrDefault(unit.Unit) is var last
+                    lastReported.GetValueOrDefault(unit.Unit) is var last
                     && (last?.Done ?? 0, last?.Late ?? 0) != (unit.Done, unit.Late)
                 ),
             ];
@@ -78,7 +77,7 @@ public sealed class CampaignWeeks(
                 today,
                 total.Share.Fraction,
                 total.Share.Percent,
-                drawn.Counted ?? new Text("hồ sơ hoàn thành", "cases are done"),
+                definition.Counted ?? new Text("hồ sơ hoàn thành", "cases are done"),
                 units,
                 [.. changed.Select(unit => unit.Unit)]
             );
@@ -100,8 +99,8 @@ public sealed class CampaignWeeks(
         return queued;
     }
 
-    /// <summary>Returns the units' figures from the last mail to this person.</summary>
-    private async Task<IReadOnlyDictionary<OrganisationId, CampaignWeekUnit>> BeforeAsync(
+    /// <summary>Returns the units' figures from the last email to this person.</summary>
+    private async Task<IReadOnlyDictionary<OrganisationId, CampaignWeekUnit>> LastReportedAsync(
         StoredCampaign campaign,
         PersonId person,
         DateOnly today,

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Rules;
@@ -27,9 +28,9 @@ internal static class CampaignWords
     /// <summary>
     /// "Đến 17 giờ ngày 15/04/2027: 20/3.494 chi bộ hoàn thành đại hội, đạt 0,57 %". A time with minutes is written "17 giờ 05".
     /// </summary>
-    public static string Headline(Campaign drawn, Tally total, ViewContext context)
+    public static string Headline(Campaign campaign, Tally total, ViewContext context)
     {
-        var counted = Counted(drawn);
+        var counted = Counted(campaign);
         var moment = MomentOf(context);
         return context.Say(
             $"Đến {moment.Vi}: {total.Share.Fraction} {counted.Vi}, đạt {total.Share.Percent}",
@@ -38,19 +39,20 @@ internal static class CampaignWords
     }
 
     /// <summary>The headline without its figure: "chi bộ hoàn thành đại hội đến 17 giờ ngày 15/04/2027".</summary>
-    public static string Counted(Campaign drawn, ViewContext context)
+    public static string Counted(Campaign campaign, ViewContext context)
     {
-        var counted = Counted(drawn);
+        var counted = Counted(campaign);
         var moment = MomentOf(context);
         return context.Say($"{counted.Vi} đến {moment.Vi}", $"{counted.En}, by {moment.En}");
     }
 
-    private static Text Counted(Campaign drawn) => drawn.Counted ?? new Text("hồ sơ hoàn thành", "cases are done");
+    private static Text Counted(Campaign campaign) =>
+        campaign.Counted ?? new Text("hồ sơ hoàn thành", "cases are done");
 
     private static Text MomentOf(ViewContext context)
     {
         var at = context.Now.InVietnam;
-        var day = at.Day().Print();
+        var day = context.Now.Day.Print();
         return new(
             string.Create(
                 CultureInfo.InvariantCulture,
@@ -60,77 +62,66 @@ internal static class CampaignWords
         );
     }
 
-    private static DateOnly Day(this DateTimeOffset at) => DateOnly.FromDateTime(at.DateTime);
-
     public static string? Scope(Tally total, ViewContext context)
     {
         if (total.Added == 0 && total.Removed == 0)
             return null;
-        var launched = Number(total.ScopeAtLaunch);
-        var now = Number(total.Scope);
-        string[] vi =
-        [
-            .. new[]
-            {
-                total.Added > 0 ? $"thêm {Number(total.Added)}" : "",
-                total.Removed > 0 ? $"bớt {Number(total.Removed)}" : "",
-            }.Where(part => part.Length > 0),
-        ];
-        string[] en =
-        [
-            .. new[]
-            {
-                total.Added > 0 ? $"{Number(total.Added)} added" : "",
-                total.Removed > 0 ? $"{Number(total.Removed)} removed" : "",
-            }.Where(part => part.Length > 0),
-        ];
+        var launched = Written.Number(total.ScopeAtLaunch);
+        var now = Written.Number(total.Scope);
+        var changes = new List<Text>();
+        if (total.Added > 0)
+            changes.Add(new($"thêm {Written.Number(total.Added)}", $"{Written.Number(total.Added)} added"));
+        if (total.Removed > 0)
+            changes.Add(new($"bớt {Written.Number(total.Removed)}", $"{Written.Number(total.Removed)} removed"));
+        var vi = changes.Select(change => change.Vi);
+        var en = changes.Select(change => change.En);
         return context.Say(
             $"Phạm vi lúc phát động {launched}, {string.Join(", ", vi)}, nay {now}",
             $"Scope at the launch {launched}, {string.Join(", ", en)}, now {now}"
         );
     }
 
-    /// <summary>A due day that is the same for all sub-cases is shown in the column's header.</summary>
-    public static IReadOnlyList<ColumnView> Milestones(Campaign drawn, StoredCampaign stored, ViewContext context) =>
+    /// <summary>A due date that is the same for all sub-cases is shown in the column's header.</summary>
+    public static IReadOnlyList<ColumnView> Milestones(Campaign campaign, StoredCampaign stored, ViewContext context) =>
         [
-            .. drawn.Milestones.Select(milestone => new ColumnView(
+            .. campaign.Milestones.Select(milestone => new ColumnView(
                 milestone.Id,
                 context.Say(milestone.Label),
                 milestone.Due is null ? null : context.Say(milestone.LateWords),
                 DueOf(milestone.Due, stored),
-                drawn
-                    .Milestones.TakeWhile(other => other != milestone)
-                    .FirstOrDefault(other =>
-                        other.When is null
+                campaign
+                    .Milestones.TakeWhile(earlier => earlier != milestone)
+                    .FirstOrDefault(earlier =>
+                        earlier.When is null
                         && milestone.When is null
-                        && other.Of == milestone.Of
-                        && other.Reached.SequenceEqual(milestone.Reached)
+                        && earlier.Of == milestone.Of
+                        && earlier.Reached.SequenceEqual(milestone.Reached)
                     )
                     ?.Id
             )
             {
                 IsOfSome = milestone.When is not null,
-                IsDone = milestone == DoneAt(drawn),
+                IsDone = milestone == DoneMilestone(campaign),
             }),
         ];
 
     /// <summary>Returns the milestone of the step on which the "done" condition depends. The board shows the done count in its place.</summary>
-    private static Milestone? DoneAt(Campaign drawn)
+    private static Milestone? DoneMilestone(Campaign campaign)
     {
         string[] steps =
         [
-            .. (drawn.Done?.References ?? [])
+            .. (campaign.Done?.References ?? [])
                 .Where(reference => reference.Name.StartsWith("visits.", StringComparison.Ordinal))
                 .Select(reference => reference.Name["visits.".Length..]),
         ];
-        return drawn.Milestones.FirstOrDefault(milestone =>
+        return campaign.Milestones.FirstOrDefault(milestone =>
             milestone.When is null && milestone.Reached.Any(steps.Contains)
         );
     }
 
     /// <summary>Lists why sub-cases are no longer done, by the step that caused it.</summary>
     public static IReadOnlyList<ReasonView> Undone(
-        Campaign drawn,
+        Campaign campaign,
         Tally total,
         DefinitionBook definitions,
         ViewContext context
@@ -141,7 +132,7 @@ internal static class CampaignWords
                 .Select(pair => new ReasonView(
                     pair.Key,
                     context.Say(
-                        drawn
+                        campaign
                             .Opens.Select(opens =>
                                 definitions.Latest(opens.Procedure)?.Nodes.GetValueOrDefault(pair.Key)?.Label
                             )
@@ -152,16 +143,16 @@ internal static class CampaignWords
                 )),
         ];
 
-    /// <summary>Returns the due day if it depends only on the launching case.</summary>
+    /// <summary>Returns the due date if it depends only on the launching case.</summary>
     public static DateOnly? DueOf(Term? due, StoredCampaign stored) =>
         stored.Launch.PathOf(due) is { } path ? Value.From(stored.Launch.Given[path]).Day : null;
 
     /// <summary>
-    /// Returns the results that the drawing defines. If there are none, returns the results with which cases have ended, as their procedure
-    /// names them.
+    /// Returns the results that the workflow defines. If there are none, returns the results with which cases have
+    /// ended, as their procedure names them.
     /// </summary>
     public static IReadOnlyList<ColumnView> Results(
-        Campaign drawn,
+        Campaign campaign,
         Tally total,
         DefinitionBook definitions,
         ViewContext context
@@ -170,19 +161,19 @@ internal static class CampaignWords
         var closings = ClosingReasons
             .All.Where(reason => total.Results.GetValueOrDefault(reason) > 0)
             .Select(reason => new ColumnView(reason, context.Say(ClosingReasons.NameOf(reason)!)));
-        return [.. DrawnResults(drawn, total, definitions, context).UnionBy(closings, column => column.Id)];
+        return [.. DefinedResults(campaign, total, definitions, context).UnionBy(closings, column => column.Id)];
     }
 
-    private static IReadOnlyList<ColumnView> DrawnResults(
-        Campaign drawn,
+    private static IReadOnlyList<ColumnView> DefinedResults(
+        Campaign campaign,
         Tally total,
         DefinitionBook definitions,
         ViewContext context
     )
     {
-        if (!drawn.Results.IsEmpty)
-            return [.. drawn.Results.Select(result => new ColumnView(result.Id, context.Say(result.Label)))];
-        var ends = drawn
+        if (!campaign.Results.IsEmpty)
+            return [.. campaign.Results.Select(result => new ColumnView(result.Id, context.Say(result.Label)))];
+        var ends = campaign
             .Opens.SelectMany(opens => definitions.Latest(opens.Procedure)?.Nodes.Values.OfType<FinishNode>() ?? [])
             .DistinctBy(finish => finish.Result)
             .ToDictionary(finish => finish.Result, finish => finish.Label);
@@ -202,11 +193,15 @@ internal static class CampaignWords
     /// <summary>
     /// Lists why rows have no case, the most frequent reason first. Reasons that differ from row to row are shown only in the list.
     /// </summary>
-    public static IReadOnlyList<ReasonView> Reasons(Campaign drawn, Tally total, ViewContext context)
+    public static IReadOnlyList<ReasonView> Reasons(Campaign campaign, Tally total, ViewContext context)
     {
-        var known = drawn
-            .Excluded.Where(named => total.Reasons.GetValueOrDefault(named.Id) > 0)
-            .Select(named => new ReasonView(named.Id, context.SayWithRuleValues(named.Label), total.Reasons[named.Id]))
+        var known = campaign
+            .Excluded.Where(exclusion => total.Reasons.GetValueOrDefault(exclusion.Id) > 0)
+            .Select(exclusion => new ReasonView(
+                exclusion.Id,
+                context.SayWithRuleValues(exclusion.Label),
+                total.Reasons[exclusion.Id]
+            ))
             .ToList();
         var others = total.Excluded - known.Sum(reason => reason.Count);
         if (others > 0)
@@ -216,16 +211,16 @@ internal static class CampaignWords
 
     public static SubCaseView Of(
         ListedSubCase item,
-        Campaign drawn,
+        Campaign campaign,
         IReadOnlyDictionary<CaseId, OpenWork> work,
-        IReadOnlyList<Definition?> drawings,
+        IReadOnlyList<Definition?> definitions,
         ViewContext context
     )
     {
         var row = item.Row;
         var open = row.CaseId is { } id ? work.GetValueOrDefault(id) : null;
-        var definition = drawings.ElementAtOrDefault(ScopeKey.Of(row.Row).Opens);
-        var (words, tone) = Standing(row, drawn, context);
+        var definition = definitions.ElementAtOrDefault(ScopeKey.Of(row.Row).Opens);
+        var (words, tone) = StatusOf(row, campaign, context);
         var name = item.Name
             ?? (row.Person is { } person ? context.NameOf(person) : context.Organisations.NameOf(row.Organisation));
         return new(
@@ -239,7 +234,7 @@ internal static class CampaignWords
             open is null || definition is null ? null : StepOf(open, definition, context),
             open is { IsVeiled: false, Holder: { } holder } ? context.NameOf(holder) : null,
             [
-                .. drawn.Milestones.Select(
+                .. campaign.Milestones.Select(
                     (milestone, at) =>
                         new MilestoneStateView(milestone.Id, row.Milestones[at].Due, row.Milestones[at].Reached)
                 ),
@@ -248,7 +243,7 @@ internal static class CampaignWords
         {
             IsBehind =
                 row.State is SubCaseRow.Open or SubCaseRow.Done or SubCaseRow.Ended
-                && drawn
+                && campaign
                     .Milestones.Index()
                     .Any(indexed =>
                         row.Milestones[indexed.Index] is { Reached: null, Due: { } day }
@@ -268,7 +263,8 @@ internal static class CampaignWords
     }
 
     /// <summary>
-    /// Returns the name of the case's step. A viewer who may not know a need-to-know step gets its neutral name, if it has one.
+    /// Returns the name of the case's step. A viewer who may not know a restricted step gets its neutral name, if it
+    /// has one.
     /// </summary>
     private static string? StepOf(OpenWork open, Definition definition, ViewContext context) =>
         !open.IsVeiled ? Words.Step(open.Step, definition, context).Name
@@ -276,7 +272,7 @@ internal static class CampaignWords
         : null;
 
     /// <summary>Returns the status in one sentence: what is late and by how long, or when something is due, or the result.</summary>
-    private static (string Words, string Tone) Standing(SubCaseRow row, Campaign drawn, ViewContext context)
+    private static (string Words, string Tone) StatusOf(SubCaseRow row, Campaign campaign, ViewContext context)
     {
         switch (row.State)
         {
@@ -292,7 +288,7 @@ internal static class CampaignWords
                 );
             case SubCaseRow.Excluded:
                 return (
-                    drawn.Excluded.FirstOrDefault(named => named.Id == row.Reason) is { } reason
+                    campaign.Excluded.FirstOrDefault(exclusion => exclusion.Id == row.Reason) is { } reason
                         ? context.SayWithRuleValues(reason.Label)
                         : row.Reason ?? "",
                     "paused"
@@ -300,9 +296,18 @@ internal static class CampaignWords
         }
         if (row.State == SubCaseRow.Ended && ClosingReasons.NameOf(row.Result) is { } closing)
             return (context.Say(closing), row.Result == ClosingReasons.Lapsed ? "late" : "paused");
+        return StatusByMilestones(row, campaign, context);
+    }
+
+    private static (string Words, string Tone) StatusByMilestones(
+        SubCaseRow row,
+        Campaign campaign,
+        ViewContext context
+    )
+    {
         var calendar = context.CalendarOf(row.Organisation);
         // A milestone of the committee above is shown as late for that committee, not for the cell.
-        var late = drawn
+        var late = campaign
             .Milestones.Select((milestone, at) => (milestone, day: row.Milestones[at]))
             .Where(entry =>
                 !entry.milestone.IsAbove
@@ -320,8 +325,14 @@ internal static class CampaignWords
                 )
             )
             .ToArray();
-        if (late.FirstOrDefault(entry => entry.Open) is { Words: not null } now)
-            return (context.Say($"{now.Words}, quá hạn {now.Days} ngày", $"{now.Words}, {now.Days} days late"), "late");
+        if (late.FirstOrDefault(entry => entry.Open) is { Words: not null } overdue)
+            return (
+                context.Say(
+                    $"{overdue.Words}, quá hạn {overdue.Days} ngày",
+                    $"{overdue.Words}, {overdue.Days} days late"
+                ),
+                "late"
+            );
         if (row.State == SubCaseRow.Done)
             return (
                 row.DoneOn is { } on
@@ -333,7 +344,7 @@ internal static class CampaignWords
             return (late[^1].Words, "late");
         if (row.State == SubCaseRow.Ended)
             return (
-                drawn.Results.FirstOrDefault(named => named.Id == ResultKey.Read(row.Result ?? "").Result)?.Label
+                campaign.Results.FirstOrDefault(defined => defined.Id == ResultKey.Read(row.Result ?? "").Result)?.Label
                     is { } result
                     ? context.Say(result)
                     : context.Say("Đã kết thúc", "Ended"),
@@ -341,12 +352,12 @@ internal static class CampaignWords
             );
         if (row.NextDue is not { } due)
             return (context.Say("Đang thực hiện", "Running"), "");
-        var left = calendar.WorkingDaysBetween(context.Today, due);
+        var daysLeft = calendar.WorkingDaysBetween(context.Today, due);
         return (
-            left == 0 ? context.Say("Hạn hôm nay", "Due today") : context.Say($"Còn {left} ngày", $"{left} days left"),
-            left <= 2 ? "soon" : ""
+            daysLeft == 0
+                ? context.Say("Hạn hôm nay", "Due today")
+                : context.Say($"Còn {daysLeft} ngày", $"{daysLeft} days left"),
+            daysLeft <= 2 ? "soon" : ""
         );
     }
-
-    private static string Number(int number) => number.ToString("#,0", Vietnamese.Culture);
 }

@@ -4,8 +4,9 @@ using Procedures.Api.Storage.History;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>
-/// Checks every second for new launches, and continues those that a crashed host left unfinished. With a movable clock, campaign mails are
-/// written day by day as the clock moves. While it moves, the other work is done that way too: see <see cref="CampaignDays"/>.
+/// Checks every second for new launches, and continues those that a crashed host left unfinished. With a movable clock,
+/// campaign emails are written day by day as the clock moves. While it moves, the other work is done that way too: see
+/// <see cref="CampaignDays"/>.
 /// </summary>
 internal sealed class LaunchService(
     Launching launching,

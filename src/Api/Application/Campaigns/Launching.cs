@@ -24,25 +24,25 @@ public sealed class Launching(
     ILogger<Launching> log
 ) : IDisposable
 {
-    private const int LaidAtOnce = 2_000;
+    private const int ScopeBatchSize = 2_000;
 
     // Scope rows in one commit while other users are writing.
-    private const int FewLaid = 250;
+    private const int ScopeBatchSizeWhenBusy = 250;
 
     // Cases in one commit while other users are writing. An official does not notice a wait for so few.
-    private const int Few = 25;
+    private const int CaseBatchSizeWhenBusy = 25;
 
     // After a small commit, pause this many times as long as it took. Its database pages and garbage slow down the next request.
-    private const int Rests = 2;
+    private const int PauseFactor = 2;
 
     // In milliseconds. The pause is limited because a slow commit may have been waiting rather than working.
-    private const int LongestRest = 100;
+    private const int MaxPauseMilliseconds = 100;
 
     // After this many small commits (about a second) in which nobody had to wait, assume that no other user is working.
-    private const int Quiet = 50;
+    private const int CommitsUntilIdle = 50;
 
     // This many new cases change the database's query plans. So does each tenfold increase.
-    private const int Many = 2_000;
+    private const int CasesUntilAnalyse = 2_000;
 
     private readonly SemaphoreSlim oneAtATime = new(1);
 
@@ -71,84 +71,83 @@ public sealed class Launching(
     internal async Task<int> CarryOutAsync(StoredCampaign campaign, CancellationToken cancel)
     {
         var current = await referenceData.RefreshAsync(cancel);
-        if (
-            current.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign
-            is not { } drawn
-        )
+        if (campaign.DefinitionIn(current) is not { } definition)
             throw new KeyNotFoundException($"{campaign.Version} opens nothing at {campaign.Step}.");
         if (campaign.Moves > campaign.NotifiedMoves)
-            await moves.NotifyAsync(campaign, drawn, Block, cancel);
+            await moves.NotifyAsync(campaign, definition, Block, cancel);
         if (campaign.State == CampaignStates.Preparing)
-            await LayOnceAsync(campaign, drawn, current, cancel);
+            await StoreScopeOnceAsync(campaign, definition, current, cancel);
         var opened = 0;
         do
         {
-            for (var index = 0; index < drawn.Opens.Length; index++)
+            for (var index = 0; index < definition.Opens.Length; index++)
             {
-                var (more, isOver) = await OpenAsync(campaign, drawn, index, cancel);
+                var (more, isOver) = await OpenAsync(campaign, definition, index, cancel);
                 opened += more;
                 if (!isOver)
                     return opened;
             }
-            await CloseLeavingAsync(campaign, drawn, cancel);
+            await CloseRemovedAsync(campaign, cancel);
         } while (
             !await campaigns.OpenedAsync(campaign, cancel)
             && await campaigns.StateAsync(campaign, cancel) == CampaignStates.Opening
         );
-        if (opened >= Many)
+        if (opened >= CasesUntilAnalyse)
             await database.MeasureGrownAsync(cancel);
         return opened;
     }
 
-    /// <summary>Laying begins by deleting the scope, so a host that comes late must leave it alone.</summary>
-    private Task<bool> LayOnceAsync(
+    /// <summary>Storing a scope first deletes the old rows, so only the first host may do it.</summary>
+    private Task<bool> StoreScopeOnceAsync(
         StoredCampaign campaign,
-        Campaign drawn,
+        Campaign definition,
         ReferenceData current,
         CancellationToken cancel
     ) => database.BeforeOtherHostsAsync($"scope {campaign.Id} {campaign.Step}", async () =>
         {
             var isFirst = await campaigns.IsPreparingAsync(campaign, cancel);
             if (isFirst)
-                await LayAsync(campaign, drawn, current, cancel);
+                await StoreScopeAsync(campaign, definition, current, cancel);
             return isFirst;
         });
 
-    private async Task LayAsync(
+    private async Task StoreScopeAsync(
         StoredCampaign campaign,
-        Campaign drawn,
+        Campaign definition,
         ReferenceData current,
         CancellationToken cancel
     )
     {
         await campaigns.ClearAsync(campaign, cancel);
-        var block = new List<InScope>(LaidAtOnce);
-        var written = Task.CompletedTask;
-        var waited = database.Waited;
-        var most = LaidAtOnce;
-        await foreach (var subject in scopes.FindAsync(drawn, campaign.Launch, campaign.Organisation, current, cancel))
+        var block = new List<InScope>(ScopeBatchSize);
+        var pendingWrite = Task.CompletedTask;
+        var waitCount = database.Waited;
+        var batchSize = ScopeBatchSize;
+        await foreach (
+            var subject in scopes.FindAsync(definition, campaign.Launch, campaign.Organisation, current, cancel)
+        )
         {
             block.Add(subject);
-            if (block.Count >= most)
+            if (block.Count >= batchSize)
                 await WriteAsync();
         }
         if (block.Count > 0)
             await WriteAsync();
-        await written;
+        await pendingWrite;
         await campaigns.LaidAsync(campaign, cancel);
 
         // Writes one block while the next block is being found.
         async Task WriteAsync()
         {
-            await written;
+            await pendingWrite;
             var found = block;
-            written = Task.Run(
+            pendingWrite = Task.Run(
                 () => campaigns.LayAsync(campaign, found, current.Directory, clock.Today, cancel),
                 cancel
             );
-            most = database.Waited > waited ? FewLaid : LaidAtOnce;
-            waited = database.Waited;
-            block = new List<InScope>(most);
+            batchSize = database.Waited > waitCount ? ScopeBatchSizeWhenBusy : ScopeBatchSize;
+            waitCount = database.Waited;
+            block = new List<InScope>(batchSize);
         }
     }
 
@@ -157,30 +156,30 @@ public sealed class Launching(
     /// </summary>
     private async Task<(int Opened, bool IsOver)> OpenAsync(
         StoredCampaign campaign,
-        Campaign drawn,
+        Campaign definition,
         int index,
         CancellationToken cancel
     )
     {
         var opened = 0;
-        var measured = Many;
-        var waited = database.Waited;
-        var quiet = Quiet;
-        var given = MilestoneMoves.GivenFor(campaign, drawn);
-        await using var line = new OpeningLine<PlannedBlock>(
+        var nextAnalyseAt = CasesUntilAnalyse;
+        var waitCount = database.Waited;
+        var idleCommits = CommitsUntilIdle;
+        var parentValues = MilestoneMoves.GivenFor(campaign, definition);
+        await using var pipeline = new OpeningLine<PlannedBlock>(
             runner,
             database,
-            drawn.Opens[index].Begins,
+            definition.Opens[index].Begins,
             async (read, last, within) =>
             {
-                quiet = database.Waited > waited ? 0 : quiet + 1;
-                waited = database.Waited;
+                idleCommits = database.Waited > waitCount ? 0 : idleCommits + 1;
+                waitCount = database.Waited;
                 var rows = await campaigns.PlannedAsync(
                     read,
                     campaign,
                     index,
                     last?.Last ?? -1,
-                    quiet < Quiet ? Math.Min(Block, Few) : Block,
+                    idleCommits < CommitsUntilIdle ? Math.Min(Block, CaseBatchSizeWhenBusy) : Block,
                     hold: within
                 );
                 return new PlannedBlock(
@@ -190,10 +189,10 @@ public sealed class Launching(
                     campaign,
                     index,
                     rows,
-                    [.. rows.Select(row => Opening(row, campaign, index, given))]
+                    [.. rows.Select(row => OpenCommandFor(row, campaign, index, parentValues))]
                 )
                 {
-                    LeavesRoom = quiet < Quiet,
+                    LeavesRoom = idleCommits < CommitsUntilIdle,
                 };
             },
             log,
@@ -204,29 +203,29 @@ public sealed class Launching(
         )
         {
             var began = Stopwatch.GetTimestamp();
-            if (await line.OpenAsync() is not var (count, plan))
+            if (await pipeline.OpenAsync() is not var (count, plan))
                 return (opened, true);
             opened += count;
             if (plan.LeavesRoom)
                 await Task.Delay(
                     TimeSpan.FromMilliseconds(
-                        Math.Min(Stopwatch.GetElapsedTime(began).TotalMilliseconds * Rests, LongestRest)
+                        Math.Min(Stopwatch.GetElapsedTime(began).TotalMilliseconds * PauseFactor, MaxPauseMilliseconds)
                     ),
                     CancellationToken.None
                 );
-            if (opened < measured)
+            if (opened < nextAnalyseAt)
                 continue;
             await database.MeasureGrownAsync(cancel);
-            measured *= 10;
+            nextAnalyseAt *= 10;
         }
         return (opened, false);
     }
 
-    private OpenCase Opening(
+    private OpenCase OpenCommandFor(
         PlannedRow row,
         StoredCampaign campaign,
         int index,
-        ImmutableSortedDictionary<string, JsonElement> given
+        ImmutableSortedDictionary<string, JsonElement> parentValues
     )
     {
         var directory = referenceData.Current.Directory;
@@ -238,7 +237,7 @@ public sealed class Launching(
             ? new Subject(Subject.Member, person, null, "")
             : new Subject(Subject.OrganisationKind, null, row.Organisation, directory.NameOf(row.Organisation));
         var data = campaign
-            .Launch.Rows.FirstOrDefault(otherRow => new ScopeKey(otherRow.Opens, otherRow.Row).Row == row.Row)
+            .Launch.Rows.FirstOrDefault(formRow => new ScopeKey(formRow.Opens, formRow.Row).Row == row.Row)
             ?.Data
             ?? campaign.Launch.Data.ElementAtOrDefault(index);
         return new OpenCase(
@@ -253,13 +252,13 @@ public sealed class Launching(
             Parent = new ParentCase(campaign.Id, campaign.Version, campaign.Step, row.Row)
             {
                 Name = campaign.Name,
-                Given = given.IsEmpty ? null : given,
+                Given = parentValues.IsEmpty ? null : parentValues,
             },
         };
     }
 
     /// <summary>Ends the cases whose subjects were removed from the scope, even if somebody has work in them.</summary>
-    private async Task CloseLeavingAsync(StoredCampaign campaign, Campaign drawn, CancellationToken cancel)
+    private async Task CloseRemovedAsync(StoredCampaign campaign, CancellationToken cancel)
     {
         foreach (var (@case, ground) in await campaigns.LeavingAsync(campaign, cancel))
         {

@@ -7,42 +7,46 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Notifies a campaign's cases that a milestone was moved, and mails the units that have not reached it.</summary>
+/// <summary>Updates the cases after a milestone was moved, and emails the units that have not reached it.</summary>
 public sealed class MilestoneMoves(
     CampaignStore campaigns,
     CaseRunner runner,
-    CampaignPost post,
+    CampaignPost mailer,
     ReferenceDataCache referenceData,
     CaseClock clock
 )
 {
-    /// <summary>Can be repeated safely. A case that already has the new day gets no entry, and a unit gets no second mail.</summary>
-    public async Task NotifyAsync(StoredCampaign campaign, Campaign drawn, int block, CancellationToken cancel)
+    /// <summary>Can be repeated safely. A case that already has the new date gets no entry, and a unit gets no second email.</summary>
+    public async Task NotifyAsync(StoredCampaign campaign, Campaign definition, int batchSize, CancellationToken cancel)
     {
         var moves = await campaigns.MovesAsync(campaign, cancel);
-        var change = ChangeOf(campaign, drawn, moves);
+        var change = ChangeOf(campaign, definition, moves);
         var after = -1L;
-        while (await campaigns.OpenedAfterAsync(campaign, after, block, cancel) is { Count: > 0 } cases)
+        while (await campaigns.OpenedAfterAsync(campaign, after, batchSize, cancel) is { Count: > 0 } cases)
         {
             await runner.HandleManyAsync([.. cases.Select(@case => (@case.Case, (Command)change))], cancel);
             after = cases[^1].Row;
         }
         foreach (var (number, move) in moves.Index().Skip(campaign.NotifiedMoves))
-            await WriteAsync(campaign, drawn, move, number, cancel);
+            await QueueEmailsAsync(campaign, definition, move, number, cancel);
         await campaigns.MarkNotifiedAsync(campaign, cancel);
     }
 
-    /// <summary>Returns the command that gives a sub-case the campaign's present days.</summary>
+    /// <summary>Returns the command that gives a sub-case the campaign's current dates.</summary>
     internal static ChangeCampaign ChangeOf(
         StoredCampaign campaign,
-        Campaign drawn,
+        Campaign definition,
         IReadOnlyList<MilestoneMoved> moves
-    ) => new(campaign.Name, GivenFor(campaign, drawn), moves.Count == 0 ? "" : moves[^1].Reason) { By = Actor.Clock };
+    ) =>
+        new(campaign.Name, GivenFor(campaign, definition), moves.Count == 0 ? "" : moves[^1].Reason)
+        {
+            By = Actor.Clock,
+        };
 
-    /// <summary>Mails the new day to the person responsible for each unit that has not reached the milestone.</summary>
-    private async Task WriteAsync(
+    /// <summary>Emails the new date to each unit that has not reached the milestone.</summary>
+    private async Task QueueEmailsAsync(
         StoredCampaign campaign,
-        Campaign drawn,
+        Campaign definition,
         MilestoneMoved move,
         int number,
         CancellationToken cancel
@@ -50,13 +54,15 @@ public sealed class MilestoneMoves(
     {
         var current = referenceData.Current;
         var today = clock.Today;
-        var pile = new CampaignLetter.Pile(current, today);
-        foreach (var (at, milestone) in drawn.Milestones.Index().Where(indexed => indexed.Item.Id == move.Milestone))
-        foreach (var (due, organisation, count) in await campaigns.WaitingAsync(campaign, at, cancel))
+        var batch = new CampaignLetter.Pile(current, today);
+        foreach (
+            var (index, milestone) in definition.Milestones.Index().Where(indexed => indexed.Item.Id == move.Milestone)
+        )
+        foreach (var (due, organisation, count) in await campaigns.WaitingAsync(campaign, index, cancel))
             if (current.Directory.Find(organisation) is not null)
-                pile.Add(["handler"], new(at, milestone, count, due), organisation);
-        foreach (var letter in pile.Letters)
-            await post.QueueAsync(
+                batch.Add(["handler"], new(index, milestone, count, due), organisation);
+        foreach (var letter in batch.Letters)
+            await mailer.QueueAsync(
                 campaign,
                 letter,
                 today,
@@ -68,8 +74,11 @@ public sealed class MilestoneMoves(
     }
 
     /// <summary>Returns the values from the launching case that the milestones refer to.</summary>
-    public static ImmutableSortedDictionary<string, JsonElement> GivenFor(StoredCampaign campaign, Campaign drawn) =>
+    public static ImmutableSortedDictionary<string, JsonElement> GivenFor(
+        StoredCampaign campaign,
+        Campaign definition
+    ) =>
         campaign
-            .Launch.Given.Where(pair => drawn.Looks.Any(reference => reference.Name == pair.Key))
+            .Launch.Given.Where(pair => definition.Looks.Any(reference => reference.Name == pair.Key))
             .ToImmutableSortedDictionary();
 }

@@ -10,16 +10,19 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Finds the subjects of a step from its drawing and the register on the counting day. Both the preview and the launch use it.</summary>
+/// <summary>
+/// Finds the subjects of a step from its workflow and the register on the counting day. Both the preview and the launch
+/// use it.
+/// </summary>
 public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
 {
     /// <summary>Whether the reference can be evaluated from the table's columns, without reading a member's whole record.</summary>
-    private static bool IsPlain(Reference reference) =>
+    private static bool NeedsOnlyColumns(Reference reference) =>
         reference.IsRule
         || reference.Name is "subject.person" or "subject.name" or "subject.state" or "subject.cell"
         || !reference.Name.StartsWith("subject.", StringComparison.Ordinal);
 
-    /// <summary>The organisation in which the whole scope lies: the highest place of all that is opened.</summary>
+    /// <summary>Returns the organisation at the top of the campaign's scope.</summary>
     /// <param name="organisation">of the launching case</param>
     public static OrganisationId TopOf(
         Campaign campaign,
@@ -34,7 +37,7 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
             .DefaultIfEmpty(organisation)
             .MinBy(place => directory.AncestorsAt(place, day).Count);
 
-    /// <param name="organisation">the launching case's organisation; the scope lies within it, unless the drawing names another place</param>
+    /// <param name="organisation">the launching case's organisation; the scope lies within it, unless the workflow names another place</param>
     public async IAsyncEnumerable<InScope> FindAsync(
         Campaign campaign,
         CampaignLaunched launch,
@@ -49,7 +52,7 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
             var top = opens.Under is { } under
                 ? referenceData.Directory.Place(under, organisation, launch.On) ?? organisation
                 : organisation;
-            var found = opens.For switch
+            var subjects = opens.For switch
             {
                 OrganisationsIn organisations => OrganisationsAsync(
                     organisations.Condition,
@@ -71,15 +74,15 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
                 ),
                 _ => RowsAsync(index, launch, referenceData),
             };
-            await foreach (var subject in found)
+            await foreach (var subject in subjects)
                 if (TakesPart(subject.Organisation, opens, organisation, referenceData))
                     yield return subject;
         }
     }
 
     /// <summary>
-    /// A campaign passes over the units that do not use its procedure. It always reaches its own unit, so that a running case can finish,
-    /// and the subjects that somebody has named in a form.
+    /// A campaign skips units that do not use its procedure. It always includes its own unit, so that a running case
+    /// can finish, and the subjects named in a form.
     /// </summary>
     private bool TakesPart(OrganisationId place, Opens opens, OrganisationId launcher, ReferenceData referenceData)
     {
@@ -124,10 +127,10 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
     )
     {
         var path = referenceData.Directory.ReachAt(top, launch.On);
-        var plain = condition
-            .References.Concat(campaign.Excluded.SelectMany(named => named.When.References))
-            .All(IsPlain);
-        await foreach (var page in scopes.MembersAsync(path, launch.On, plain, cancel))
+        var needsOnlyColumns = condition
+            .References.Concat(campaign.Excluded.SelectMany(exclusion => exclusion.When.References))
+            .All(NeedsOnlyColumns);
+        await foreach (var page in scopes.MembersAsync(path, launch.On, needsOnlyColumns, cancel))
         {
             foreach (var member in page)
             {
@@ -170,5 +173,5 @@ public sealed class ScopeFinder(ScopeStore scopes, CaseClock clock)
     }
 
     private static string? ExcludedBy(Campaign campaign, IValues values) =>
-        campaign.Excluded.FirstOrDefault(named => named.When.Holds(values))?.Id;
+        campaign.Excluded.FirstOrDefault(exclusion => exclusion.When.Holds(values))?.Id;
 }

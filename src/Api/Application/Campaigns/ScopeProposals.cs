@@ -17,15 +17,12 @@ public sealed class ScopeProposals(
     CaseClock clock
 )
 {
-    private const int Most = SubCaseStore.MostGone;
+    private const int MaxRows = SubCaseStore.MostGone;
 
     /// <summary>Returns the rows for the adjusting form; null if nothing has changed. Call it only for a user who may adjust the scope.</summary>
     public async Task<JsonElement?> OfAsync(CaseId @case, string step, CancellationToken cancel = default)
     {
-        if (
-            (await campaigns.OfAsync(@case, cancel)).FirstOrDefault(otherCampaign => otherCampaign.Step == step)
-            is not { } campaign
-        )
+        if ((await campaigns.OfAsync(@case, cancel)).FirstOrDefault(stored => stored.Step == step) is not { } campaign)
             return null;
         var today = clock.Today;
         var rows = new List<Dictionary<string, object>>();
@@ -43,7 +40,7 @@ public sealed class ScopeProposals(
         }
         foreach (var founded in await FoundedAsync(campaign, today, cancel))
             rows.Add(Row(founded, "add", "founded", referenceData.Current.Directory.Get(founded).Founded));
-        return rows.Count == 0 ? null : JsonSerializer.SerializeToElement(rows.Take(Most));
+        return rows.Count == 0 ? null : JsonSerializer.SerializeToElement(rows.Take(MaxRows));
     }
 
     /// <summary>Returns the organisations that were founded after the launch and match the scope.</summary>
@@ -56,20 +53,19 @@ public sealed class ScopeProposals(
         var current = referenceData.Current;
         var founded = new List<OrganisationId>();
         if (
-            current.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign
-                is not { } drawn
-            || !drawn.Opens.Any(opens => opens.For is OrganisationsIn)
+            campaign.DefinitionIn(current) is not { } definition
+            || !definition.Opens.Any(opens => opens.For is OrganisationsIn)
             || !current.Directory.All.Any(organisation =>
                 organisation.Founded > campaign.Launch.On && organisation.Founded <= today
             )
         )
             return founded;
-        var known = await subCases.RowsAsync(campaign, cancel);
+        var scopeRows = await subCases.RowsAsync(campaign, cancel);
         await foreach (
             var subject in scopes.FindAsync(
-                drawn with
+                definition with
                 {
-                    Opens = [.. drawn.Opens.Where(opens => opens.For is OrganisationsIn)],
+                    Opens = [.. definition.Opens.Where(opens => opens.For is OrganisationsIn)],
                 },
                 campaign.Launch with
                 {
@@ -83,7 +79,7 @@ public sealed class ScopeProposals(
             if (
                 subject.Excluded is null
                 && current.Directory.Get(subject.Organisation).Founded > campaign.Launch.On
-                && !known.Contains(subject.Key.Row)
+                && !scopeRows.Contains(subject.Key.Row)
             )
                 founded.Add(subject.Organisation);
         return founded;

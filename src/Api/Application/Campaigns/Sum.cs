@@ -5,10 +5,10 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Tallies of grassroots organisations, added up along the tree as it stands today.</summary>
+/// <summary>Adds up the tallies of grassroots organisations along today's tree.</summary>
 internal static class Sum
 {
-    /// <summary>Returns the counts that the launching case reads through its paths.</summary>
+    /// <summary>Returns the counts that the launching case's expressions can read.</summary>
     public static CampaignCounts Of(
         IReadOnlyDictionary<OrganisationId, Tally> tallies,
         Campaign campaign,
@@ -17,22 +17,22 @@ internal static class Sum
         DateOnly today
     )
     {
-        var all = Of(tallies.Values, today);
+        var total = Of(tallies.Values, today);
         var counts = campaign.Results.ToImmutableSortedDictionary(
             result => result.Id,
-            result => all.Results.GetValueOrDefault(result.Id)
+            result => total.Results.GetValueOrDefault(result.Id)
         );
         return new CampaignCounts
         {
-            Scope = all.Scope,
-            ScopeAtLaunch = all.ScopeAtLaunch,
-            Added = all.Added,
-            Removed = all.Removed,
-            Excluded = all.Excluded,
-            Done = all.Done,
-            Open = all.Planned + all.Open,
-            Late = all.Late,
-            Count = counts.SetItems(all.Results),
+            Scope = total.Scope,
+            ScopeAtLaunch = total.ScopeAtLaunch,
+            Added = total.Added,
+            Removed = total.Removed,
+            Excluded = total.Excluded,
+            Done = total.Done,
+            Open = total.Planned + total.Open,
+            Late = total.Late,
+            Count = counts.SetItems(total.Results),
             Areas =
             [
                 .. Below(top, tallies, directory, today)
@@ -43,13 +43,13 @@ internal static class Sum
 
     public static Tally Of(IEnumerable<Tally> tallies, DateOnly today)
     {
-        var all = new Tally(today);
+        var total = new Tally(today);
         foreach (var tally in tallies)
-            all.Add(tally);
-        return all;
+            total.Add(tally);
+        return total;
     }
 
-    /// <summary>One for each organisation directly below a unit in which something is counted, in the order of the tree. What is counted elsewhere is left out.</summary>
+    /// <summary>Sums the tallies for each unit directly below the top, in tree order. Ignores tallies outside it.</summary>
     public static IReadOnlyList<(OrganisationId Unit, Tally Tally)> Below(
         OrganisationId top,
         IReadOnlyDictionary<OrganisationId, Tally> tallies,
@@ -60,7 +60,7 @@ internal static class Sum
         var units = new Dictionary<OrganisationId, Tally>();
         foreach (var (grassroots, tally) in tallies)
         {
-            if (StepBelow(top, grassroots, directory, today) is not { } unit)
+            if (ChildContaining(top, grassroots, directory, today) is not { } unit)
                 continue;
             if (!units.TryGetValue(unit, out var sum))
                 units.Add(unit, sum = new Tally(today));
@@ -77,7 +77,7 @@ internal static class Sum
     /// <summary>
     /// Returns the direct child of the unit that is or contains the organisation; null if the organisation is not below the unit.
     /// </summary>
-    private static OrganisationId? StepBelow(
+    private static OrganisationId? ChildContaining(
         OrganisationId top,
         OrganisationId organisation,
         OrganisationDirectory directory,
@@ -86,13 +86,9 @@ internal static class Sum
     {
         if (directory.Find(organisation) is null)
             return null;
-        for (
-            OrganisationId? at = organisation;
-            at is { } otherOrganisation;
-            at = directory.ParentAt(otherOrganisation, today)
-        )
-            if (directory.ParentAt(otherOrganisation, today) == top)
-                return otherOrganisation;
+        for (OrganisationId? next = organisation; next is { } current; next = directory.ParentAt(current, today))
+            if (directory.ParentAt(current, today) == top)
+                return current;
         return null;
     }
 }

@@ -6,7 +6,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>One thing by which a list can be narrowed.</summary>
+/// <summary>A filter of a list, with its options.</summary>
 /// <param name="Name">of the parameter</param>
 public sealed record ChoiceView(string Name, string Label, IReadOnlyList<OptionView> Options);
 
@@ -18,7 +18,7 @@ internal static class UnitChoices
     /// <summary>Returns the filters that can narrow these organisations and their sub-cases.</summary>
     internal static IReadOnlyList<ChoiceView> Of(
         IReadOnlyCollection<OrganisationId> units,
-        Campaign drawn,
+        Campaign campaign,
         ViewContext context
     )
     {
@@ -42,14 +42,14 @@ internal static class UnitChoices
             choices.Add(new("area", context.Say("Địa bàn", "Area"), areas));
         if (marks.Length > 0)
             choices.Add(new("mark", context.Say("Vùng", "Region"), marks));
-        OptionView[] some =
+        OptionView[] conditionalMilestones =
         [
-            .. drawn
+            .. campaign
                 .Milestones.Where(milestone => milestone is { When: not null, Due: not null })
                 .Select(milestone => new OptionView(milestone.Id, context.Say(milestone.Label))),
         ];
-        if (some.Length > 0)
-            choices.Add(new("only", context.Say("Chỉ xem", "Only"), some));
+        if (conditionalMilestones.Length > 0)
+            choices.Add(new("only", context.Say("Chỉ xem", "Only"), conditionalMilestones));
         return choices;
     }
 }

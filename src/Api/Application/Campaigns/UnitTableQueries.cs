@@ -16,39 +16,41 @@ public sealed class UnitTableQueries(ScopeStore scopes, PersonStore persons, Ref
     /// <param name="path">of the unit: "/1/12/"</param>
     /// <returns>for each row the words of each column</returns>
     public async Task<IReadOnlyList<IReadOnlyList<string>>> ReadAsync(
-        Campaign drawn,
+        Campaign campaign,
         IReadOnlyList<SubCaseRow> rows,
         string path,
         ViewContext context,
         CancellationToken cancel
     )
     {
-        if (drawn.Table is not { Columns: { IsEmpty: false } columns } || rows.Count == 0)
+        if (campaign.Table is not { Columns: { IsEmpty: false } columns } || rows.Count == 0)
             return [.. rows.Select(_ => Array.Empty<string>())];
         var current = referenceData.Current;
         var facts = columns.Any(column => column.IsOfRegister)
             ? await scopes.OrganisationsAsync(context.Today, cancel, path)
             : null;
-        var opened = drawn.Opens.Select(opens => current.Definitions.Latest(opens.Procedure)).ToArray();
+        var definitions = campaign.Opens.Select(opens => current.Definitions.Latest(opens.Procedure)).ToArray();
         Value[][] values =
         [
             .. rows.Select(row =>
             {
-                var shown = row.Shown is { } json ? JsonElement.Parse(json) : CaseJson.Empty;
-                var own =
+                var caseValues = row.Shown is { } json ? JsonElement.Parse(json) : CaseJson.Empty;
+                var registerValues =
                     facts is null || current.Directory.Find(row.Organisation) is not { } organisation
                         ? null
                         : new OrganisationValues(organisation, facts, current, context.Today);
                 return columns
                     .Select(column =>
-                        column.IsOfRegister ? own?.At(column.Of) ?? Value.Empty : Value.At(shown, column.Id)
+                        column.IsOfRegister
+                            ? registerValues?.At(column.Of) ?? Value.Empty
+                            : Value.At(caseValues, column.Id)
                     )
                     .ToArray();
             }),
         ];
         bool IsMember(int row, UnitColumn column) =>
             column.Typed.Split('.', 2) is [var step, var field]
-            && opened.ElementAtOrDefault(ScopeKey.Of(rows[row].Row).Opens)?.Nodes.GetValueOrDefault(step)
+            && definitions.ElementAtOrDefault(ScopeKey.Of(rows[row].Row).Opens)?.Nodes.GetValueOrDefault(step)
                 is HumanStep human
             && human.Field(field)?.Type == FieldType.Member;
 
@@ -66,22 +68,21 @@ public sealed class UnitTableQueries(ScopeStore scopes, PersonStore persons, Ref
                 .Select(id => new PersonId(id)),
         ];
         var names = people.Length == 0 ? [] : await persons.NamesAsync(people, cancel);
+        string NameOf(Value member) => member.Whole is { } id ? names.GetValueOrDefault(new(id), "") : "";
         return
         [
             .. values
                 .Index()
                 .Select(row =>
-                    row.Item.Zip(columns, (value, column) => IsMember(row.Index, column)
-                                ? value.Whole is { } id
-                                    ? names.GetValueOrDefault(new(id), "")
-                                    : ""
-                                : Words(value, context))
+                    row.Item.Zip(columns, (value, column) =>
+                            IsMember(row.Index, column) ? NameOf(value) : Format(value, context)
+                        )
                         .ToArray()
                 ),
         ];
     }
 
-    private static string Words(Value value, ViewContext context) =>
+    private static string Format(Value value, ViewContext context) =>
         value.YesNo switch
         {
             true => context.Say("Có", "Yes"),

@@ -44,8 +44,8 @@ public sealed class ClosingCommands(
         Idempotency? idempotency = null
     )
     {
-        if (RefusalOf(viewer, request) is { } wrong)
-            return (null, wrong);
+        if (RefusalOf(viewer, request) is { } invalid)
+            return (null, invalid);
         var answer = await CloseChosenAsync(request, views.Context(viewer, language), idempotency);
         return answer.Refusal is not null && await closings.AnsweredAsync(idempotency) is { } earlier
             ? ClosingPlan.Repeated(earlier)
@@ -79,17 +79,17 @@ public sealed class ClosingCommands(
         var note = string.IsNullOrWhiteSpace(request.Note) ? null : request.Note.Trim();
         var close = new CloseInBulk(Guid.CreateVersion7(), request.Reason!) { By = Actor.Clock, Note = note };
         var plan = await planner.PlanAsync(visible, close, marks, context);
-        if (plan.Taken is not { Length: > 0 } taken)
+        if (plan.Taken is not { Length: > 0 } toClose)
             return (null, plan.FirstRefusal ?? Refusal.NoSuchCase);
 
-        var closed = new ClosedCases(close.Reason, [.. taken.Select(state => state.Number)]);
+        var closed = new ClosedCases(close.Reason, [.. toClose.Select(state => state.Number)]);
         var closing = new Closing(close.Closing, context.Now, viewer.Person, viewer.Name, viewer.ClosesAt(), closed)
         {
             Note = note,
         };
         (CaseId, Command)[] commands =
         [
-            .. taken.Select(state =>
+            .. toClose.Select(state =>
                 (state.Id, (Command)planner.CommandFor(state, plan, close with { Mark = marks[state.Id] }, context))
             ),
         ];
@@ -107,6 +107,6 @@ public sealed class ClosingCommands(
                 Refusal.NoSuchCase.Code,
                 context.Say(Refusal.NoSuchCase.Sentence)
             ));
-        return (new(closing.Id, taken.Length, [.. plan.Left(context), .. unknown]), null);
+        return (new(closing.Id, toClose.Length, [.. plan.Left(context), .. unknown]), null);
     }
 }

@@ -6,7 +6,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Closings;
 
-/// <summary>The cases of one closing or undo, and why some of them are left out. The states are whole, so only views leave this class.</summary>
+/// <summary>
+/// The cases of one closing or undo, and why some are skipped. The states include restricted data, so show only the
+/// views.
+/// </summary>
 internal sealed class ClosingPlan(IEnumerable<CaseState> states, Func<CaseState, Definition> definitionOf)
 {
     private readonly Dictionary<CaseId, CaseState> cases = states.ToDictionary(state => state.Id);
@@ -15,7 +18,7 @@ internal sealed class ClosingPlan(IEnumerable<CaseState> states, Func<CaseState,
     /// <summary>The cases that are not left out. A case comes before its sub-cases.</summary>
     public CaseState[] Taken => [.. InOrder.Where(state => Takes(state.Id))];
 
-    /// <summary>The answer to an act that would leave out every case.</summary>
+    /// <summary>The refusal to return when every case is skipped.</summary>
     public Refusal? FirstRefusal =>
         InOrder.Select(state => refusals.GetValueOrDefault(state.Id)).FirstOrDefault(refusal => refusal is not null);
 

@@ -6,10 +6,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Closings;
 
-/// <summary>Decides which of some cases a closing takes. The preview and the act both ask here.</summary>
+/// <summary>Decides which cases can be closed. The preview and the command both use it.</summary>
 public sealed class ClosingPlanner(
-    StaleCaseStore stale,
-    OpenCaseStore open,
+    StaleCaseStore staleCases,
+    OpenCaseStore openCases,
     CaseDryRun dryRuns,
     ReferenceDataCache referenceData,
     Views views
@@ -19,7 +19,7 @@ public sealed class ClosingPlanner(
     public const int MostCases = 500;
 
     /// <param name="ids">cases that the viewer may see</param>
-    /// <param name="close">the command, to which each case adds what is its own</param>
+    /// <param name="close">the shared command, which is completed for each case</param>
     /// <param name="marks">what the viewer saw in the preview</param>
     internal async Task<ClosingPlan> PlanAsync(
         IReadOnlyCollection<CaseId> ids,
@@ -28,16 +28,16 @@ public sealed class ClosingPlanner(
         ViewContext context
     )
     {
-        var plan = new ClosingPlan((await open.StatesAsync(ids)).Values, views.Definition);
+        var plan = new ClosingPlan((await openCases.StatesAsync(ids)).Values, views.Definition);
         foreach (var state in plan.Taken)
         {
             var command = CommandFor(state, plan, close with { Mark = marks.GetValueOrDefault(state.Id) }, context);
             if (await dryRuns.RefusalOfAsync(state, command) is { } refusal)
                 plan.LeaveOut(state.Id, refusal);
         }
-        foreach (var id in await stale.LaunchingAsync(ids))
+        foreach (var id in await staleCases.LaunchingAsync(ids))
             plan.LeaveOut(id, ClosingRefusals.IsLaunching);
-        KeepFamiliesTogether(plan, close.Reason, await stale.OpenSubCasesAsync(ids));
+        KeepFamiliesTogether(plan, close.Reason, await staleCases.OpenSubCasesAsync(ids));
         return plan;
     }
 
@@ -54,13 +54,13 @@ public sealed class ClosingPlanner(
     /// <summary>A case is closed only with all its open sub-cases. A sub-case is a mistake only if the case that opened it is one.</summary>
     private static void KeepFamiliesTogether(ClosingPlan plan, string reason, Dictionary<CaseId, int> openSubCases)
     {
-        var takenSubCases = new Dictionary<CaseId, int>();
+        var includedSubCases = new Dictionary<CaseId, int>();
         foreach (var state in Enumerable.Reverse(plan.Taken))
         {
-            if (takenSubCases.GetValueOrDefault(state.Id) < openSubCases.GetValueOrDefault(state.Id))
+            if (includedSubCases.GetValueOrDefault(state.Id) < openSubCases.GetValueOrDefault(state.Id))
                 plan.LeaveOut(state.Id, ClosingRefusals.HasOpenSubCases);
             else if (state.Parent is { } parent)
-                takenSubCases[parent.Case] = takenSubCases.GetValueOrDefault(parent.Case) + 1;
+                includedSubCases[parent.Case] = includedSubCases.GetValueOrDefault(parent.Case) + 1;
         }
         if (reason != ClosingReasons.OpenedByMistake)
             return;

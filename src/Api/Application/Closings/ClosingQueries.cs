@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Closings;
 
 /// <summary>Previews a closing in bulk, and shows the earlier ones.</summary>
 public sealed class ClosingQueries(
-    StaleCaseStore stale,
+    StaleCaseStore staleCases,
     ClosingStore closings,
     ClosingPlanner planner,
     CaseStore cases,
@@ -20,7 +20,7 @@ public sealed class ClosingQueries(
 {
     private const int LatestShown = 20;
 
-    private static readonly Refusal WrongDays = Refusal.At(
+    private static readonly Refusal InvalidIdleDays = Refusal.At(
         "idleDays",
         "invalid",
         new(
@@ -43,7 +43,7 @@ public sealed class ClosingQueries(
     {
         var found = new List<OpenProcedure>();
         foreach (var path in viewer.AsCloser().Paths)
-            found.AddRange(await stale.ProceduresAsync(path));
+            found.AddRange(await staleCases.ProceduresAsync(path));
         var definitions = referenceData.Current.Definitions;
         return
         [
@@ -66,7 +66,7 @@ public sealed class ClosingQueries(
         if (ClosingReasons.NameOf(filter.Reason) is null)
             return ClosingReasons.Unknown;
         if (filter.IdleDays is < 0 or > ClosingFilter.MostIdleDays)
-            return WrongDays;
+            return InvalidIdleDays;
         var isOfRetired = filter.Procedure is { } procedure && planner.IsRetired(procedure);
         return viewer.ClosesOnlyRetired() && !isOfRetired ? StillInUse : null;
     }
@@ -84,20 +84,22 @@ public sealed class ClosingQueries(
         var staleness = new Staleness(filter.IdleDays ?? ClosingFilter.UsualIdleDays, context.Today);
         var found = new List<CaseId>();
         foreach (var path in PathsOf(filter.Organisation, context))
-            found.AddRange(await stale.WithinAsync(path, filter.Procedure, staleness, ClosingPlanner.MostCases + 1));
-        var asked = found.Take(ClosingPlanner.MostCases).ToHashSet();
-        var withSubCases = await WithSubCasesAsync(asked, staleness, viewer);
+            found.AddRange(
+                await staleCases.WithinAsync(path, filter.Procedure, staleness, ClosingPlanner.MostCases + 1)
+            );
+        var matching = found.Take(ClosingPlanner.MostCases).ToHashSet();
+        var withSubCases = await WithSubCasesAsync(matching, staleness, viewer);
 
         var close = new CloseInBulk(Guid.Empty, filter.Reason!) { By = Actor.Clock };
         var plan = await planner.PlanAsync(withSubCases, close, ImmutableDictionary<CaseId, string?>.Empty, context);
         // a sub-case that does not fit the filter is closed only together with the case that opened it
         foreach (var state in plan.Taken)
-            if (!asked.Contains(state.Id) && !plan.Takes(state.Parent!.Case))
+            if (!matching.Contains(state.Id) && !plan.Takes(state.Parent!.Case))
                 plan.Drop(state.Id);
         return (plan.Preview(context, isCut: found.Count > ClosingPlanner.MostCases), null);
     }
 
-    /// <summary>Returns the latest closings of the viewer and of the officers within his reach.</summary>
+    /// <summary>Returns the latest closings by the viewer and by officers in the viewer's units.</summary>
     public async Task<ClosingView[]> LatestAsync(Viewer viewer, Language language)
     {
         var closer = viewer.AsCloser();
@@ -113,7 +115,7 @@ public sealed class ClosingQueries(
     public async Task<ClosingDetails?> OneAsync(Viewer viewer, Guid id, string? cursor, Language language)
     {
         var context = views.Context(viewer, language);
-        if (await closings.FindAsync(id) is not { } closing || !Sees(closing, context))
+        if (await closings.FindAsync(id) is not { } closing || !CanSee(closing, context))
             return null;
         var filter = new CaseFilter(Cursor: cursor) { Search = new() { Numbers = closing.Cases.Numbers } };
         var page = await cases.ListAsync(viewer.ForReads(), filter);
@@ -125,7 +127,7 @@ public sealed class ClosingQueries(
         );
     }
 
-    private static bool Sees(Closing closing, ViewContext context)
+    private static bool CanSee(Closing closing, ViewContext context)
     {
         var directory = context.Organisations;
         if (closing.By == context.Viewer.Person)
@@ -158,15 +160,15 @@ public sealed class ClosingQueries(
     }
 
     /// <summary>Adds the stale sub-cases within the viewer's reach, level by level, for as long as the closing has room.</summary>
-    private async Task<HashSet<CaseId>> WithSubCasesAsync(HashSet<CaseId> asked, Staleness staleness, Viewer viewer)
+    private async Task<HashSet<CaseId>> WithSubCasesAsync(HashSet<CaseId> matching, Staleness staleness, Viewer viewer)
     {
-        var all = asked.ToHashSet();
-        CaseId[] parents = [.. asked];
+        var all = matching.ToHashSet();
+        CaseId[] parents = [.. matching];
         while (parents.Length > 0)
         {
             var subCases = new List<CaseId>();
             foreach (var path in viewer.AsCloser().Paths)
-                subCases.AddRange(await stale.SubCasesAsync(parents, path, staleness, ClosingPlanner.MostCases));
+                subCases.AddRange(await staleCases.SubCasesAsync(parents, path, staleness, ClosingPlanner.MostCases));
             parents = [.. subCases.Except(all).Take(ClosingPlanner.MostCases - all.Count)];
             all.UnionWith(parents);
         }

@@ -3,15 +3,15 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Closings;
 
-/// <summary>Who may come to the closing in bulk, and where. The engine checks the right to each case.</summary>
+/// <summary>Decides who may close cases in bulk, and where. The engine checks each case again.</summary>
 public static class ClosingRights
 {
-    /// <summary>An officer closes the cases of his units. An administrator closes only those of procedures that are not in use.</summary>
+    /// <summary>Officers close their units' cases. Administrators close only cases of retired procedures.</summary>
     public static bool MayCloseInBulk(this Viewer viewer) => viewer.Administrator || viewer.Posts.Any(IsOfOfficer);
 
     public static bool ClosesOnlyRetired(this Viewer viewer) => !viewer.Posts.Any(IsOfOfficer);
 
-    /// <summary>The viewer with only the posts through which he closes cases.</summary>
+    /// <summary>The viewer with only the posts that permit closing cases.</summary>
     internal static Viewer AsCloser(this Viewer viewer) =>
         viewer with
         {

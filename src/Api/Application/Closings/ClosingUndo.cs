@@ -10,13 +10,13 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Closings;
 
-/// <summary>Brings the cases of a closing back, in one transaction. A case that cannot come back stays closed, and the others go through.</summary>
+/// <summary>Reopens the cases of a closing in one transaction. Skips those that cannot be reopened.</summary>
 public sealed class ClosingUndo(
     CaseRunner runner,
     CaseDryRun dryRuns,
     ClosingStore closings,
     CaseStore cases,
-    OpenCaseStore open,
+    OpenCaseStore openCases,
     CampaignStore campaigns,
     ReferenceDataCache referenceData,
     Views views
@@ -46,7 +46,7 @@ public sealed class ClosingUndo(
     }
 
     /// <param name="only">this case with its sub-cases; null: all</param>
-    /// <returns>a refusal if no case came back</returns>
+    /// <returns>a refusal if no case was reopened</returns>
     public async Task<(ClosingResult? Result, Refusal? Refusal)> UndoAsync(
         Viewer viewer,
         Guid id,
@@ -66,17 +66,17 @@ public sealed class ClosingUndo(
         var changes = await CampaignChangesAsync(found.Cases);
         ClosingPlan plan = null!;
         await runner.HandleEachAsync(
-            async (transaction, give) =>
+            async (transaction, runCommand) =>
             {
                 plan = await TryEachAsync(found, context, async (state, undo) =>
-                    (await give(state.Id, undo) as RunResult.Refused)?.Refusal
+                    (await runCommand(state.Id, undo) as RunResult.Refused)?.Refusal
                 );
-                var back = plan.Taken;
-                foreach (var state in back.Where(state => changes.ContainsKey(state.Id)))
-                    await give(state.Id, changes[state.Id]);
-                var numbers = found.Closing.Cases with { Numbers = [.. back.Select(state => state.Number)] };
+                var reopened = plan.Taken;
+                foreach (var state in reopened.Where(state => changes.ContainsKey(state.Id)))
+                    await runCommand(state.Id, changes[state.Id]);
+                var numbers = found.Closing.Cases with { Numbers = [.. reopened.Select(state => state.Number)] };
                 var undone = new Closing(id, context.Now, viewer.Person, viewer.Name, viewer.ClosesAt(), numbers);
-                return back.Length == 0
+                return reopened.Length == 0
                     ? []
                     : [await ClosingStore.AddingAsync(transaction, ClosingWords.Undone, undone, idempotency)];
             }
@@ -113,7 +113,7 @@ public sealed class ClosingUndo(
             : ((Refused)decision).Refusal;
     }
 
-    /// <summary>A sub-case comes back only if the case that opened it still wants it.</summary>
+    /// <summary>A sub-case is reopened only if its parent case still needs it.</summary>
     private static Refusal? RefusalByParent(CaseState state, StillClosed found, ClosingPlan plan)
     {
         if (state.Parent is not { } link)
@@ -127,15 +127,15 @@ public sealed class ClosingUndo(
         return hasStoppedAsking || !found.InScope.Contains(state.Id) ? ClosingRefusals.NoLongerAsked : null;
     }
 
-    /// <summary>Returns a command for each sub-case whose campaign has moved a milestone. A closed case was not told of that.</summary>
+    /// <summary>Returns an update for each sub-case whose campaign has moved a milestone. Closed cases missed it.</summary>
     private async Task<Dictionary<CaseId, ChangeCampaign>> CampaignChangesAsync(CaseState[] states)
     {
         var changes = new Dictionary<CaseId, ChangeCampaign>();
         foreach (var family in states.Where(state => state.Parent is not null).GroupBy(state => state.Parent!.Case))
         foreach (var campaign in (await campaigns.OfAsync(family.Key)).Where(campaign => campaign.Moves > 0))
         {
-            var drawn = referenceData.Current.Definitions.Find(campaign.Version)![campaign.Step].Campaign!;
-            var change = MilestoneMoves.ChangeOf(campaign, drawn, await campaigns.MovesAsync(campaign, default));
+            var definition = referenceData.Current.Definitions.Find(campaign.Version)![campaign.Step].Campaign!;
+            var change = MilestoneMoves.ChangeOf(campaign, definition, await campaigns.MovesAsync(campaign, default));
             foreach (var state in family.Where(state => state.Parent!.Step == campaign.Step))
                 changes[state.Id] = change;
         }
@@ -147,9 +147,9 @@ public sealed class ClosingUndo(
         if (await closings.FindAsync(id) is not { } closing)
             return null;
         var ids = await closings.StillClosedAsync(viewer.AsCloser().ForReads(), closing.Cases);
-        var all = new ClosingPlan((await open.StatesAsync(ids)).Values, views.Definition);
+        var all = new ClosingPlan((await openCases.StatesAsync(ids)).Values, views.Definition);
         var states = all
-            .Taken.Where(state => only is null || all.LineOf(state).Any(above => above.Id == only))
+            .Taken.Where(state => only is null || all.LineOf(state).Any(ancestor => ancestor.Id == only))
             .ToArray();
 
         var subCases = states.Where(state => state.Parent is not null).ToArray();
@@ -159,7 +159,7 @@ public sealed class ClosingUndo(
         return new(closing, states, parents, await closings.InScopeAsync(subCases.Select(state => state.Id)));
     }
 
-    /// <param name="Parents">the cases that opened the sub-cases. They are whole, so nothing of them is shown</param>
+    /// <param name="Parents">the parent cases; they include restricted data, so never show them</param>
     /// <param name="InScope">the sub-cases that their campaigns still count</param>
     private sealed record StillClosed(
         Closing Closing,

@@ -21,13 +21,13 @@ public sealed record ClosingFilter(
 }
 
 /// <summary>What a closing or its undo would do now.</summary>
-/// <param name="Cases">those that it would close, or bring back</param>
-/// <param name="Left">those that it would leave as they are</param>
+/// <param name="Cases">the cases that would be closed or reopened</param>
+/// <param name="Left">the cases that would be skipped</param>
 /// <param name="IsCut">more cases fit the filter than one closing takes</param>
 public sealed record ClosingPreview(IReadOnlyList<ClosingCaseView> Cases, IReadOnlyList<LeftCaseView> Left, bool IsCut);
 
 /// <param name="Procedure">its name</param>
-/// <param name="Mark">sent back with the closing, so that a case that has changed since stays open</param>
+/// <param name="Mark">a version token: send it with the closing, so that a changed case stays open</param>
 /// <param name="IsSubCase">another case has opened it</param>
 public sealed record ClosingCaseView(
     string Id,
@@ -56,10 +56,10 @@ public sealed record ChosenCase([Required] string? Id, string? Mark = null);
 
 /// <summary>What a closing or its undo has done.</summary>
 /// <param name="Id">of the closing</param>
-/// <param name="Count">how many cases it has closed, or brought back</param>
+/// <param name="Count">how many cases were closed or reopened</param>
 public sealed record ClosingResult(Guid Id, int Count, IReadOnlyList<LeftCaseView> Left);
 
-/// <param name="Count">how many cases it has closed, including those that came back</param>
+/// <param name="Count">how many cases were closed, including those reopened since</param>
 public sealed record ClosingView(
     Guid Id,
     DateTimeOffset At,

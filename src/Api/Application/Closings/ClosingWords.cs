@@ -36,7 +36,7 @@ public static class ClosingWords
             _ => new("Không tính vào số liệu nào.", "It counts in no figure."),
         };
 
-    /// <summary>Which cases a filter takes.</summary>
+    /// <summary>Describes the filter for inactive cases.</summary>
     public static Text Idle(int days) =>
         days == 0
             ? new("Mọi hồ sơ đang mở", "Every open case")

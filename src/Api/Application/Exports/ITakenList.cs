@@ -20,7 +20,7 @@ public interface ITakenList
     Text Name => new($"danh sách {Lines.Vi}", $"list of {Lines.En}");
 
     /// <summary>Opens the list. Returns null if the viewer may not have it.</summary>
-    /// <param name="viewer">sees no need-to-know data: <see cref="Viewer.IsOpenOnly"/></param>
+    /// <param name="viewer">sees no restricted data: <see cref="Viewer.IsOpenOnly"/></param>
     ValueTask<TakenList?> OpenAsync(Viewer viewer, ListFilter filter, Language language, CancellationToken cancel);
 }
 

@@ -1,20 +1,16 @@
 namespace Procedures.Api.Application.Exports;
 
 /// <summary>The filters of a list, by the parameter names in its page's URL. The search text is "q".</summary>
-public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> given)
+public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> parameters)
 {
     public const string Words = "q";
 
-    private readonly Dictionary<string, string> given = given
+    private readonly Dictionary<string, string> parameters = parameters
         .Where(pair => !string.IsNullOrWhiteSpace(pair.Value))
         .GroupBy(pair => pair.Key, StringComparer.OrdinalIgnoreCase)
-        .ToDictionary(
-            grouped => grouped.Key,
-            grouped => grouped.First().Value!.Trim(),
-            StringComparer.OrdinalIgnoreCase
-        );
+        .ToDictionary(group => group.Key, group => group.First().Value!.Trim(), StringComparer.OrdinalIgnoreCase);
 
-    public string? this[string name] => given.GetValueOrDefault(name);
+    public string? this[string name] => parameters.GetValueOrDefault(name);
 
     /// <summary>Returns a parameter as a number; null if it is missing or not a number.</summary>
     public int? Number(string name) =>

@@ -6,9 +6,9 @@ namespace Procedures.Api.Application.Exports;
 internal static class ListWords
 {
     /// <summary>Returns the name of the list's organisation: the requested one, or else the highest in which the viewer has a post.</summary>
-    public static Text? OfWhom(ViewContext context, int? asked)
+    public static Text? OfWhom(ViewContext context, int? requested)
     {
-        var organisation = asked is { } id
+        var organisation = requested is { } id
             ? new OrganisationId(id)
             : context.Viewer.Posts.MinBy(post => post.Path.Length)?.Organisation;
         return organisation is { } at && context.Organisations.Find(at) is not null
@@ -17,10 +17,10 @@ internal static class ListWords
     }
 
     /// <summary>Builds a text in both languages, because the audit log keeps the Vietnamese one whatever the viewer's language.</summary>
-    public static Text Both(this ViewContext context, Func<ViewContext, string> words) =>
+    public static Text Both(this ViewContext context, Func<ViewContext, string> write) =>
         new(
-            words(context with { Language = Language.Vietnamese }),
-            words(context with { Language = Language.English })
+            write(context with { Language = Language.Vietnamese }),
+            write(context with { Language = Language.English })
         );
 
     /// <summary>Names the assignees for a list of work: "bí thư chi bộ Trần Thị Bình". Several are separated by semicolons.</summary>

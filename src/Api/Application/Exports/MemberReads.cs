@@ -41,11 +41,11 @@ public sealed class MemberReads(IDatabase database, CaseClock clock)
             if (day != clock.Today)
                 readBy.Clear();
             day = clock.Today;
-            if (!readBy.TryGetValue(reader, out var read))
-                readBy[reader] = read = [];
-            var entriesBefore = read.Count / PerEntry;
-            read.UnionWith(members);
-            return (read.Count / PerEntry - entriesBefore) * PerEntry;
+            if (!readBy.TryGetValue(reader, out var memberIds))
+                readBy[reader] = memberIds = [];
+            var entriesBefore = memberIds.Count / PerEntry;
+            memberIds.UnionWith(members);
+            return (memberIds.Count / PerEntry - entriesBefore) * PerEntry;
         }
     }
 }

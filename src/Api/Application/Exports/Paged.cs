@@ -18,12 +18,12 @@ internal static class Paged
         [EnumeratorCancellation] CancellationToken cancel = default
     )
     {
-        var coming = (Task<Page<T>?>?)read(null);
+        var nextPage = (Task<Page<T>?>?)read(null);
         try
         {
-            while (coming is not null && await coming is { } page)
+            while (nextPage is not null && await nextPage is { } page)
             {
-                coming = page.Next is { } next ? Task.Run(() => read(next), cancel) : null;
+                nextPage = page.Next is { } next ? Task.Run(() => read(next), cancel) : null;
                 foreach (var item in page.Items)
                     yield return item;
             }
@@ -31,8 +31,8 @@ internal static class Paged
         finally
         {
             // if the caller stops early, wait for the read that is still running
-            if (coming is not null)
-                await ((Task)coming).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (nextPage is not null)
+                await ((Task)nextPage).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 }

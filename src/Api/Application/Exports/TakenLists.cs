@@ -15,7 +15,7 @@ namespace Procedures.Api.Application.Exports;
 /// Exports every list in the same way. Its owner, its filters, the date and who exported it are written above the rows and in the audit
 /// log.
 /// </summary>
-public sealed partial class TakenLists
+public sealed partial class TakenLists(IEnumerable<ITakenList> lists, IDatabase database, CaseClock clock)
 {
     public static readonly AuditAct Act = new("list-exported", (row, _) =>
         new(
@@ -45,20 +45,14 @@ public sealed partial class TakenLists
         "The list is longer than a sheet of Excel (1,048,576 lines). Narrow it and take it again."
     );
 
-    private readonly Dictionary<string, ITakenList> lists;
-    private readonly IDatabase database;
-    private readonly CaseClock clock;
-
-    public TakenLists(IEnumerable<ITakenList> lists, IDatabase database, CaseClock clock) =>
-        (this.lists, this.database, this.clock) = (lists.ToDictionary(list => list.Id), database, clock);
+    private readonly Dictionary<string, ITakenList> lists = lists.ToDictionary(list => list.Id);
 
     public IEnumerable<ITakenList> All => lists.Values;
 
     public ITakenList? Find(string id) => lists.GetValueOrDefault(id);
 
     /// <summary>
-    /// Opens a list for export. It never contains need-to-know data, even for a member of the circle. Null if the viewer may not have the
-    /// list.
+    /// Opens a list for export, always without restricted data. Null if the viewer may not export it.
     /// </summary>
     public static ValueTask<TakenList?> OpenAsync(
         ITakenList list,
@@ -77,23 +71,23 @@ public sealed partial class TakenLists
         ListFilter filter,
         string? purpose,
         Language language,
-        Stream to,
+        Stream output,
         CancellationToken cancel = default
     )
     {
-        if (Find(id) is not { } list || await OpenAsync(list, viewer, filter, language, cancel) is not { } taken)
+        if (Find(id) is not { } list || await OpenAsync(list, viewer, filter, language, cancel) is not { } export)
             return (null, Refusals.NotFound);
-        return await WriteAsync(viewer, list, taken, purpose, language, to, cancel);
+        return await WriteAsync(viewer, list, export, purpose, language, output, cancel);
     }
 
-    /// <summary>The same for a list that the caller has opened.</summary>
+    /// <summary>Exports a list that the caller has opened.</summary>
     internal async Task<(string? Name, Refusal? Refusal)> WriteAsync(
         Viewer viewer,
         ITakenList list,
-        TakenList taken,
+        TakenList export,
         string? purpose,
         Language language,
-        Stream to,
+        Stream output,
         CancellationToken cancel
     )
     {
@@ -101,24 +95,24 @@ public sealed partial class TakenLists
         if (purpose?.Length > LongestPurpose)
             return (null, PurposeTooLong);
         var now = clock.Now;
-        var lines = 0;
-        var tongue = taken.IsReadAgain ? Language.Vietnamese : language;
-        var above = Above(list, taken, viewer, now, tongue).ToArray();
-        using (var sheet = new SheetWriter(to, list.Lines.In(tongue).UpperFirst(), taken.Columns, above))
-            await foreach (var row in taken.Rows.WithCancellation(cancel))
+        var rowCount = 0;
+        var fileLanguage = export.IsReadAgain ? Language.Vietnamese : language;
+        var heading = HeadingLines(list, export, viewer, now, fileLanguage).ToArray();
+        using (var sheet = new SheetWriter(output, list.Lines.In(fileLanguage).UpperFirst(), export.Columns, heading))
+            await foreach (var row in export.Rows.WithCancellation(cancel))
             {
-                if (++lines > WithoutPurpose && taken.IsOfPeople && purpose is null)
+                if (++rowCount > WithoutPurpose && export.IsOfPeople && purpose is null)
                     return (null, PurposeMissing);
-                if (lines + above.Length >= SheetWriter.MostRows)
+                if (rowCount + heading.Length >= SheetWriter.MostRows)
                     return (null, TooManyLines);
                 sheet.Row(row);
             }
         var words = string.Join(
             "; ",
-            Words(taken, Language.Vietnamese)
-                .Prepend(taken.Title?.Vi)
+            Words(export, Language.Vietnamese)
+                .Prepend(export.Title?.Vi)
                 .OfType<string>()
-                .Append(string.Create(CultureInfo.InvariantCulture, $"{lines} {list.Lines.Vi}"))
+                .Append(string.Create(CultureInfo.InvariantCulture, $"{rowCount} {list.Lines.Vi}"))
         );
         await AuditLog.CommitAsync(
             database,
@@ -126,49 +120,44 @@ public sealed partial class TakenLists
             viewer.Person,
             viewer.Name,
             Act,
-            new(Other: list.Name.Vi, Reason: purpose, Detail: words, People: taken.IsOfPeople ? lines : null),
+            new(Other: list.Name.Vi, Reason: purpose, Detail: words, People: export.IsOfPeople ? rowCount : null),
             cancel
         );
-        return (
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"{string.Join('_', new[] { (taken.Title ?? list.Lines).In(tongue), taken.Of?.In(tongue) }.OfType<string>().Select(Plain).Where(part => part.Length > 0))}_{now.Day:yyyy-MM-dd}.xlsx"
-            ),
-            null
-        );
+        string?[] nameParts = [(export.Title ?? list.Lines).In(fileLanguage), export.Of?.In(fileLanguage)];
+        var fileName = string.Join('_', nameParts.OfType<string>().Select(Slug).Where(part => part.Length > 0));
+        return ($"{fileName}_{Written.Iso(now.Day)}.xlsx", null);
     }
 
     /// <summary>What it is called: "Danh sách hồ sơ".</summary>
-    public static string TitleOf(ITakenList list, TakenList taken, Language language) =>
-        (taken.Title ?? list.Name).In(language).UpperFirst();
+    public static string TitleOf(ITakenList list, TakenList export, Language language) =>
+        (export.Title ?? list.Name).In(language).UpperFirst();
 
     /// <summary>Returns the list's owner and its filters, in words.</summary>
-    public static IEnumerable<string> Words(TakenList taken, Language language) =>
-        taken.Narrowed.Prepend(taken.Of).OfType<Text>().Select(words => words.In(language));
+    public static IEnumerable<string> Words(TakenList export, Language language) =>
+        export.Narrowed.Prepend(export.Of).OfType<Text>().Select(words => words.In(language));
 
-    private static IEnumerable<string> Above(
+    private static IEnumerable<string> HeadingLines(
         ITakenList list,
-        TakenList taken,
+        TakenList export,
         Viewer viewer,
         Instant now,
         Language language
     )
     {
-        string Say(string vi, string en) => language == Language.English ? en : vi;
-        yield return TitleOf(list, taken, language).ToUpperInvariant();
-        if (string.Join("; ", Words(taken, language)) is { Length: > 0 } words)
+        yield return TitleOf(list, export, language).ToUpperInvariant();
+        if (string.Join("; ", Words(export, language)) is { Length: > 0 } words)
             yield return words;
-        if (taken.Headline is { } headline)
+        if (export.Headline is { } headline)
             yield return headline;
-        yield return Say($"Số liệu tính đến ngày {now.Day.Print()}", $"As of {now.Day.Print()}");
-        yield return Say(
+        yield return language.Say($"Số liệu tính đến ngày {now.Day.Print()}", $"As of {now.Day.Print()}");
+        yield return language.Say(
             $"Người tải: {viewer.Name}, {Written.Moment(now.InVietnam)}",
             $"Taken by {viewer.Name}, {Written.Moment(now.InVietnam)}"
         );
     }
 
     /// <summary>For the name of a file: "chi-bo-thon-2".</summary>
-    private static string Plain(string words) => NotInNames().Replace(Folded.Of(words), "-").Trim('-');
+    private static string Slug(string words) => NotInNames().Replace(Folded.Of(words), "-").Trim('-');
 
     [GeneratedRegex("[^a-z0-9]+", RegexOptions.CultureInvariant)]
     private static partial Regex NotInNames();

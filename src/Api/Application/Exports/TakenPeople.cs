@@ -15,24 +15,18 @@ public sealed class TakenPeople(ExportLogStore exports, ReferenceDataCache refer
     /// <summary>Lists those who exported too many people, the latest day first.</summary>
     public async Task<IReadOnlyList<TakenInADay>> ManySinceAsync(DateOnly since, CancellationToken cancel = default)
     {
-        var taken = (await exports.SinceAsync(since, cancel)).Select(export => new TakenInADay(
-            export.By,
-            export.ByName,
-            export.Day,
-            export.People,
-            1
-        ));
+        var logged = await exports.SinceAsync(since, cancel);
         return
         [
-            .. taken
-                .GroupBy(otherTaken => (otherTaken.Person, otherTaken.Day))
-                .Select(day =>
-                    day.Last() with
-                    {
-                        People = day.Sum(otherTaken => otherTaken.People),
-                        Lists = day.Count(),
-                    }
-                )
+            .. logged
+                .GroupBy(export => (export.By, export.Day))
+                .Select(group => new TakenInADay(
+                    group.Key.By,
+                    group.Last().ByName,
+                    group.Key.Day,
+                    People: group.Sum(export => export.People),
+                    Lists: group.Count()
+                ))
                 .Where(day => day.People > Many)
                 .OrderByDescending(day => day.Day)
                 .ThenBy(day => day.Name, StringComparer.Ordinal),

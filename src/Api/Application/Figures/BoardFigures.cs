@@ -6,7 +6,7 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Figures;
 
-/// <summary>What is known of a unit in a period, and a year before.</summary>
+/// <summary>A unit's figures for a period, and for the same period a year earlier.</summary>
 /// <param name="Register">the register's figures for every organisation</param>
 /// <param name="AdmittedByMonth">admissions in each month of the period so far, in order</param>
 /// <param name="AdmittedByMonthBefore">admissions in each month of the year before; empty if the register does not cover it</param>
@@ -42,7 +42,7 @@ public sealed record UnitFigures(
 /// </summary>
 public sealed class BoardFigures(
     MemberBookCache members,
-    FigureStore reads,
+    FigureStore store,
     FigureCaseStore cases,
     FigureEntries entries,
     FigureLockStore locks,
@@ -52,19 +52,6 @@ public sealed class BoardFigures(
 )
 {
     private const string LeastOfficials = "cell.min-official";
-
-    /// <summary>Returns all known figures of a period, by id.</summary>
-    public async Task<IReadOnlyDictionary<string, FigureNumber>> OfAsync(
-        OrganisationId unit,
-        FigurePeriod period,
-        CancellationToken cancel = default
-    )
-    {
-        // These figures will be locked, so no cached data is used.
-        var said = await reads.SaidAsync(period.Until(clock.Today).Last, cancel);
-        var book = await RegisterAsync(period, cancel) with { Profiles = said.Profiles, Seats = said.Seats };
-        return await LiveAsync(book, unit, period, null, cancel);
-    }
 
     /// <summary>The lines of the board.</summary>
     public async Task<ImmutableArray<FigureLine>> LinesAsync(
@@ -79,27 +66,27 @@ public sealed class BoardFigures(
         CancellationToken cancel = default
     )
     {
-        var book = await RegisterAsync(period, cancel);
+        var register = await RegisterAsync(period, cancel);
         var before = period.Until(clock.Today).YearBefore;
-        var counts = book.CountsOf(unit, period.Until(clock.Today));
-        var countsBefore = book.CountsOf(unit, before);
+        var counts = register.CountsOf(unit, period.Until(clock.Today));
+        var countsBefore = register.CountsOf(unit, before);
         var locked = await locks.OfAsync(unit, period, cancel);
         // Use last year's lock only when the whole period is compared.
         var lockedBefore = before == period.YearBefore ? await locks.OfAsync(unit, before, cancel) : null;
         // For last year, use what the organisations had reported about themselves at that time.
-        var bookBefore = await SaidAsync(book, before.Last, cancel);
-        var live = await sums.OfUnitAsync(unit, period, () => LiveAsync(book, unit, period, counts, cancel));
+        var registerBefore = await WithReportedFactsAsync(register, before.Last, cancel);
+        var live = await sums.OfUnitAsync(unit, period, () => CountLiveAsync(register, unit, period, counts, cancel));
         var liveBefore = await sums.OfUnitAsync(unit, (period, before), () =>
-            LiveAsync(bookBefore, unit, before, countsBefore, cancel)
+            CountLiveAsync(registerBefore, unit, before, countsBefore, cancel)
         );
         return new(
             unit,
-            book,
+            register,
             new(period, live, locked?.Figures),
             new(before, liveBefore, lockedBefore?.Figures),
             await entries.OfAsync(unit, cancel),
             counts.AdmittedByMonth,
-            book.IsKnown(unit, period.YearBefore) ? book.CountsOf(unit, period.YearBefore).AdmittedByMonth : [],
+            register.IsKnown(unit, period.YearBefore) ? register.CountsOf(unit, period.YearBefore).AdmittedByMonth : [],
             locked
         );
     }
@@ -109,7 +96,7 @@ public sealed class BoardFigures(
     {
         var current = referenceData.Current;
         var on = period.Until(clock.Today).Last;
-        return await SaidAsync(
+        return await WithReportedFactsAsync(
             new(
                 await members.CurrentAsync(cancel),
                 current.Directory,
@@ -125,17 +112,21 @@ public sealed class BoardFigures(
         );
     }
 
-    private async Task<RegisterFigures> SaidAsync(RegisterFigures book, DateOnly on, CancellationToken cancel)
+    private async Task<RegisterFigures> WithReportedFactsAsync(
+        RegisterFigures register,
+        DateOnly on,
+        CancellationToken cancel
+    )
     {
-        var said = await sums.GetAsync(on, () => reads.SaidAsync(on, cancel));
-        return book with { Profiles = said.Profiles, Seats = said.Seats };
+        var reported = await sums.GetAsync(on, () => store.SaidAsync(on, cancel));
+        return register with { Profiles = reported.Profiles, Seats = reported.Seats };
     }
 
-    private async Task<IReadOnlyDictionary<string, FigureNumber>> LiveAsync(
-        RegisterFigures book,
+    private async Task<IReadOnlyDictionary<string, FigureNumber>> CountLiveAsync(
+        RegisterFigures register,
         OrganisationId unit,
         FigurePeriod period,
-        MemberCounts? counts,
+        MemberCounts counts,
         CancellationToken cancel
     )
     {
@@ -143,9 +134,9 @@ public sealed class BoardFigures(
         var days = period.Until(clock.Today);
         if (tree.Find(unit) is null)
             return FrozenDictionary<string, FigureNumber>.Empty;
-        var found = book.Of(unit, days, counts ?? book.CountsOf(unit, days));
+        var found = register.Of(unit, days, counts);
         var path = tree.ReachAt(unit, clock.Today);
-        found[Figure.Rhythm] = (await reads.MeetingsAsync(path, period, clock.Today, cancel)).Keeping;
+        found[Figure.Rhythm] = (await store.MeetingsAsync(path, period, clock.Today, cancel)).Keeping;
         foreach (var (figure, rows) in await cases.OfAsync(path, days, clock.Today, cancel: cancel))
             found[figure] = FigureCaseStore.NumberOf(figure, rows);
         return found;

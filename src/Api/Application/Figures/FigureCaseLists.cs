@@ -22,32 +22,24 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
         CancellationToken cancel
     )
     {
-        if (
-            !(
-                await cases.OfAsync(
-                    context.Organisations.ReachAt(unit, context.Today),
-                    period,
-                    context.Today,
-                    view.Figure,
-                    cancel
-                )
-            ).TryGetValue(view.Figure, out var all)
-        )
+        var path = context.Organisations.ReachAt(unit, context.Today);
+        var byFigure = await cases.OfAsync(path, period, context.Today, view.Figure, cancel);
+        if (!byFigure.TryGetValue(view.Figure, out var all))
             return null;
-        // Each text has its own count of members, and is listed regardless of how many have heard it.
-        var ofParts = view.Figure == Figure.Informed;
+        // Each circulated resolution has its own count of members, and is always listed.
+        var hasOwnCounts = view.Figure == Figure.Informed;
         var hasMissing = view.Figure is not (Figure.Informed or Figure.LateTransfers);
-        var counted = ofParts ? all.Count : all.Count(IsCounted);
+        var counted = hasOwnCounts ? all.Count : all.Count(IsCounted);
         var rows = (hasMissing ? all.Where(row => IsCounted(row) != view.ShowsMissing) : all)
             .OrderBy(KeyOf)
             .AsEnumerable();
         if (
             Cursor.Read(cursor, 3) is [var day, var organisation, var id]
-            && int.TryParse(day, CultureInfo.InvariantCulture, out var on)
-            && int.TryParse(organisation, CultureInfo.InvariantCulture, out var at)
-            && Guid.TryParse(id, out var last)
+            && int.TryParse(day, CultureInfo.InvariantCulture, out var afterDay)
+            && int.TryParse(organisation, CultureInfo.InvariantCulture, out var afterUnit)
+            && Guid.TryParse(id, out var afterCase)
         )
-            rows = rows.SkipWhile(row => KeyOf(row).CompareTo((on, at, last)) <= 0);
+            rows = rows.SkipWhile(row => KeyOf(row).CompareTo((afterDay, afterUnit, afterCase)) <= 0);
         var page = rows.Take(size + 1).ToArray();
         var names = await cases.NamesAsync(page.Select(row => row.Case).OfType<CaseId>(), cancel);
         return view with
@@ -55,12 +47,12 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
             Head = HeadOf(view.Figure, context),
             Count = counted,
             Missing = hasMissing ? all.Count - counted : null,
-            Sum = ofParts ? context.Say(FigureCaseStore.NumberOf(view.Figure, all).Words) : null,
+            Sum = hasOwnCounts ? context.Say(FigureCaseStore.NumberOf(view.Figure, all).Words) : null,
             Next =
-                page.Length > size && KeyOf(page[size - 1]) is var (ended, of, key)
-                    ? Cursor.Write(ended, of, key)
+                page.Length > size && KeyOf(page[size - 1]) is var (lastDay, lastUnit, key)
+                    ? Cursor.Write(lastDay, lastUnit, key)
                     : null,
-            Items = [.. page.Take(size).Select(row => Row(row, ofParts, unit, names, context))],
+            Items = [.. page.Take(size).Select(row => Row(row, hasOwnCounts, unit, names, context))],
         };
     }
 
@@ -71,14 +63,14 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
 
     private static FigureRowView Row(
         FigureCase row,
-        bool ofParts,
+        bool hasOwnCounts,
         OrganisationId unit,
         Dictionary<CaseId, FigureCaseName> names,
         ViewContext context
     )
     {
         var (number, name) =
-            row.Case is { } of && names.TryGetValue(of, out var found)
+            row.Case is { } caseId && names.TryGetValue(caseId, out var found)
                 ? ((string?)found.Number, NameOf(found, context))
                 : (null, context.OrganisationName(row.Organisation));
         return new(
@@ -90,10 +82,10 @@ public sealed class FigureCaseLists(FigureCaseStore cases)
         )
         {
             Case = row.Case?.ToString(),
-            Said = ofParts ? context.Say(row.Counts.Words) : number,
+            Said = hasOwnCounts ? context.Say(row.Counts.Words) : number,
             Address =
                 row.Case is not { } id ? $"/organisations/{row.Organisation}"
-                : ofParts ? Addresses.With($"/campaigns/{id}", ("unit", unit.ToString()))
+                : hasOwnCounts ? Addresses.With($"/campaigns/{id}", ("unit", unit.ToString()))
                 : $"/cases/{id}",
         };
     }

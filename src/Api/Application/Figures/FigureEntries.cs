@@ -18,7 +18,7 @@ namespace Procedures.Api.Application.Figures;
 /// Stores targets, and numbers that come from neither the register nor cases. Rows are only added. The audit log records who wrote each.
 /// </summary>
 public sealed class FigureEntries(
-    FigureEntryStore stored,
+    FigureEntryStore store,
     IDatabase database,
     ReferenceDataCache referenceData,
     CaseClock clock
@@ -29,7 +29,7 @@ public sealed class FigureEntries(
     );
 
     public const int LongestSource = 300;
-    private const long Most = 1_000_000_000;
+    private const long MaxNumber = 1_000_000_000;
 
     private static readonly Refusal Locked = new(
         "locked",
@@ -39,16 +39,16 @@ public sealed class FigureEntries(
 
     /// <inheritdoc cref="FigureEntryStore.OfAsync"/>
     public Task<ImmutableArray<FigureEntry>> OfAsync(OrganisationId organisation, CancellationToken cancel = default) =>
-        stored.OfAsync(organisation, cancel);
+        store.OfAsync(organisation, cancel);
 
     /// <inheritdoc cref="FigureEntryStore.TargetsAsync"/>
     public Task<IReadOnlyDictionary<OrganisationId, long>> TargetsAsync(
         string figure,
         FigurePeriod year,
         CancellationToken cancel = default
-    ) => stored.TargetsAsync(figure, year, cancel);
+    ) => store.TargetsAsync(figure, year, cancel);
 
-    /// <summary>Whether the viewer keeps the figures of an organisation.</summary>
+    /// <summary>Whether the viewer may enter figures for an organisation.</summary>
     public bool May(Viewer viewer, OrganisationId organisation) =>
         referenceData.Current.Directory.Find(organisation) is not null
         && ReportingUnits.MayKeep(organisation, viewer.Person, referenceData.Current.Directory, clock.Today);
@@ -56,7 +56,7 @@ public sealed class FigureEntries(
     /// <param name="number">null: withdraws the stored number</param>
     /// <param name="source">where it comes from</param>
     public Task<Refusal?> AddAsync(
-        Viewer by,
+        Viewer viewer,
         OrganisationId organisation,
         string kind,
         string figure,
@@ -64,24 +64,24 @@ public sealed class FigureEntries(
         long? number,
         string source,
         CancellationToken cancel = default
-    ) => AddAsync(by, organisation, [new(kind, figure, period, number, source)], cancel);
+    ) => AddAsync(viewer, organisation, [new(kind, figure, period, number, source)], cancel);
 
     /// <summary>Writes all of them or none.</summary>
     public async Task<Refusal?> AddAsync(
-        Viewer by,
+        Viewer viewer,
         OrganisationId organisation,
-        IReadOnlyCollection<FigureEntry> given,
+        IReadOnlyCollection<FigureEntry> submitted,
         CancellationToken cancel = default
     )
     {
         var tree = referenceData.Current.Directory;
-        if (tree.Find(organisation) is not { } found || !by.Sees(tree.PathAt(organisation, clock.Today)))
+        if (tree.Find(organisation) is not { } found || !viewer.Sees(tree.PathAt(organisation, clock.Today)))
             return Refusals.NotFound;
-        if (!May(by, organisation))
+        if (!May(viewer, organisation))
             return Refusal.NotAllowed;
-        FigureEntry[] entries = [.. given.Select(entry => entry with { Source = entry.Source.Trim() })];
-        if (entries.Select(Wrong).OfType<Refusal>().FirstOrDefault() is { } wrong)
-            return wrong;
+        FigureEntry[] entries = [.. submitted.Select(entry => entry with { Source = entry.Source.Trim() })];
+        if (entries.Select(Validate).OfType<Refusal>().FirstOrDefault() is { } refusal)
+            return refusal;
         if (entries.Length == 0)
             return null;
         return await database.RunAsync<Refusal?>(
@@ -98,8 +98,8 @@ public sealed class FigureEntries(
                         return Locked;
                 var logged = entries.Select(entry => (FigureEntered, AuditEntryOf(found, entry)));
                 await session.CommitAsync([
-                    .. entries.Select(entry => FigureEntryStore.Adding(found.Id, entry, clock.Now, by.Person)),
-                    .. await AuditLog.AddingAsync(session, clock.Now, by.Person, by.Name, [.. logged]),
+                    .. entries.Select(entry => FigureEntryStore.Adding(found.Id, entry, clock.Now, viewer.Person)),
+                    .. await AuditLog.AddingAsync(session, clock.Now, viewer.Person, viewer.Name, [.. logged]),
                 ]);
                 return null;
             },
@@ -108,32 +108,34 @@ public sealed class FigureEntries(
         );
     }
 
-    private static AuditLogEntry AuditEntryOf(Organisation of, FigureEntry entry) =>
+    private static AuditLogEntry AuditEntryOf(Organisation organisation, FigureEntry entry) =>
         new(
-            Organisation: of.Id,
-            Other: of.Name,
+            Organisation: organisation.Id,
+            Other: organisation.Name,
             Reason: entry.Source,
             Detail: $"{(Figure.Find(entry.Figure)?.Name ?? ReportForm.NameOf(entry.Figure))?.Vi ?? entry.Figure}, {entry.Period.Name.Vi}: {(entry.Number is { } number ? FigureNumber.Written(number) : "bỏ")}"
         );
 
-    private static Refusal? Wrong(FigureEntry entry) =>
-        entry.Number is < 0 or > Most
-            ? Refusal.At(
+    private static Refusal? Validate(FigureEntry entry)
+    {
+        if (entry.Number is < 0 or > MaxNumber)
+            return Refusal.At(
                 "number",
                 "invalid",
                 new("Đề nghị nhập một số từ 0 trở lên, ví dụ 1.800.", "Give a number of 0 or more, e.g. 1.800.")
-            )
-        : entry is { Number: not null, Source.Length: 0 }
-            ? Refusal.At(
+            );
+        if (entry is { Number: not null, Source.Length: 0 })
+            return Refusal.At(
                 "source",
                 "required",
                 new("Đề nghị ghi số này lấy từ đâu.", "Say where this number comes from.")
-            )
-        : entry.Source.Length > LongestSource
-            ? Refusal.At(
+            );
+        if (entry.Source.Length > LongestSource)
+            return Refusal.At(
                 "source",
                 "too-long",
                 new($"Đề nghị ghi ngắn hơn {LongestSource} chữ.", $"Write it in fewer than {LongestSource} letters.")
-            )
-        : null;
+            );
+        return null;
+    }
 }

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Figures;
 /// <summary>Lists what a number of the board counts: the people, organisations, villages or cases of a unit that the viewer sees.</summary>
 public sealed class FigureLists(
     BoardFigures board,
-    FigureStore reads,
+    FigureStore store,
     FigureCaseLists cases,
     FigureLockStore locks,
     MemberStore members,
@@ -26,7 +26,7 @@ public sealed class FigureLists(
     public async Task<FigureListView?> OfAsync(
         Viewer viewer,
         string figure,
-        int? asked,
+        int? unitId,
         string? period,
         bool missing,
         string? cursor,
@@ -38,16 +38,16 @@ public sealed class FigureLists(
         var context = views.Context(viewer, language);
         if (
             Figure.Find(figure) is not { IsTyped: false } found
-            || FigureQueries.UnitOf(viewer, asked, context) is not { } unit
+            || FigureQueries.UnitOf(viewer, unitId, context) is not { } unit
         )
             return null;
-        var whole = FigureQueries.PeriodOf(period, context.Today);
-        var days = whole.Until(context.Today);
+        var wholePeriod = FigureQueries.PeriodOf(period, context.Today);
+        var elapsed = wholePeriod.Until(context.Today);
         var view = new FigureListView(
             figure,
             context.Say(found.Name),
             context.Organisation(unit),
-            context.Say(whole.Name),
+            context.Say(wholePeriod.Name),
             0,
             null,
             missing,
@@ -58,12 +58,14 @@ public sealed class FigureLists(
             Head = new(context.Say("Tổ chức", "Organisation"), context.Say("Trực thuộc", "Below")),
         };
         if (FigureCaseStore.Has(figure))
-            return await cases.OfAsync(view, unit, days, cursor, size, context, cancel);
+            return await cases.OfAsync(view, unit, elapsed, cursor, size, context, cancel);
         if (figure == Figure.Rhythm)
         {
             var path = context.Organisations.ReachAt(unit, context.Today);
             var owing = (
-                await sums.OfUnitAsync(unit, whole, () => reads.MeetingsAsync(path, whole, context.Today, cancel))
+                await sums.OfUnitAsync(unit, wholePeriod, () =>
+                    store.MeetingsAsync(path, wholePeriod, context.Today, cancel)
+                )
             ).Owing;
             return Organisations(
                 view,
@@ -74,52 +76,61 @@ public sealed class FigureLists(
                 context
             );
         }
-        var book = await board.RegisterAsync(whole, cancel);
+        var register = await board.RegisterAsync(wholePeriod, cancel);
         if (found.IsOfPeople)
         {
-            var people = await PeopleAsync(view, book, unit, days, cursor, size, context, cancel);
-            return
-                (await locks.OfAsync(unit, whole, cancel))?.Figures.GetValueOrDefault(figure).N is { } locked
-                && locked != people.Count
-                ? people with
-                {
-                    Locked = (int)locked,
-                }
-                : people;
+            var people = await PeopleAsync(view, register, unit, elapsed, cursor, size, context, cancel);
+            var figureLock = await locks.OfAsync(unit, wholePeriod, cancel);
+            var locked = figureLock?.Figures.GetValueOrDefault(figure).N;
+            return people with { Locked = locked == people.Count ? null : (int?)locked };
         }
-        return figure switch
+        return OfOrganisations(view, register, unit, elapsed, cursor, size, context);
+    }
+
+    private static FigureListView OfOrganisations(
+        FigureListView view,
+        RegisterFigures register,
+        OrganisationId unit,
+        FigurePeriod period,
+        string? cursor,
+        int size,
+        ViewContext context
+    ) =>
+        view.Figure switch
         {
             Figure.VillageHeads or Figure.VillageSecretaries => Villages(
                 view,
-                [.. book.Villages(unit, days.Last)],
+                [.. register.Villages(unit, period.Last)],
                 cursor,
                 size,
                 context
             ),
             Figure.VillageCommittees => Organisations(
                 view,
-                book.Organisations(figure, unit, days),
-                book.Organisations(Figure.VillageCells, unit, days).Except(book.Organisations(figure, unit, days)),
+                register.Organisations(view.Figure, unit, period),
+                register
+                    .Organisations(Figure.VillageCells, unit, period)
+                    .Except(register.Organisations(view.Figure, unit, period)),
                 cursor,
                 size,
                 context
             ),
             Figure.VacantSeats => Vacancies(
                 view,
-                book.Vacancies(unit, days.Last)
+                register
+                    .Vacancies(unit, period.Last)
                     .ToDictionary(vacancy => vacancy.Organisation, vacancy => (vacancy.Vacant, vacancy.Seats)),
                 cursor,
                 size,
                 context
             ),
-            _ => Organisations(view, book.Organisations(figure, unit, days), null, cursor, size, context),
+            _ => Organisations(view, register.Organisations(view.Figure, unit, period), null, cursor, size, context),
         };
-    }
 
     /// <summary>Sorts by day, then by person id, so that a page continues where the last one ended even if people were added.</summary>
     private async Task<FigureListView> PeopleAsync(
         FigureListView view,
-        RegisterFigures book,
+        RegisterFigures register,
         OrganisationId unit,
         FigurePeriod period,
         string? cursor,
@@ -128,7 +139,8 @@ public sealed class FigureLists(
         CancellationToken cancel
     )
     {
-        var people = book.People(view.Figure, unit, period)
+        var people = register
+            .People(view.Figure, unit, period)
             .Select(entry => (entry.Day, entry.Who.Person, entry.Who.Cell));
         var all = await sums.OfUnitAsync(unit, (view.Figure, period), () => Task.FromResult(people.Order().ToArray()));
         var rows = all.AsEnumerable();

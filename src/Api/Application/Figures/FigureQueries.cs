@@ -15,9 +15,7 @@ namespace Procedures.Api.Application.Figures;
 /// <param name="By">how the members are split: one of <see cref="FigureSplit.Ways"/></param>
 public sealed record FigureQuery(int? Unit = null, string? Period = null, string? By = null);
 
-/// <summary>
-/// Reads the board of an organisation that the viewer sees. It shows nothing that the viewer could not count in the lists open to him.
-/// </summary>
+/// <summary>Reads an organisation's figures. It shows only what viewers could count in their own lists.</summary>
 public sealed class FigureQueries(
     BoardFigures board,
     FigureEntries entries,
@@ -26,7 +24,7 @@ public sealed class FigureQueries(
     Views views
 )
 {
-    private const string SmallGroup = GuardedOverrides.SmallGroup;
+    private const string SmallGroupRule = GuardedOverrides.SmallGroup;
 
     /// <returns>null if the viewer may not see that unit</returns>
     public async Task<FigureBoardView?> BoardAsync(
@@ -42,7 +40,7 @@ public sealed class FigureQueries(
         var period = PeriodOf(query.Period, context.Today);
         var found = await board.UnitAsync(unit, period, cancel);
         var (below, all) = await locks.BelowAsync(unit, period, cancel);
-        var way = query.By is { } by && FigureSplit.Ways.Contains(by) ? by : FigureSplit.ByUnit;
+        var grouping = query.By is { } by && FigureSplit.Ways.Contains(by) ? by : FigureSplit.ByUnit;
         FigureLineView[] lines =
         [
             .. found
@@ -65,14 +63,14 @@ public sealed class FigureQueries(
             entries.May(viewer, unit),
             [.. lines.Where(line => !IsOfKind(line))],
             [.. lines.Where(IsOfKind)],
-            way,
-            await PartsAsync(found.Register, way, unit, period, context, cancel),
+            grouping,
+            await PartsAsync(found.Register, grouping, unit, period, context, cancel),
             lines.Any(line => line is { Id: Figure.Admitted, NotInUse: true })
                 ? []
                 : Months(found, period, context.Today)
         );
 
-        // a number that somebody has typed or locked stands as it is
+        // a typed or locked number is always shown
         bool IsNotInUse(FigureLine line) =>
             found.Lock is null && line.Source is null && context.IsNotInUse(line.Figure.Id, line.Now.N, unit);
     }
@@ -89,24 +87,28 @@ public sealed class FigureQueries(
     }
 
     /// <summary>Returns the requested organisation, or by default the highest that the viewer sees; null if the viewer may not see it.</summary>
-    public static OrganisationId? UnitOf(Viewer viewer, int? asked, ViewContext context) =>
-        asked is { } id
-            ? context.Organisations.Find(new(id)) is not null
-            && viewer.Sees(context.Organisations.ReachAt(new(id), context.Today))
-                ? new OrganisationId(id)
-                : null
-            : viewer
-                .Posts.Where(post => context.Organisations.Find(post.Organisation) is not null)
-                .OrderBy(post => post.Path.Length)
-                .ThenBy(post => post.Organisation)
-                .Select(post => (OrganisationId?)post.Organisation)
-                .FirstOrDefault();
+    public static OrganisationId? UnitOf(Viewer viewer, int? requested, ViewContext context)
+    {
+        if (requested is { } id)
+        {
+            var isVisible =
+                context.Organisations.Find(new(id)) is not null
+                && viewer.Sees(context.Organisations.ReachAt(new(id), context.Today));
+            return isVisible ? new OrganisationId(id) : null;
+        }
+        return viewer
+            .Posts.Where(post => context.Organisations.Find(post.Organisation) is not null)
+            .OrderBy(post => post.Path.Length)
+            .ThenBy(post => post.Organisation)
+            .Select(post => (OrganisationId?)post.Organisation)
+            .FirstOrDefault();
+    }
 
-    public OrganisationId? UnitOf(Viewer viewer, int? asked, Language language) =>
-        UnitOf(viewer, asked, views.Context(viewer, language));
+    public OrganisationId? UnitOf(Viewer viewer, int? requested, Language language) =>
+        UnitOf(viewer, requested, views.Context(viewer, language));
 
-    public static FigurePeriod PeriodOf(string? asked, DateOnly today) =>
-        asked is not null && FormPeriods.Parse(asked) is { } period && period.Last < period.First.AddYears(10)
+    public static FigurePeriod PeriodOf(string? requested, DateOnly today) =>
+        requested is not null && FormPeriods.Parse(requested) is { } period && period.Last < period.First.AddYears(10)
             ? period
             : FigurePeriod.Year(today.Year);
 
@@ -210,7 +212,7 @@ public sealed class FigureQueries(
         if (figure.Id != Figure.Disciplined || MaySeeSanctions(unit, context))
             return view;
         // The province's published figure shows no small number, and no number from which a small one could be derived.
-        var least = context.Rules.At(SmallGroup, context.Today).Count;
+        var minGroupSize = context.Rules.At(SmallGroupRule, context.Today).Count;
         string InWords(FigureNumber number) =>
             number.N is { } n
                 ? context.Say(
@@ -219,18 +221,18 @@ public sealed class FigureQueries(
                             [
                                 [(int)n],
                             ],
-                            least
+                            minGroupSize
                         )
-                        .Total.Words(least)
+                        .Total.Words(minGroupSize)
                 )
                 : context.Say(number.Words);
-        bool IsSaid(FigureNumber number) => number.N is null or 0 || number.N >= least;
-        return IsSaid(line.Now) && IsSaid(line.Before)
+        bool CanDisclose(FigureNumber number) => number.N is null or 0 || number.N >= minGroupSize;
+        return CanDisclose(line.Now) && CanDisclose(line.Before)
             ? view
             : view with
             {
                 Number = InWords(line.Now),
-                N = IsSaid(line.Now) ? line.Now.N : null,
+                N = CanDisclose(line.Now) ? line.Now.N : null,
                 Before = line.Before.IsKnown ? InWords(line.Before) : null,
                 Change = null,
             };
@@ -251,7 +253,7 @@ public sealed class FigureQueries(
 
     private async Task<IReadOnlyList<FigurePartView>> PartsAsync(
         RegisterFigures register,
-        string way,
+        string grouping,
         OrganisationId unit,
         FigurePeriod period,
         ViewContext context,
@@ -259,17 +261,17 @@ public sealed class FigureQueries(
     )
     {
         var targets =
-            way == FigureSplit.ByUnit
+            grouping == FigureSplit.ByUnit
                 ? await entries.TargetsAsync(Figure.Admitted, period.TargetYear, cancel)
                 : ImmutableDictionary<OrganisationId, long>.Empty;
-        var parts = FigureSplit.Of(way, register, unit, period.Until(context.Today));
+        var parts = FigureSplit.Of(grouping, register, unit, period.Until(context.Today));
         var found = parts.Select(part =>
         {
             var id =
-                way == FigureSplit.ByUnit
+                grouping == FigureSplit.ByUnit
                     ? new OrganisationId(int.Parse(part.Id, CultureInfo.InvariantCulture))
                     : (OrganisationId?)null;
-            long? target = id is { } of && targets.TryGetValue(of, out var set) ? set : null;
+            long? target = id is { } partUnit && targets.TryGetValue(partUnit, out var entered) ? entered : null;
             return new FigurePartView(
                 part.Id,
                 context.Say(part.Name),
@@ -286,7 +288,7 @@ public sealed class FigureQueries(
                 AdmissionNotInUse = context.IsNotInUse(Figure.Admitted, part.Now.Admitted, id ?? unit),
             };
         });
-        return way == FigureSplit.ByUnit
+        return grouping == FigureSplit.ByUnit
             ?
             [
                 .. found.OrderBy(
@@ -303,10 +305,10 @@ public sealed class FigureQueries(
         var months = new List<FigureMonthView>();
         var sum = 0;
         var before = 0;
-        var whole = (period.Last.Year - period.First.Year) * 12 + period.Last.Month - period.First.Month + 1;
-        if (whole is < 2 or > 12 || !found.Known.Of(Figure.Admitted, found.Entries).Number.IsKnown)
+        var monthCount = (period.Last.Year - period.First.Year) * 12 + period.Last.Month - period.First.Month + 1;
+        if (monthCount is < 2 or > 12 || !found.Known.Of(Figure.Admitted, found.Entries).Number.IsKnown)
             return [];
-        for (var month = 0; month < whole; month++)
+        for (var month = 0; month < monthCount; month++)
         {
             var start = new DateOnly(period.First.Year, period.First.Month, 1).AddMonths(month);
             var end = start.AddMonths(1).AddDays(-1);
@@ -329,9 +331,9 @@ public sealed class FigureQueries(
     /// Whether the register is in memory within this time. A host that has just started reads all people once, and continues after the
     /// timeout.
     /// </summary>
-    public async Task<bool> IsReadyWithinAsync(TimeSpan patience, CancellationToken cancel)
+    public async Task<bool> IsReadyWithinAsync(TimeSpan timeout, CancellationToken cancel)
     {
         var reading = members.CurrentAsync(CancellationToken.None);
-        return await Task.WhenAny(reading, Task.Delay(patience, cancel)) == reading;
+        return await Task.WhenAny(reading, Task.Delay(timeout, cancel)) == reading;
     }
 }

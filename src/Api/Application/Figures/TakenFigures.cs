@@ -19,27 +19,19 @@ internal sealed class TakenFigures(FigureQueries figures) : ITakenList
         CancellationToken cancel
     )
     {
-        string Say(string vi, string en) => language == Language.English ? en : vi;
-        if (
-            await figures.BoardAsync(
-                viewer,
-                new FigureQuery(filter.Number("unit"), filter["period"], filter["by"]),
-                language,
-                cancel
-            )
-            is not { } board
-        )
+        var query = new FigureQuery(filter.Number("unit"), filter["period"], filter["by"]);
+        if (await figures.BoardAsync(viewer, query, language, cancel) is not { } board)
             return null;
         return new(
             new(board.Unit.Name),
             [
-                new(Say("Chỉ số", "Figure"), 38),
-                new(Say("Cách tính", "What is counted"), 48),
-                new(Say("Số lượng", "Number"), 14),
-                new(Say("Trên tổng số", "Of"), 14),
-                new(Say("Tỷ lệ", "Share"), 12),
-                new(Say("Cùng kỳ năm trước", "A year before"), 18),
-                new(Say("Nguồn", "Source"), 30),
+                new(language.Say("Chỉ số", "Figure"), 38),
+                new(language.Say("Cách tính", "What is counted"), 48),
+                new(language.Say("Số lượng", "Number"), 14),
+                new(language.Say("Trên tổng số", "Of"), 14),
+                new(language.Say("Tỷ lệ", "Share"), 12),
+                new(language.Say("Cùng kỳ năm trước", "A year before"), 18),
+                new(language.Say("Nguồn", "Source"), 30),
             ],
             board
                 .Lines.Concat(board.Kinds)
@@ -61,7 +53,7 @@ internal sealed class TakenFigures(FigureQueries figures) : ITakenList
             Headline =
                 board.On == viewer.Today
                     ? null
-                    : Say($"Hết ngày {board.On.Print()}", $"At the end of {board.On.Print()}"),
+                    : language.Say($"Hết ngày {board.On.Print()}", $"At the end of {board.On.Print()}"),
         };
     }
 }
@@ -100,8 +92,8 @@ internal sealed class TakenFigureList(FigureLists lists) : ITakenList
             [
                 new(head.Name, 40),
                 new(head.Place, 48),
-                .. head.Said is { } said ? [new SheetColumn(said, 24)] : Array.Empty<SheetColumn>(),
-                .. head.On is { } on ? [new SheetColumn(on, 14)] : Array.Empty<SheetColumn>(),
+                .. head.Said is { } detailTitle ? [new SheetColumn(detailTitle, 24)] : Array.Empty<SheetColumn>(),
+                .. head.On is { } dateTitle ? [new SheetColumn(dateTitle, 14)] : Array.Empty<SheetColumn>(),
             ],
             Paged
                 .AllAsync<FigureRowView>(

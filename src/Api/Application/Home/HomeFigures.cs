@@ -7,7 +7,7 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Home;
 
-/// <summary>The first page's figures in one line each, as the API gives them. Each is null where there is nothing to say.</summary>
+/// <summary>The dashboard's figures in one line each, as the API gives them. Each is null where there is nothing to say.</summary>
 internal static class HomeFigures
 {
     public static HomeFigure? Work(InboxView work, ViewContext context)
@@ -15,25 +15,25 @@ internal static class HomeFigures
         if (work.Total == 0)
             return null;
         var due = work.Items.Count(item => item.BindingDeadline is { State: not DeadlineViews.Paused, DaysLeft: <= 0 });
-        var beside =
+        var detail =
             due == 0 ? null : context.Say($"{due} việc đến hạn hôm nay hoặc đã quá hạn", $"{due} due today or late");
         var words = context.Say("việc chờ đồng chí", work.Total == 1 ? "item waits for you" : "items wait for you");
-        return new("work", Written.Number(work.Total), words, beside, "/work");
+        return new("work", Written.Number(work.Total), words, detail, "/work");
     }
 
     public static HomeFigure? Late(LateGroup[] groups, OrganisationId unit, ViewContext context)
     {
-        if (groups is not [var most, ..])
+        if (groups is not [var largest, ..])
             return null;
         var all = groups.Sum(group => group.Items.Count);
-        var beside =
-            $"{Written.Number(most.Items.Count)} {context.Say("việc ở", "at")} {context.Organisation(most.Filter.Unit).Name}";
+        var detail =
+            $"{Written.Number(largest.Items.Count)} {context.Say("việc ở", "at")} {context.Organisation(largest.Filter.Unit).Name}";
         var words = context.Say("việc quá hạn", all == 1 ? "item is late" : "items are late");
         return new(
             "late",
             Written.Number(all),
             words,
-            groups is [{ Filter.Itself: true }] ? null : beside,
+            groups is [{ Filter.Itself: true }] ? null : detail,
             new LateFilter(unit).Address
         );
     }
@@ -46,10 +46,10 @@ internal static class HomeFigures
         if (target.Now.Of is { } whole)
             words += $", {target.Now.Percent} {context.Say("của", "of")} {FigureNumber.Written(whole)}";
         var before = target.Before.Number;
-        var beside = target.Before.N is null
+        var detail = target.Before.N is null
             ? null
             : context.Say($"cùng ngày năm trước {before}", $"{before} by this day last year");
-        return new("admitted", FigureNumber.Written(admitted), words, beside, target.Now.Address ?? "/figures");
+        return new("admitted", FigureNumber.Written(admitted), words, detail, target.Now.Address ?? "/figures");
     }
 
     /// <summary>The campaign that needs attention most.</summary>
@@ -67,11 +67,11 @@ internal static class HomeFigures
     /// <summary>The meetings of the latest month that has cases.</summary>
     public static HomeFigure? Meetings(Overview overview)
     {
-        var (unit, book, _, context) = overview;
-        if (book.Meetings.Months.LastOrDefault(known => book.Meetings.Owed(unit, known).Any()) is not { } month)
+        var (unit, metrics, _, context) = overview;
+        if (metrics.Meetings.Months.LastOrDefault(period => metrics.Meetings.Owed(unit, period).Any()) is not { } month)
             return null;
-        var met = overview.View(book.Meetings.Met(unit, month));
-        var paused = overview.View(book.Find(unit, UnitFigure.Paused));
+        var met = overview.View(metrics.Meetings.Met(unit, month));
+        var paused = overview.View(metrics.Find(unit, UnitFigure.Paused));
         var words = context.Say(
             $"chi bộ đã họp {month.Name.Vi}, {met.Percent}",
             $"cells met in {month.Name.En}, {met.Percent}"

@@ -7,21 +7,21 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Home;
 
-/// <summary>One of the few figures of the first page.</summary>
+/// <summary>One of the few figures of the dashboard.</summary>
 /// <param name="Number">"787", "20/3.494"</param>
 /// <param name="Words">what it is, after the number: "kết nạp năm nay, 43,72 % của 1.800"</param>
 /// <param name="Beside">the line below it; null if there is none</param>
 /// <param name="Address">the list behind it</param>
 public sealed record HomeFigure(string Id, string Number, string Words, string? Beside, string Address);
 
-/// <summary>A unit with late work below it.</summary>
-/// <param name="Holder">who holds most of it, with their post and their part of it</param>
+/// <summary>A unit with overdue tasks below it.</summary>
+/// <param name="Holder">the main assignee, with their post and number of tasks</param>
 /// <param name="Days">by how many working days the oldest item is late</param>
 public sealed record LateUnitView(OrganisationReference Unit, string Holder, int Days, int Late, string Address);
 
-/// <summary>A leader's first page: his own work, a few figures that are counted automatically, and who holds late work.</summary>
-/// <param name="Work">the leader's most urgent work items</param>
-/// <param name="MoreWork">how many more work items the leader has</param>
+/// <summary>A leader's dashboard: their own tasks, key figures, and who has overdue tasks.</summary>
+/// <param name="Work">the leader's most urgent tasks</param>
+/// <param name="MoreWork">how many more tasks the leader has</param>
 public sealed record HomeView(
     OrganisationReference Unit,
     DateTimeOffset At,
@@ -35,14 +35,14 @@ public sealed record HomeView(
     /// <summary>The host has just started and is still reading the register. The figures about people follow in a moment.</summary>
     public bool IsReading { get; init; }
 
-    /// <summary>Targets, campaigns, units and holders; null while the register is being read.</summary>
+    /// <summary>Targets, campaigns, units and assignees; null while the register is being read.</summary>
     public OverviewView? Overview { get; init; }
 
-    /// <summary>What is wrong, and the pictures of the units; null while the register is being read.</summary>
+    /// <summary>The problems and the status of each unit; null while the register is being read.</summary>
     public SituationView? Situation { get; init; }
 }
 
-/// <summary>Builds a leader's first page. From need-to-know cases it shows only the leader's own work.</summary>
+/// <summary>Builds a leader's dashboard. From restricted cases it shows only the leader's own work.</summary>
 public sealed class HomeQueries(
     InboxQueries inbox,
     UnitQueries units,
@@ -53,7 +53,7 @@ public sealed class HomeQueries(
 )
 {
     /// <summary>The longest time that a request waits for the register to be read.</summary>
-    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RegisterTimeout = TimeSpan.FromSeconds(1);
 
     private const int MostWork = 5,
         MostUnits = 10,
@@ -62,7 +62,7 @@ public sealed class HomeQueries(
     /// <summary>When a leader last opened this page on this host.</summary>
     internal Instant LastOpened { get; private set; }
 
-    /// <summary>Whether the viewer gets this first page, as the leader of an organisation that has others below it.</summary>
+    /// <summary>Whether the viewer gets this dashboard, as the leader of an organisation that has others below it.</summary>
     public static bool IsFor(Viewer viewer, OrganisationDirectory tree) =>
         Leadership.CommitteeOf(viewer, tree) is not null;
 
@@ -79,24 +79,24 @@ public sealed class HomeQueries(
             language,
             people: false
         );
-        var situation = await figures.IsReadyWithinAsync(Soon, cancel)
+        var situation = await figures.IsReadyWithinAsync(RegisterTimeout, cancel)
             ? await situations.ShownAsync(unit, context)
             : null;
         var work = await readingWork;
         var overview = situation?.Top;
-        var shown = situation is null ? null : await units.ViewAsync(situation.Top, situation.Campaigns);
+        var overviewView = situation is null ? null : await units.ViewAsync(situation.Top, situation.Campaigns);
         var late = (overview?.Late ?? await lateWork.ShownAsync(unit)).Below(unit);
 
         List<HomeFigure?> headlines = [HomeFigures.Work(work, context), HomeFigures.Late(late, unit, context)];
-        if (overview is not null && shown is not null)
+        if (overview is not null && overviewView is not null)
             headlines.AddRange(
-                HomeFigures.Admitted(shown.Targets[0], context),
-                HomeFigures.Campaign(shown),
+                HomeFigures.Admitted(overviewView.Targets[0], context),
+                HomeFigures.Campaign(overviewView),
                 HomeFigures.Meetings(overview)
             );
         return new(
             Unit: context.Organisation(unit),
-            At: shown?.At ?? context.Now.InVietnam,
+            At: overviewView?.At ?? context.Now.InVietnam,
             Figures: [.. headlines.OfType<HomeFigure>()],
             Work: [.. work.Items.Take(MostWork)],
             MoreWork: Math.Max(0, work.Total - MostWork),
@@ -108,7 +108,7 @@ public sealed class HomeQueries(
         )
         {
             IsReading = overview is null,
-            Overview = shown,
+            Overview = overviewView,
             Situation = situation?.View(viewer.Person),
         };
     }

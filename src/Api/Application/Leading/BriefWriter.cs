@@ -7,11 +7,11 @@ using Procedures.Figures;
 namespace Procedures.Api.Application.Leading;
 
 /// <summary>Writes a unit's weekly brief from its figures of now and of the week before.</summary>
-internal sealed class BriefWriter(Situation situation, WeekFigures? before)
+internal sealed class BriefWriter(Situation situation, WeekFigures? lastWeek)
 {
     public const int MostNeeds = 3;
 
-    private const int InHeadline = 2;
+    private const int ChangesInHeadline = 2;
 
     private readonly Overview overview = situation.Top;
     private readonly ViewContext context = situation.Top.Context;
@@ -32,7 +32,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? before)
     /// <param name="allTasks">how much own work there is</param>
     public Brief Write(PersonId reader, IReadOnlyList<BriefLine> tasks, int allTasks)
     {
-        BriefLine[] below = [.. NeedsBelow(reader).Take(MostNeeds)];
+        BriefLine[] below = [.. ProblemsBelow(reader).Take(MostNeeds)];
         // The reader's own work comes first, but one place is left for a problem in a lower unit.
         BriefLine[] own = [.. tasks.Take(below.Length > 0 ? MostNeeds - 1 : MostNeeds)];
         ImmutableArray<BriefLine> needs = [.. own.Concat(below).Take(MostNeeds)];
@@ -44,9 +44,9 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? before)
         var news = situation.News(reader);
         var monday = Weeks.MondayOf(context.Today);
         var moment = Written.Moment(overview.Book.At.InVietnam);
-        var changesTitle = before is null
+        var changesTitle = lastWeek is null
             ? context.Say("Tình hình hiện nay", "How things stand")
-            : context.Say($"Thay đổi từ ngày {before.Day:dd/MM}", $"Changes since {before.Day:dd/MM}");
+            : context.Say($"Thay đổi từ ngày {lastWeek.Day:dd/MM}", $"Changes since {lastWeek.Day:dd/MM}");
         return new(
             Unit: context.Organisation(overview.Unit).Name,
             Week: context.Say($"Tuần {monday:dd/MM}", $"Week of {monday:dd/MM}"),
@@ -70,14 +70,14 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? before)
         if (news.Count > 0)
             return news[0].Lead;
         if (!changes.IsEmpty)
-            return string.Join("; ", changes.Take(InHeadline).Select(line => $"{line.Title}: {line.State}"));
+            return string.Join("; ", changes.Take(ChangesInHeadline).Select(line => $"{line.Title}: {line.State}"));
         return overview.LateFigure.Number.N is > 0 and var late
             ? context.Say($"Vẫn còn {late} việc quá hạn", $"Still late: {late}")
             : context.Say("Số liệu không đổi", "No figure has changed");
     }
 
-    /// <summary>The unit with most late work, then the campaigns that are not on schedule, then further units.</summary>
-    private IEnumerable<BriefLine> NeedsBelow(PersonId reader)
+    /// <summary>The unit with the most overdue tasks, then the campaigns that are not on schedule, then further units.</summary>
+    private IEnumerable<BriefLine> ProblemsBelow(PersonId reader)
     {
         // among equals, the order is that of the headlines
         var byWeakness = situation.Heat.UnitsByWeakness().ToList();
@@ -119,7 +119,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? before)
     {
         foreach (var figure in Figures())
         {
-            var earlier = Earlier(WeekKeys.Of(figure));
+            var earlier = LastWeekValue(WeekKeys.Of(figure));
             var change = figure.Number.N - (earlier ?? 0);
             if (change == 0)
                 continue;
@@ -143,9 +143,9 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? before)
     private Text? NoteOf(UnitFigure figure) =>
         figure.Note ?? (figure.Id == Figure.Admitted ? TargetViews.Verdict(overview) : null);
 
-    /// <summary>Work that lapses is no longer late, so late work falls although nobody has done it.</summary>
+    /// <summary>A lapsed task is no longer overdue, so the count falls although nobody did the task.</summary>
     private int LapsedSinceLastBrief(OrganisationId unit) =>
-        before is null ? 0 : situation.Duties.Lapses.CountSince(unit, before.Day);
+        lastWeek is null ? 0 : situation.Duties.Lapses.CountSince(unit, lastWeek.Day);
 
     private static Text LapseNote(int count) =>
         new(
@@ -155,7 +155,7 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? before)
 
     private IEnumerable<BriefLine> GoodNews() =>
         from child in overview.Below
-        let earlier = Earlier(WeekKeys.OfLateAt(child.Unit))
+        let earlier = LastWeekValue(WeekKeys.OfLateAt(child.Unit))
         where child.Exists && earlier > 0 && child.LateFigure.Number.N == 0 && LapsedSinceLastBrief(child.Unit) == 0
         orderby earlier descending
         select new BriefLine(
@@ -180,6 +180,6 @@ internal sealed class BriefWriter(Situation situation, WeekFigures? before)
 
     private string OpenLabel => context.Say("Xem", "Look");
 
-    private long? Earlier(string key) =>
-        before is not null && before.Numbers.TryGetValue(key, out var number) ? number : null;
+    private long? LastWeekValue(string key) =>
+        lastWeek is not null && lastWeek.Numbers.TryGetValue(key, out var number) ? number : null;
 }

@@ -10,10 +10,10 @@ using Procedures.Digests;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>The brief with the pictures of the first page, for its own page and its files.</summary>
+/// <summary>The brief with the dashboard's charts, for its page and its exports.</summary>
 public sealed record IllustratedBrief(Brief Brief, SituationView Situation);
 
-/// <summary>The weekly brief for leaders of committees. It never mentions need-to-know work, even to a reader in its circle.</summary>
+/// <summary>The weekly brief for leaders of committees. It never mentions restricted tasks.</summary>
 public sealed class Briefs(
     SituationQueries situations,
     WeekFigureStore weeks,
@@ -30,8 +30,8 @@ public sealed class Briefs(
         if (Leadership.CommitteeOf(viewer, context.Organisations) is not { } unit)
             return null;
         var situation = await situations.ShownAsync(unit, context);
-        var own = await mornings.OwnAsync(viewer.Person);
-        var brief = await WriteAsync(await WriterAsync(situation), viewer.Person, own, language);
+        var ownTasks = await mornings.OwnAsync(viewer.Person);
+        var brief = await WriteAsync(await WriterAsync(situation), viewer.Person, ownTasks, language);
         return new(brief, situation.View(viewer.Person));
     }
 
@@ -50,29 +50,29 @@ public sealed class Briefs(
         return writers;
     }
 
-    /// <param name="own">the most urgent first</param>
+    /// <param name="ownTasks">the most urgent first</param>
     internal async Task<Brief> WriteAsync(
         BriefWriter writer,
         PersonId reader,
-        IEnumerable<OwnWork> own,
+        IEnumerable<OwnWork> ownTasks,
         Language language
     )
     {
         var current = referenceData.Current;
         var context = views.Context(views.ProvinceReader(), language);
-        OwnWork[] ordinary = [.. own.Where(work => !work.Restricted)];
+        OwnWork[] ordinary = [.. ownTasks.Where(work => !work.Restricted)];
         OwnWork[] urgent = [.. ordinary.Take(BriefWriter.MostNeeds)];
-        var heads = await cases.HeadsAsync(urgent.Select(work => work.Case));
+        var summaries = await cases.HeadsAsync(urgent.Select(work => work.Case));
         return writer.Write(reader, [.. urgent.Select(LineOf)], ordinary.Length);
 
         BriefLine LineOf(OwnWork work)
         {
-            var head = heads[work.Case];
-            var drawing = current.Definitions.Find(head.DefinitionVersion)!;
-            var deadline = BindingDeadlines.OfRow(work.Limits.Binding, head.Organisation, drawing, context);
+            var summary = summaries[work.Case];
+            var definition = current.Definitions.Find(summary.DefinitionVersion)!;
+            var deadline = BindingDeadlines.OfRow(work.Limits.Binding, summary.Organisation, definition, context);
             return new(
-                Title: Words.Step(work.Step, drawing, context).Name,
-                Note: context.CaseName(head.SubjectName, head.Organisation),
+                Title: Words.Step(work.Step, definition, context).Name,
+                Note: context.CaseName(summary.SubjectName, summary.Organisation),
                 State: deadline?.Words ?? "",
                 Button: context.Say("Mở việc", "Open"),
                 Address: $"/work-items/{new WorkItemKey(work.Case, work.Item)}",

@@ -4,10 +4,10 @@ using Procedures.Api.Storage.Leading;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>A part of the late work. A number and the list behind it are made from the same filter.</summary>
+/// <summary>A filter on overdue tasks. A number and the list behind it use the same filter.</summary>
 public sealed record LateFilter(OrganisationId Unit)
 {
-    /// <summary>Only the work that counts in no unit below.</summary>
+    /// <summary>Only the unit's own tasks, without those of lower units.</summary>
     public bool Itself { get; init; }
 
     /// <summary>Work that waits at a higher level counts there, and not in the unit of its case.</summary>
@@ -24,10 +24,10 @@ public sealed record LateFilter(OrganisationId Unit)
     /// <summary>"admission/appraisal": a procedure with a step or a span.</summary>
     public string? Step { get; init; }
 
-    /// <summary>An urging goes to whoever holds the work, and not to the heads of their units.</summary>
+    /// <summary>Sends the follow-up to the assignees instead of the heads of their units.</summary>
     public bool ToHolders { get; init; }
 
-    /// <summary>An urging of a whole unit goes to heads first.</summary>
+    /// <summary>A follow-up of a whole unit goes to heads first.</summary>
     public bool GoesToHeads => this is { ToHolders: false, Holder: null, Case: null, Step: null };
 
     public string Address => AddressOf("/late");
@@ -54,7 +54,7 @@ public sealed record LateFilter(OrganisationId Unit)
         && (Case is null || item.Case.Id == Case || item.Parent == Case)
         && (Step is null || StepOf(item) == Step);
 
-    /// <summary>The path of the case's unit. If every holder is above that unit, the path of the lowest of them.</summary>
+    /// <summary>The path of the case's unit. If every assignee is above that unit, the path of the lowest of them.</summary>
     internal static string HeldAt(LateItem item)
     {
         var path = item.UnitPath;

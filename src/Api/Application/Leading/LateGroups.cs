@@ -4,9 +4,9 @@ using Procedures.Api.Storage.Leading;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>The late work of one unit at one step.</summary>
-/// <param name="Oldest">it names the step</param>
-/// <param name="UrgeAddress">null where the viewer leads none of the holders</param>
+/// <summary>The overdue tasks of one unit at one step.</summary>
+/// <param name="Oldest">the oldest task, which supplies the step name</param>
+/// <param name="UrgeAddress">null where the viewer leads none of the assignees</param>
 public sealed record LateStepView(
     string Procedure,
     int Count,
@@ -20,11 +20,11 @@ public sealed record LateStepView(
     public string? FollowUp { get; init; }
 }
 
-/// <param name="Steps">those with most late work</param>
+/// <param name="Steps">those with the most overdue tasks</param>
 public sealed record LateGroupView(string Place, int Count, string Address, IReadOnlyList<LateStepView> Steps);
 
-/// <summary>Sums up a long list of late work by unit and step, the largest first.</summary>
-public sealed class LateGroups(LateQueries late, UrgingStore urgings, Views views)
+/// <summary>Sums up a long list of overdue tasks by unit and step, the largest first.</summary>
+public sealed class LateGroups(LateQueries late, UrgingStore followUps, Views views)
 {
     private const int LongestPlainList = 10;
     private const int UnitsOnPage = 8;
@@ -49,7 +49,7 @@ public sealed class LateGroups(LateQueries late, UrgingStore urgings, Views view
         var skipped = int.TryParse(cursor, out var number) ? Math.Clamp(number, 0, units.Length) : 0;
         var next = skipped + UnitsOnPage < units.Length ? $"{skipped + UnitsOnPage}" : null;
         LateGroup[] shown = [.. units.Skip(skipped).Take(UnitsOnPage)];
-        var history = await urgings.OfAsync(shown.SelectMany(unit => unit.Items));
+        var history = await followUps.OfAsync(shown.SelectMany(unit => unit.Items));
         return new([.. shown.Select(UnitView)], next);
 
         LateGroupView UnitView(LateGroup unit) =>
@@ -80,16 +80,16 @@ public sealed class LateGroups(LateQueries late, UrgingStore urgings, Views view
         Urging[] latest = [.. step.Items.SelectMany(item => history[(item.Case.Id, item.Deadline)].Take(1))];
         if (latest.Length == 0)
             return null;
-        var day = latest.Max(urging => urging.Day);
+        var day = latest.Max(followUp => followUp.Day);
         var share = $"{latest.Length}/{step.Items.Count}";
         var words =
-            latest.Count(urging => urging.Day == day) == step.Items.Count
+            latest.Count(followUp => followUp.Day == day) == step.Items.Count
                 ? context.Say($"Đã đôn đốc ngày {day:dd/MM}", $"Followed up on {day:dd/MM}")
                 : context.Say(
                     $"Đã đôn đốc {share} việc, gần nhất ngày {day:dd/MM}",
                     $"{share} followed up, last on {day:dd/MM}"
                 );
-        var answered = latest.Count(urging => urging.IsAnswered);
+        var answered = latest.Count(followUp => followUp.IsAnswered);
         return answered == 0
             ? words
             : words + context.Say($"; {answered} việc đã có trả lời", $"; {answered} answered");

@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <param name="IsCut">the holder has more late work than one act can hand over</param>
+/// <param name="IsCut">the assignee has more overdue tasks than can be reassigned at once</param>
 public sealed record LateHandOverView(
     string Holder,
     IReadOnlyList<LateRowView> Items,
@@ -13,40 +13,40 @@ public sealed record LateHandOverView(
     bool IsCut
 );
 
-/// <summary>A leader gives one holder's late work to somebody else.</summary>
+/// <summary>Lets a leader reassign one person's overdue tasks.</summary>
 public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner runner, Views views)
 {
-    private static readonly Refusal NothingLeft = new(
+    private static readonly Refusal NothingToHandOver = new(
         "nothing-to-hand-over",
         "Người này không còn giữ việc quá hạn.",
         "This person holds no late work any more."
     );
 
-    /// <summary>Null where the viewer can hand over nothing of the filter's holder.</summary>
+    /// <summary>Null if the viewer can reassign none of this person's tasks.</summary>
     public async Task<LateHandOverView?> PreviewAsync(Viewer viewer, LateFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
         var work = await late.ShownAsync(filter.Unit);
-        if (HeldOf(work, filter, context) is not { } held)
+        if (AssignedTasksOf(work, filter, context) is not { } assigned)
             return null;
-        var receivers = await handOver.ReceiversAsync(viewer, [.. Colleagues(held, context)], language);
+        var receivers = await handOver.ReceiversAsync(viewer, [.. Colleagues(assigned, context)], language);
         return new(
-            held.Holder.Name,
-            [.. held.Items.Take(UrgingQueries.MostItems).Select(item => LateQueries.Row(item, work, context))],
+            assigned.Holder.Name,
+            [.. assigned.Items.Take(UrgingQueries.MostItems).Select(item => LateQueries.Row(item, work, context))],
             [.. receivers.OrderBy(receiver => (receiver.AwayUntil is not null, receiver.Items, receiver.Id))],
-            IsCut: held.Items.Count > UrgingQueries.MostItems
+            IsCut: assigned.Items.Count > UrgingQueries.MostItems
         );
     }
 
     public async Task<Refusal?> DoAsync(Viewer viewer, LateFilter filter, PersonId? receiver, string? reason)
     {
         var context = views.Context(viewer, Language.Vietnamese);
-        if (HeldOf(await late.ReadAsync(filter.Unit, context.Today), filter, context) is not { } held)
-            return NothingLeft;
-        if (receiver is not { } to || !Colleagues(held, context).Contains(to))
+        if (AssignedTasksOf(await late.ReadAsync(filter.Unit, context.Today), filter, context) is not { } assigned)
+            return NothingToHandOver;
+        if (receiver is not { } to || !Colleagues(assigned, context).Contains(to))
             return Refusal.At("to", "required", new("Đề nghị chọn người nhận.", "Choose the receiver."));
 
-        var workItems = held
+        var workItems = assigned
             .Items.Take(UrgingQueries.MostItems)
             .SelectMany(item => item.Holders, (item, holder) => (item.Case, holder.WorkItem));
         var commands =
@@ -61,14 +61,17 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
         return refusal;
     }
 
-    private static HeldWork? HeldOf(LateWork work, LateFilter filter, ViewContext context) =>
+    private static HeldWork? AssignedTasksOf(LateWork work, LateFilter filter, ViewContext context) =>
         filter.Holder is null ? null : HeldWork.Of(context.ToActOn(work.List(filter), filter)).SingleOrDefault();
 
-    /// <summary>Returns the people with a post in the holder's organisation or its parent, if the viewer leads that organisation.</summary>
-    private static IEnumerable<PersonId> Colleagues(HeldWork held, ViewContext context)
+    /// <summary>
+    /// Returns the people with a post in the assignee's organisation or its parent, if the viewer leads that
+    /// organisation.
+    /// </summary>
+    private static IEnumerable<PersonId> Colleagues(HeldWork assigned, ViewContext context)
     {
         var tree = context.Organisations;
-        var place = held.Holder.Organisation;
+        var place = assigned.Holder.Organisation;
         return tree.AncestorsAt(place, context.Today)
             .Take(1)
             .Prepend(place)
@@ -76,6 +79,6 @@ public sealed class LateHandOver(LateQueries late, HandOver handOver, CaseRunner
             .SelectMany(tree.AllPostsAt)
             .Where(post => post.Covers(context.Today))
             .Select(post => post.Person)
-            .Except([held.Person, context.Viewer.Person]);
+            .Except([assigned.Person, context.Viewer.Person]);
     }
 }

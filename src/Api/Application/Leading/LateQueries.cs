@@ -8,10 +8,10 @@ using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>Lists late work with its holders, for a viewer who sees the unit.</summary>
+/// <summary>Lists overdue tasks with their assignees, for a viewer who sees the unit.</summary>
 public sealed class LateQueries(
     LateWorkStore store,
-    UrgingStore urgings,
+    UrgingStore followUps,
     ProvinceSums sums,
     ReferenceDataCache referenceData,
     CaseClock clock,
@@ -39,26 +39,28 @@ public sealed class LateQueries(
                 ? Cursor.Write(last.Due.DayNumber, last.Case.Number, last.Deadline)
                 : null;
 
-        var history = await urgings.OfAsync(page);
-        var urgedToday = await urgings.UrgedOnAsync(
+        var history = await followUps.OfAsync(page);
+        var followedUpToday = await followUps.UrgedOnAsync(
             context.Today,
             page.SelectMany(item => item.Holders).Select(holder => holder.Person)
         );
-        return new(context.Organisation(filter.Unit), all.Length, [.. page.Select(WithActs)], next)
+        return new(context.Organisation(filter.Unit), all.Length, [.. page.Select(WithActions)], next)
         {
             Holder = filter.Holder is { } person && all.Length > 0 ? NameOf(all[0], person) : null,
             MayAct = context.ToActOn(all, filter).Any(),
         };
 
-        LateRowView WithActs(LateItem item)
+        LateRowView WithActions(LateItem item)
         {
             var ofCase = filter with { Case = item.Case.Id, Step = LateFilter.StepOf(item) };
-            var led = context.ToActOn([item], filter).SingleOrDefault()?.Holders ?? [];
+            var subordinates = context.ToActOn([item], filter).SingleOrDefault()?.Holders ?? [];
             return Row(item, late, context) with
             {
                 Urgings = [.. UrgingWords.Latest(history[(item.Case.Id, item.Deadline)], item, context)],
-                UrgeAddress = led.Any(holder => !urgedToday.Contains(holder.Person)) ? ofCase.UrgeAddress : null,
-                HandOverAddress = led is [var first, ..]
+                UrgeAddress = subordinates.Any(holder => !followedUpToday.Contains(holder.Person))
+                    ? ofCase.UrgeAddress
+                    : null,
+                HandOverAddress = subordinates is [var first, ..]
                     ? (ofCase with { Holder = first.Person }).HandOverAddress
                     : null,
             };
@@ -68,7 +70,7 @@ public sealed class LateQueries(
             item.Holders.First(holder => holder.Person == person).Name;
     }
 
-    /// <summary>For pages. The late work of a large province is cached for a minute, or until some of it ends.</summary>
+    /// <summary>For pages. A large province's result is cached for a minute, or until an overdue task ends.</summary>
     internal async Task<LateWork> ShownAsync(OrganisationId unit) =>
         unit == referenceData.Current.Directory.Root
             ? await sums.ForLeadersAsync(
@@ -78,7 +80,7 @@ public sealed class LateQueries(
             )
             : await ReadAsync(unit, clock.Today);
 
-    /// <summary>For acts and mails, which never use the cache.</summary>
+    /// <summary>For commands and emails, which never use the cache.</summary>
     internal async Task<LateWork> ReadAsync(OrganisationId unit, DateOnly today)
     {
         var current = referenceData.Current;
@@ -94,26 +96,32 @@ public sealed class LateQueries(
         ViewContext context
     )
     {
-        var urgedToday = await urgings.UrgedOnAsync(context.Today, holders.Select(held => held.Person));
+        var followedUpToday = await followUps.UrgedOnAsync(context.Today, holders.Select(assigned => assigned.Person));
         return [.. holders.Select(View)];
 
-        LateHolderView View(HeldWork held)
+        LateHolderView View(HeldWork assigned)
         {
-            var own = held.IsHead ? new(held.Holder.Organisation) : filter with { Holder = held.Person };
-            var post = $"{context.Role(held.Holder.Role)}, {context.Organisation(held.Holder.Organisation).Label}";
-            var isLed = held.IsHead || context.ToActOn(held.Items, own).Any();
+            var personFilter = assigned.IsHead
+                ? new(assigned.Holder.Organisation)
+                : filter with
+                {
+                    Holder = assigned.Person,
+                };
+            var post =
+                $"{context.Role(assigned.Holder.Role)}, {context.Organisation(assigned.Holder.Organisation).Label}";
+            var isLed = assigned.IsHead || context.ToActOn(assigned.Items, personFilter).Any();
             return new(
-                held.Person.Value,
-                held.Holder.Name,
+                assigned.Person.Value,
+                assigned.Holder.Name,
                 post,
-                held.Items.Count,
-                late.DaysLate(held.Items[0]),
-                own.Address
+                assigned.Items.Count,
+                late.DaysLate(assigned.Items[0]),
+                personFilter.Address
             )
             {
-                UrgeAddress = isLed ? own.UrgeAddress : null,
-                IsUrgedToday = isLed && urgedToday.Contains(held.Person),
-                AwayUntil = context.Organisations.AbsenceOf(held.Person, context.Today)?.To,
+                UrgeAddress = isLed ? personFilter.UrgeAddress : null,
+                IsUrgedToday = isLed && followedUpToday.Contains(assigned.Person),
+                AwayUntil = context.Organisations.AbsenceOf(assigned.Person, context.Today)?.To,
             };
         }
     }

@@ -2,7 +2,7 @@ using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>Somebody with the late work that they hold.</summary>
+/// <summary>An assignee with a summary of their overdue tasks.</summary>
 /// <param name="Post">"Cán bộ tổ chức, Đảng bộ xã A"</param>
 /// <param name="Days">working days that their oldest is late</param>
 /// <param name="Address">the list of this work</param>
@@ -32,10 +32,10 @@ public sealed record LateRowView(
     /// <summary>Each with name and post.</summary>
     public IReadOnlyList<string> Holders { get; init; } = [];
 
-    /// <summary>The latest urging of each holder and head, and their latest answer, in sentences.</summary>
+    /// <summary>The latest follow-up of each assignee and head, and their latest answer, in sentences.</summary>
     public IReadOnlyList<string> Urgings { get; init; } = [];
 
-    /// <summary>Null where the viewer can urge nobody about it today.</summary>
+    /// <summary>The follow-up form; null if the viewer cannot follow up this task today.</summary>
     public string? UrgeAddress { get; init; }
 
     public string? HandOverAddress { get; init; }
@@ -44,7 +44,7 @@ public sealed record LateRowView(
 /// <param name="Count">the rows of all pages</param>
 public sealed record LateListView(OrganisationReference Unit, int Count, IReadOnlyList<LateRowView> Items, string? Next)
 {
-    /// <summary>The name of the holder to whom the list is narrowed.</summary>
+    /// <summary>The name of the assignee to whom the list is narrowed.</summary>
     public string? Holder { get; init; }
 
     /// <summary>The viewer leads somebody who holds this work.</summary>

@@ -5,27 +5,27 @@ using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>What one person holds of some late work, the oldest first.</summary>
+/// <summary>One person's overdue tasks, the oldest first.</summary>
 internal sealed record HeldWork(LateHolder Holder, IReadOnlyList<LateItem> Items)
 {
     public PersonId Person => Holder.Person;
 
-    /// <summary>The person answers for the work as the head of a unit, and others may hold it.</summary>
+    /// <summary>The person is responsible as the head of a unit. The tasks may be assigned to others.</summary>
     public bool IsHead { get; init; }
 
-    /// <summary>The person who holds most comes first. Work in a shared queue counts for each of its holders.</summary>
+    /// <summary>The person who holds most comes first. Work in a shared queue counts for each of its assignees.</summary>
     public static HeldWork[] Of(IEnumerable<LateItem> items) =>
         [
             .. from item in items
             from holder in item.Holders.DistinctBy(holder => holder.Person)
-            group (holder, item) by holder.Person into held
-            orderby held.Count() descending
-            let mainPost = held.GroupBy(pair => pair.holder.Role).MaxBy(ofRole => ofRole.Count())!
-            select new HeldWork(mainPost.First().holder, [.. held.Select(pair => pair.item)]),
+            group (holder, item) by holder.Person into assigned
+            orderby assigned.Count() descending
+            let mainPost = assigned.GroupBy(pair => pair.holder.Role).MaxBy(ofRole => ofRole.Count())!
+            select new HeldWork(mainPost.First().holder, [.. assigned.Select(pair => pair.item)]),
         ];
 }
 
-/// <summary>The late work of one unit, as a line of a summary.</summary>
+/// <summary>The overdue tasks of one unit, as a line of a summary.</summary>
 /// <param name="Days">working days that the oldest is late</param>
 internal sealed record LateGroup(LateFilter Filter, IReadOnlyList<LateItem> Items, int Days)
 {
@@ -35,18 +35,18 @@ internal sealed record LateGroup(LateFilter Filter, IReadOnlyList<LateItem> Item
         context.Say(Filter.PlaceName(context.Organisation(Filter.Unit).Name));
 }
 
-/// <summary>The late work of a unit and of every unit below it, at one moment.</summary>
+/// <summary>The overdue tasks of a unit and of every unit below it, at one moment.</summary>
 internal sealed class LateWork(IEnumerable<LateItem> items, ReferenceData referenceData, DateOnly today)
 {
     private readonly ILookup<string, LateItem> byPath = UnitPaths.RollUp(items, item => item.UnitPath);
 
     public int Count(LateFilter filter) => Within(filter.Unit).Count(filter.Keeps);
 
-    /// <summary>The late work that a unit answers for. It leaves out what waits at a higher level.</summary>
+    /// <summary>Returns the overdue tasks that a unit is responsible for, without those waiting at a higher level.</summary>
     public LateGroup? HeldIn(OrganisationId unit)
     {
         var filter = new LateFilter(unit) { WhereHeld = true };
-        return Within(unit).Where(filter.Keeps).ToArray() is [_, ..] held ? GroupOf(filter, held) : null;
+        return Within(unit).Where(filter.Keeps).ToArray() is [_, ..] assigned ? GroupOf(filter, assigned) : null;
     }
 
     /// <summary>The oldest first.</summary>
@@ -96,18 +96,18 @@ internal sealed class LateWork(IEnumerable<LateItem> items, ReferenceData refere
 
     public Text StepName(LateItem item)
     {
-        var drawing = referenceData.Definitions.Find(item.Case.DefinitionVersion)!;
-        return drawing.Nodes.GetValueOrDefault(item.Of)?.Label
-            ?? drawing.Spans.FirstOrDefault(span => span.Id == item.Of)?.Name
-            ?? drawing.Name;
+        var definition = referenceData.Definitions.Find(item.Case.DefinitionVersion)!;
+        return definition.Nodes.GetValueOrDefault(item.Of)?.Label
+            ?? definition.Spans.FirstOrDefault(span => span.Id == item.Of)?.Name
+            ?? definition.Name;
     }
 
-    /// <summary>The order of every list of late work.</summary>
+    /// <summary>The order of every list of overdue tasks.</summary>
     public static (int Day, string Number, int Deadline) PlaceOf(LateItem item) =>
         (item.Due.DayNumber, item.Case.Number, item.Deadline);
 
-    private LateGroup GroupOf(LateFilter filter, LateItem[] kept) =>
-        new(filter, kept, DaysLate(kept.MinBy(item => item.Due)!));
+    private LateGroup GroupOf(LateFilter filter, LateItem[] tasks) =>
+        new(filter, tasks, DaysLate(tasks.MinBy(item => item.Due)!));
 
     private static LateGroup[] LargestFirst(IEnumerable<LateGroup> groups) =>
         [.. groups.OrderByDescending(group => (group.Items.Count, group.Days))];

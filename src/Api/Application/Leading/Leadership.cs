@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Leading;
 /// <summary>What and whom a viewer leads.</summary>
 internal static class Leadership
 {
-    /// <summary>The highest organisation that the viewer leads and that is no cell.</summary>
+    /// <summary>The highest organisation that the viewer leads, other than a cell.</summary>
     public static OrganisationId? CommitteeOf(Viewer viewer, OrganisationDirectory tree) =>
         LeadingPosts(viewer)
             .Where(post =>
@@ -44,7 +44,7 @@ internal static class Leadership
     public static bool AnswersFor(this ViewContext context, UrgedFigure figure) =>
         context.Organisations.Find(new(figure.Unit)) is not null && context.Leads(new(figure.Unit));
 
-    /// <summary>The items with only those holders on whom the viewer may act. Items without any are left out.</summary>
+    /// <summary>The items with only those assignees on whom the viewer may act. Items without any are left out.</summary>
     public static IEnumerable<LateItem> ToActOn(
         this ViewContext context,
         IEnumerable<LateItem> items,

@@ -8,7 +8,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>One unit's figures in words. First page, unit page and weekly brief are all made from this.</summary>
+/// <summary>One unit's figures in words, for the dashboard, the unit page and the weekly brief.</summary>
 internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Late, ViewContext Context)
 {
     /// <summary>By parent. A unit that was merged or dissolved stays for a year, because what it did is still counted above it.</summary>
@@ -34,7 +34,7 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
                 : null,
         };
 
-    /// <summary>The late work that the unit answers for.</summary>
+    /// <summary>The overdue tasks that the unit is responsible for.</summary>
     public UnitFigure HeldLateFigure
     {
         get
@@ -69,7 +69,8 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
     public UnitFigureView View(UnitFigure figure) => UnitFigureView.From(figure, Context);
 
     /// <summary>
-    /// Returns the units directly below that need attention. Those with more reasons come first, then those with more late work.
+    /// Returns the units directly below that need attention. Those with more reasons come first, then those with more
+    /// overdue tasks.
     /// </summary>
     public OrganisationId[] NeedingAttention() =>
         Book.Derived<OrganisationId[]>((Unit, Late), () =>
@@ -102,15 +103,15 @@ internal sealed record Overview(OrganisationId Unit, UnitBook Book, LateWork Lat
     public CountLink? Bottleneck()
     {
         if (
-            Late.List(new(Unit)).GroupBy(LateFilter.StepOf).MaxBy(step => step.Count()) is not { } most
-            || most.Count() < 2
+            Late.List(new(Unit)).GroupBy(LateFilter.StepOf).MaxBy(step => step.Count()) is not { } worstStep
+            || worstStep.Count() < 2
         )
             return null;
-        var name = Late.StepName(most.First());
+        var name = Late.StepName(worstStep.First());
         return Link(
-            most.Count(),
+            worstStep.Count(),
             new($"việc quá hạn dồn ở “{name.Vi}”", $"items are late at “{name.En}”"),
-            new LateFilter(Unit) { Step = most.Key }.Address
+            new LateFilter(Unit) { Step = worstStep.Key }.Address
         );
     }
 

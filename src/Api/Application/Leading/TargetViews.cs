@@ -10,19 +10,19 @@ internal static class TargetViews
 
     public static TargetView Of(Overview overview)
     {
-        var (unit, book, _, context) = overview;
+        var (unit, metrics, _, context) = overview;
         var today = context.Today;
         var soFar = FigurePeriod.YearTo(today);
         var lastYear = FigurePeriod.Year(today.Year - 1);
-        var admitted = book.Find(unit, Figure.Admitted);
-        var admittedLastYear = book.Admitted(unit, lastYear);
+        var admitted = metrics.Find(unit, Figure.Admitted);
+        var admittedLastYear = metrics.Admitted(unit, lastYear);
         var pace = overview.Pace;
 
-        // a typed or locked number has no days, so it has no curve and no pace
+        // a typed or locked number has no admission dates, so it has no curve and no pace
         var isCounted = admitted.Address is not null;
         var window = TargetPace.Window(today, context.Rules.At(PaceDays, today).Count);
         var forecast =
-            isCounted && book.Admitted(unit, window) is { Note: null, Number.N: { } recent }
+            isCounted && metrics.Admitted(unit, window) is { Note: null, Number.N: { } recent }
                 ? pace?.Forecast(window, recent)
                 : null;
         var planMethod = context.Say(
@@ -36,7 +36,7 @@ internal static class TargetViews
 
         return new(
             overview.View(admitted),
-            overview.View(book.Admitted(unit, soFar.YearBefore)),
+            overview.View(metrics.Admitted(unit, soFar.YearBefore)),
             overview.View(admittedLastYear),
             context.Say(Verdict(overview)),
             today
@@ -54,8 +54,8 @@ internal static class TargetViews
 
         int[] RunningTotals(FigurePeriod period, int months)
         {
-            var byMonth = book.Derived((unit, period), () =>
-                book.Admissions(unit, period).CountBy(day => day.Month).ToArray()
+            var byMonth = metrics.Derived((unit, period), () =>
+                metrics.Admissions(unit, period).CountBy(day => day.Month).ToArray()
             );
             return
             [

@@ -4,7 +4,7 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>The rule values by which a figure is fine, to be watched, or poor. See docs/reference/figure-definitions.md.</summary>
+/// <summary>The limits at which a figure is on track, at risk or behind. See docs/reference/figure-definitions.md.</summary>
 internal sealed class Thresholds
 {
     private const int Hundred = 100;
@@ -71,7 +71,7 @@ internal sealed class Thresholds
     public Signal OfResult(FigureNumber result) => OfPlan(result, watchPercent: Hundred);
 
     /// <param name="days">working days that the oldest item is late</param>
-    /// <param name="cells">in the unit. Above a hundred, it takes more late work to be poor</param>
+    /// <param name="cells">the unit's number of cells; above a hundred, the limit grows in proportion</param>
     public Signal OfLate(int count, int days, int cells)
     {
         if (count * Hundred >= LatePoor * Math.Max(cells, Hundred))

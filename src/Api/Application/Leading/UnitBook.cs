@@ -18,8 +18,8 @@ internal sealed record AdmissionEntries(
 /// <summary>The figures of a unit and of each unit below it, from the register and the cases. They are the same for every viewer.</summary>
 internal sealed class UnitBook(RegisterFigures register, DateOnly today)
 {
-    /// <summary>A cache that all books share. It is valid while the register caches the period and the tree is unchanged.</summary>
-    private static readonly ConditionalWeakTable<PeriodMembers, Ceremonies> Kept = [];
+    /// <summary>A shared cache. It is valid while the register caches the period and the tree is unchanged.</summary>
+    private static readonly ConditionalWeakTable<PeriodMembers, Ceremonies> CeremonyCache = [];
 
     private readonly ConcurrentDictionary<OrganisationId, UnitFigure[]> figures = [];
 
@@ -27,7 +27,7 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
 
     private readonly ConcurrentDictionary<OrganisationId, double?[]> curves = [];
 
-    private readonly ConcurrentDictionary<OrganisationId, DateOnly?> beginnings = [];
+    private readonly ConcurrentDictionary<OrganisationId, DateOnly?> registerStarts = [];
     private readonly ConcurrentDictionary<(Type, object), object> derived = [];
 
     /// <summary>When it was counted.</summary>
@@ -54,24 +54,24 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
 
     public IReadOnlyList<UnitFigure> Of(OrganisationId unit) => figures.GetOrAdd(unit, CountAll);
 
-    /// <summary>Keeps a result for the other readers of this book. It must not depend on who reads.</summary>
-    /// <param name="key">everything beside the book that the result depends on</param>
+    /// <summary>Caches a result computed from these figures. It must not depend on the viewer.</summary>
+    /// <param name="key">all other inputs of the result</param>
     public T Derived<T>(object key, Func<T> compute)
         where T : class => (T)derived.GetOrAdd((typeof(T), key), _ => compute());
 
     /// <summary>Last year's admissions against last year's target.</summary>
     public UnitFigure AdmittedLastYear(OrganisationId unit) => lastYears.GetOrAdd(unit, AgainstTarget, LastYear);
 
-    /// <summary>The days of the ceremonies. A cell counts where it belonged on that day.</summary>
+    /// <summary>The dates of the admission ceremonies. A cell counts where it belonged on that date.</summary>
     public IEnumerable<DateOnly> Admissions(OrganisationId unit, FigurePeriod period) => AdmissionsByUnit(period)[unit];
 
     /// <param name="count">the number of admissions, if the caller has counted them already</param>
     public UnitFigure Admitted(OrganisationId unit, FigurePeriod period, int? count = null)
     {
-        var begins = Begins(unit);
+        var registerStart = RegisterStartOf(unit);
         var days = period.Until(today);
-        var number = FigureNumber.OfEvents(count ?? Admissions(unit, days).Count(), days, begins);
-        var isPartial = number.IsKnown && begins > period.First;
+        var number = FigureNumber.OfEvents(count ?? Admissions(unit, days).Count(), days, registerStart);
+        var isPartial = number.IsKnown && registerStart > period.First;
         return new(
             Figure.Admitted,
             Figure.Find(Figure.Admitted)!.Name,
@@ -82,7 +82,9 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
             Direction = 1,
             Period = $"{period.First.Year}",
             IsPartial = isPartial,
-            Note = isPartial ? new Text($"tính từ {begins.Print()}", $"counted since {begins.Print()}") : null,
+            Note = isPartial
+                ? new Text($"tính từ {registerStart.Print()}", $"counted since {registerStart.Print()}")
+                : null,
         };
     }
 
@@ -95,7 +97,8 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
         where Tree.Get(id).Exists(today) && !Tree.PostAt(id, role, today).Any()
         select id;
 
-    private DateOnly? Begins(OrganisationId unit) => beginnings.GetOrAdd(unit, id => register.Begins(id, YearSoFar));
+    private DateOnly? RegisterStartOf(OrganisationId unit) =>
+        registerStarts.GetOrAdd(unit, id => register.Begins(id, YearSoFar));
 
     private double?[] CountByMonth(OrganisationId unit)
     {
@@ -105,7 +108,7 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
         [
             .. from month in Meetings.Months
             let start = month.Start.AddMonths(-1)
-            select Begins(unit) <= start ? counts.GetValueOrDefault((start.Year, start.Month)) : (double?)null,
+            select RegisterStartOf(unit) <= start ? counts.GetValueOrDefault((start.Year, start.Month)) : (double?)null,
         ];
     }
 
@@ -176,8 +179,8 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
     private ILookup<OrganisationId, DateOnly> AdmissionsByUnit(FigurePeriod period)
     {
         var members = register.Members.In(period);
-        if (Kept.TryGetValue(members, out var kept) && kept.Tree == Tree)
-            return kept.Days;
+        if (CeremonyCache.TryGetValue(members, out var cached) && cached.Tree == Tree)
+            return cached.Days;
         var days = members
             .Moves.Where(move => move.Kind == MemberMoves.Admitted && Tree.Find(move.Cell) is not null)
             .SelectMany(
@@ -185,7 +188,7 @@ internal sealed class UnitBook(RegisterFigures register, DateOnly today)
                 (move, unit) => (unit, move.Day)
             )
             .ToLookup(pair => pair.unit, pair => pair.Day);
-        Kept.AddOrUpdate(members, new(Tree, days));
+        CeremonyCache.AddOrUpdate(members, new(Tree, days));
         return days;
     }
 

@@ -26,7 +26,7 @@ public sealed class UnitBooks(
 {
     internal Thresholds Thresholds => Thresholds.Of(referenceData.Current, clock.Today);
 
-    /// <summary>For pages. The book of a large province is cached for a minute, or until somebody enters a target.</summary>
+    /// <summary>For pages. A large province's result is cached for a minute, or until somebody enters a target.</summary>
     /// <param name="allMonths">false: the meetings of earlier months may be an hour old</param>
     internal async Task<UnitBook> ShownAsync(OrganisationId top, bool allMonths = true) =>
         top == referenceData.Current.Directory.Root
@@ -37,7 +37,7 @@ public sealed class UnitBooks(
             )
             : await ReadAsync(top, allMonths, isForPage: true);
 
-    /// <summary>For mails. It follows every change of the register.</summary>
+    /// <summary>For emails. It follows every change of the register.</summary>
     internal Task<UnitBook> ReadAsync(OrganisationId top) => ReadAsync(top, allMonths: true, isForPage: false);
 
     private async Task<UnitBook> ReadAsync(OrganisationId top, bool allMonths, bool isForPage)
@@ -52,10 +52,10 @@ public sealed class UnitBooks(
         var readingMeetings = allMonths ? MeetingsAsync(months) : RecentMeetingsAsync();
         var readingThisYear = EntriesAsync(year);
         var readingLastYear = EntriesAsync(year.YearBefore);
-        var said = await SumAsync(isForPage, nameof(UnitBooks), () => figures.SaidAsync(today, default));
+        var reported = await SumAsync(isForPage, nameof(UnitBooks), () => figures.SaidAsync(today, default));
         var proposals = await cases.OfAsync(path, new(months[0].Start, today), today, Figure.Proposals);
         var unanswered = proposals[Figure.Proposals].Where(proposal => proposal.Counts.N == 0);
-        return new(new(await readingMembers, tree, said.Profiles) { Seats = said.Seats }, today)
+        return new(new(await readingMembers, tree, reported.Profiles) { Seats = reported.Seats }, today)
         {
             At = clock.Now,
             Thresholds = Thresholds,
@@ -102,9 +102,10 @@ public sealed class UnitBooks(
     {
         var tree = current.Directory;
         // A campaign records who is not rated long before anybody has a grade. So check for real grades.
-        var noted = (await CountedAsync(today.Year)).Grades;
+        var recordedGrades = (await CountedAsync(today.Year)).Grades;
         var hasGrades =
-            RatingFigures.RuleOf(today.Year, current.Rules)?.Grades.Any(grade => noted.Contains(grade.Id)) == true;
+            RatingFigures.RuleOf(today.Year, current.Rules)?.Grades.Any(grade => recordedGrades.Contains(grade.Id))
+            == true;
         var year = hasGrades ? today.Year : today.Year - 1;
         var grades = RatingFigures.RuleOf(year, current.Rules)?.Grades ?? [];
         var within = CampaignQueries.EverWithin.Get(tree, today, top);

@@ -4,28 +4,32 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>Finds the head who answers for late work when a leader urges a whole unit.</summary>
-internal sealed class UnitHeads(OrganisationId urgedUnit, ViewContext context)
+/// <summary>Finds the heads who receive a follow-up on a whole unit.</summary>
+internal sealed class UnitHeads(OrganisationId targetUnit, ViewContext context)
 {
     private readonly OrganisationDirectory tree = context.Organisations;
     private readonly Dictionary<OrganisationId, Position?> heads = [];
 
-    /// <summary>A leader of the urged unit itself addresses the heads of the units directly below it.</summary>
+    /// <summary>Leaders who follow up their own unit write to the heads of the units directly below.</summary>
     private readonly bool isOwnUnit = context.Viewer.Posts.Any(post =>
-        post.Organisation == urgedUnit && post.May.Contains(PostRight.Lead)
+        post.Organisation == targetUnit && post.May.Contains(PostRight.Lead)
     );
 
-    /// <summary>Gives each piece of work to the head above its holder. Work for which no head answers stays with its holder.</summary>
+    /// <summary>Groups tasks by the head above their assignee. A task without such a head stays with its assignee.</summary>
     public HeldWork[] Gather(IEnumerable<HeldWork> holders) =>
         [
-            .. from held in holders
-            from item in held.Items
-            let head = HeadFor(item, held.Holder)
-            group (Receiver: head ?? held.Holder, IsHead: head is not null, Item: item) by (
-                head ?? held.Holder
-            ).Person into own
-            let items = own.Select(line => line.Item).DistinctBy(LateWork.PlaceOf).OrderBy(LateWork.PlaceOf).ToList()
-            let main = own.MaxBy(line => line.IsHead)
+            .. from assigned in holders
+            from item in assigned.Items
+            let head = HeadFor(item, assigned.Holder)
+            group (Receiver: head ?? assigned.Holder, IsHead: head is not null, Item: item) by (
+                head ?? assigned.Holder
+            ).Person into ofRecipient
+            let items = ofRecipient
+                .Select(line => line.Item)
+                .DistinctBy(LateWork.PlaceOf)
+                .OrderBy(LateWork.PlaceOf)
+                .ToList()
+            let main = ofRecipient.MaxBy(line => line.IsHead)
             orderby items.Count descending
             select new HeldWork(main.Receiver, items) { IsHead = main.IsHead },
         ];
@@ -43,15 +47,15 @@ internal sealed class UnitHeads(OrganisationId urgedUnit, ViewContext context)
     private OrganisationId? UnitOf(LateHolder holder) =>
         tree.AncestorsAt(holder.Organisation, context.Today)
             .Prepend(holder.Organisation)
-            .Where(unit => (isOwnUnit ? tree.ParentAt(unit, context.Today) : unit) == urgedUnit)
+            .Where(unit => (isOwnUnit ? tree.ParentAt(unit, context.Today) : unit) == targetUnit)
             .Cast<OrganisationId?>()
             .FirstOrDefault();
 
     /// <summary>The highest leader of the unit who is not away.</summary>
     private Position? HeadOf(OrganisationId unit)
     {
-        if (heads.TryGetValue(unit, out var known))
-            return known;
+        if (heads.TryGetValue(unit, out var cached))
+            return cached;
         return heads[unit] = context.LeadersOf(unit).FirstOrDefault(post => !tree.IsAbsent(post.Person, context.Today));
     }
 }

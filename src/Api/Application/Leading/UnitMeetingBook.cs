@@ -18,7 +18,10 @@ internal sealed class UnitMeetingBook(
 )
 {
     private readonly ILookup<string, OwedMeeting> byMonth = owed.ToLookup(meeting => meeting.Month.Id);
-    private readonly Period[] over = [.. months.Where(month => MeetingPeriods.IsOver(month, referenceData, today))];
+    private readonly Period[] closedMonths =
+    [
+        .. months.Where(month => MeetingPeriods.IsOver(month, referenceData, today)),
+    ];
     private readonly ConcurrentDictionary<string, ILookup<string, OwedMeeting>> byMonthAndPath = [];
     private readonly ConcurrentDictionary<OrganisationId, int> pauses = [];
     private readonly ConcurrentDictionary<(OrganisationId, string), UnitFigure> met = [];
@@ -27,22 +30,22 @@ internal sealed class UnitMeetingBook(
     public IReadOnlyList<Period> Months => months;
 
     /// <summary>The months that can no longer be entered, the earliest first.</summary>
-    public IReadOnlyList<Period> MonthsOver => over;
+    public IReadOnlyList<Period> MonthsOver => closedMonths;
 
     /// <summary>The months that can still be entered, the earliest first.</summary>
-    public IEnumerable<Period> MonthsOpen => months.Skip(over.Length);
+    public IEnumerable<Period> MonthsOpen => months.Skip(closedMonths.Length);
 
-    /// <summary>Has the months before the recent ones, if this book has not read them itself.</summary>
+    /// <summary>The older months, if this instance has loaded only the recent ones.</summary>
     public UnitMeetingBook? Earlier { get; init; }
 
     /// <summary>The latest month that can no longer be entered.</summary>
-    public Period LastMonth => over.LastOrDefault(months[0]);
+    public Period LastMonth => closedMonths.LastOrDefault(months[0]);
 
     public static Period[] MonthsUntil(DateOnly today) =>
         [
             .. Enumerable
                 .Range(-11, 12)
-                .Select(back => MeetingPeriods.Of(new DateOnly(today.Year, today.Month, 1).AddMonths(back), 1)),
+                .Select(offset => MeetingPeriods.Of(new DateOnly(today.Year, today.Month, 1).AddMonths(offset), 1)),
         ];
 
     /// <summary>The months that a unit's figures need: the two latest that are over, and those after them.</summary>
@@ -125,7 +128,8 @@ internal sealed class UnitMeetingBook(
 
     /// <summary>Cells without a meeting in each of the two latest months that are over.</summary>
     public IEnumerable<OrganisationId> Paused(OrganisationId unit) =>
-        over.TakeLast(2)
+        closedMonths
+            .TakeLast(2)
             .SelectMany(month => Owed(unit, month))
             .Where(meeting => meeting.IsMissed)
             .CountBy(meeting => meeting.CellPath)
@@ -137,7 +141,7 @@ internal sealed class UnitMeetingBook(
 
     public UnitFigure PausedFigure(OrganisationId unit)
     {
-        var isKnown = over.TakeLast(2).All(month => Owed(unit, month).Any());
+        var isKnown = closedMonths.TakeLast(2).All(month => Owed(unit, month).Any());
         var name = new Text("Chi bộ không họp hai tháng liền", "Cells without a meeting for two months");
         return new(
             UnitFigure.Paused,

@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Leading;
 
 /// <summary>The page of a unit and its lists. Each answers null for a unit that the viewer does not see.</summary>
 public sealed class UnitQueries(
-    UnitBooks books,
+    UnitBooks metricsReader,
     DutyBooks duties,
     LateQueries late,
     CampaignQueries campaigns,
@@ -31,8 +31,8 @@ public sealed class UnitQueries(
         var tree = context.Organisations;
         var parent = tree.ParentAt(unit, context.Today);
         var above =
-            parent is { } seen && viewer.Sees(tree.ReachAt(seen, context.Today))
-                ? await OverviewAsync(seen, context)
+            parent is { } parentUnit && viewer.Sees(tree.ReachAt(parentUnit, context.Today))
+                ? await OverviewAsync(parentUnit, context)
                 : null;
         var own = above is null ? await OverviewAsync(unit, context) : above with { Unit = unit };
         return new(
@@ -76,21 +76,22 @@ public sealed class UnitQueries(
         var context = views.Context(viewer, language);
         if (FigureQueries.UnitOf(viewer, query.Unit, context) is not { } unit)
             return null;
-        var book = await books.ShownAsync(unit);
-        var month = book.Meetings.Months.FirstOrDefault(known => known.Id == query.Month);
+        var metrics = await metricsReader.ShownAsync(unit);
+        var month = metrics.Meetings.Months.FirstOrDefault(period => period.Id == query.Month);
         return query.Figure switch
         {
-            UnitFigure.Paused => List(book.Find(unit, query.Figure), book.Meetings.Paused(unit)),
-            UnitFigure.NoSecretary => List(book.Find(unit, query.Figure), book.WithoutSecretary(unit)),
+            UnitFigure.Paused => List(metrics.Find(unit, query.Figure), metrics.Meetings.Paused(unit)),
+            UnitFigure.NoSecretary => List(metrics.Find(unit, query.Figure), metrics.WithoutSecretary(unit)),
             UnitFigure.Met when month is not null => List(
-                book.Meetings.Met(unit, month),
-                book.Meetings.Owed(unit, month)
+                metrics.Meetings.Met(unit, month),
+                metrics
+                    .Meetings.Owed(unit, month)
                     .Where(meeting => meeting.IsHeld != query.Missing)
                     .Select(meeting => UnitPaths.Last(meeting.CellPath))
             ),
             UnitFigure.NotMet when month is not null => List(
-                book.Meetings.NotMetFigure(unit, month),
-                book.Meetings.NotMet(unit, month)
+                metrics.Meetings.NotMetFigure(unit, month),
+                metrics.Meetings.NotMet(unit, month)
             ),
             UnitFigure.Lapsed when await LapsedAsync() is { } lapsed => List(lapsed.Figure, lapsed.Organisations),
             _ => null,
@@ -124,7 +125,7 @@ public sealed class UnitQueries(
         string NoteOn(OrganisationId row)
         {
             var isOfMeetings = query.Figure is UnitFigure.Met or UnitFigure.NotMet or UnitFigure.Paused;
-            var since = isOfMeetings ? book.Meetings.NotMetSince(row) : null;
+            var since = isOfMeetings ? metrics.Meetings.NotMetSince(row) : null;
             var head = context.LeadersOf(row).FirstOrDefault();
             // cells of one name differ by their committee
             var parent = context.Organisations.ParentAt(row, context.Today);
@@ -139,7 +140,7 @@ public sealed class UnitQueries(
     internal async Task<Overview> OverviewAsync(OrganisationId unit, ViewContext context, bool allMonths = true)
     {
         var readingLate = late.ShownAsync(unit);
-        return new(unit, await books.ShownAsync(unit, allMonths), await readingLate, context);
+        return new(unit, await metricsReader.ShownAsync(unit, allMonths), await readingLate, context);
     }
 
     internal Task<IReadOnlyList<CampaignListView>> CampaignsAsync(OrganisationId unit) =>
@@ -165,9 +166,9 @@ public sealed class UnitQueries(
     private static ComparedFigureView[] Compared(Overview own, Overview? above)
     {
         var ofParent = above?.Figures.ToDictionary(figure => figure.Id, own.View);
-        var ofSisters = (above?.Below ?? [])
-            .Where(sister => sister.Exists)
-            .SelectMany(sister => sister.Figures)
+        var siblingScores = (above?.Below ?? [])
+            .Where(sibling => sibling.Exists)
+            .SelectMany(sibling => sibling.Figures)
             .ToLookup(figure => figure.Id, figure => figure.Score);
         return
         [
@@ -181,7 +182,7 @@ public sealed class UnitQueries(
         // where all are equal, a rank says nothing
         string? RankOf(UnitFigure figure)
         {
-            decimal[] scores = [.. ofSisters[figure.Id].OfType<decimal>()];
+            decimal[] scores = [.. siblingScores[figure.Id].OfType<decimal>()];
             var isRanked = own.Exists && figure.Score is not null && scores.Any(score => score != figure.Score);
             return isRanked ? $"{1 + scores.Count(score => score > figure.Score)}/{scores.Length}" : null;
         }
@@ -189,16 +190,16 @@ public sealed class UnitQueries(
 
     private static UnitMonthView[] Months(Overview overview)
     {
-        var (unit, book, _, context) = overview;
-        DateOnly[] ceremonies = [.. book.Admissions(unit, new(book.Meetings.Months[0].Start, context.Today))];
+        var (unit, metrics, _, context) = overview;
+        DateOnly[] ceremonies = [.. metrics.Admissions(unit, new(metrics.Meetings.Months[0].Start, context.Today))];
         return
         [
-            .. from month in book.Meetings.Months
+            .. from month in metrics.Meetings.Months
             let days = new FigurePeriod(month.Start, month.End)
-            let admitted = book.Admitted(unit, days, ceremonies.Count(days.Covers))
+            let admitted = metrics.Admitted(unit, days, ceremonies.Count(days.Covers))
             select new UnitMonthView(
                 month.Start,
-                overview.View(book.Meetings.Met(unit, month)),
+                overview.View(metrics.Meetings.Met(unit, month)),
                 overview.View(admitted)
             ),
         ];

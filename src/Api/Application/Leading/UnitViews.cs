@@ -64,7 +64,7 @@ public sealed record TargetView(
     /// <summary>On 31 December at this pace; null where the register does not know the pace.</summary>
     public long? Forecast { get; init; }
 
-    /// <summary>How plan and forecast are reckoned.</summary>
+    /// <summary>How the plan and the forecast are calculated.</summary>
     public string Method { get; init; } = "";
 
     /// <summary>The running total at the end of each month that is over.</summary>
@@ -84,7 +84,7 @@ public sealed record RunningCampaignView(
 
 public sealed record UnitAttentionView(OrganisationReference Unit, IReadOnlyList<CountLink> Reasons);
 
-/// <summary>What a leader's first page and a unit's page have in common.</summary>
+/// <summary>What a leader's dashboard and a unit's page have in common.</summary>
 public sealed record OverviewView
 {
     /// <summary>When it was counted.</summary>
@@ -105,7 +105,7 @@ public sealed record OverviewView
 
     public required UnitFigureView Late { get; init; }
 
-    /// <summary>Those who hold most of the late work.</summary>
+    /// <summary>The assignees with the most overdue tasks.</summary>
     public required IReadOnlyList<LateHolderView> Holders { get; init; }
 }
 

@@ -22,13 +22,13 @@ public sealed record UrgingRequest(
 );
 
 /// <summary>
-/// Urges the holders of late work or the heads of their units, and records their answers.
-/// Each act is one transaction with a remark in every case.
+/// Sends follow-ups to the assignees of overdue tasks or the heads of their units, and records the answers. Each
+/// command is one transaction that adds a comment to every case.
 /// </summary>
 public sealed class UrgingCommands(
     LateQueries late,
     LateWorkStore lateItems,
-    UrgingStore urgings,
+    UrgingStore followUps,
     CaseRunner runner,
     Outbox outbox,
     IOptions<GatewayOptions> gateway,
@@ -43,111 +43,111 @@ public sealed class UrgingCommands(
         "Nothing was sent: those chosen were urged today already, or no longer hold this work."
     );
 
-    private static readonly Refusal UrgedToday = new(
+    private static readonly Refusal FollowedUpToday = new(
         "nobody-to-urge",
         "Chưa gửi: người này đã được đôn đốc hôm nay. Đề nghị chọn người khác hoặc gửi vào ngày mai.",
         "Nothing was sent: this person was urged today already. Choose somebody else, or send it tomorrow."
     );
 
-    /// <returns>how many people were urged</returns>
+    /// <returns>the number of recipients</returns>
     public async Task<(int Urged, Refusal? Refusal)> UrgeAsync(Viewer viewer, UrgingRequest request)
     {
-        if (Check(request) is { } wrong)
-            return (0, wrong);
+        if (Validate(request) is { } invalid)
+            return (0, invalid);
         var context = views.Context(viewer, Language.Vietnamese);
         var work = await late.ReadAsync(request.Filter.Unit, context.Today);
         var candidates = UrgingQueries.Candidates(work, request.Filter, context);
-        HeldWork[] urged = [];
+        HeldWork[] recipients = [];
         var refusal = await runner.HandleAllAsync(async transaction =>
         {
-            var urgedToday = await urgings.UrgedOnAsync(context.Today, request.People, transaction);
-            var people = request.People.Except(urgedToday).ToHashSet();
-            urged = [.. UrgingQueries.Fitting(candidates.Where(held => people.Contains(held.Person)))];
+            var followedUpToday = await followUps.UrgedOnAsync(context.Today, request.People, transaction);
+            var people = request.People.Except(followedUpToday).ToHashSet();
+            recipients = [.. UrgingQueries.Fitting(candidates.Where(assigned => people.Contains(assigned.Person)))];
             return new(
-                [.. RemarksOf(urged, request, context)],
-                [.. urged.SelectMany(held => RowsOf(held, request, context))]
+                [.. RemarksOf(recipients, request, context)],
+                [.. recipients.SelectMany(assigned => RowsOf(assigned, request, context))]
             );
         });
-        return urged.Length == 0 ? (0, NobodyLeft) : (urged.Length, refusal);
+        return recipients.Length == 0 ? (0, NobodyLeft) : (recipients.Length, refusal);
     }
 
-    /// <summary>Sends an urging about figures. It belongs to no case.</summary>
-    internal async Task<Refusal?> SendAsync(Urging urging, string receiverName, Instant now)
+    /// <summary>Sends a follow-up about figures. It belongs to no case.</summary>
+    internal async Task<Refusal?> SendAsync(Urging followUp, string receiverName, Instant now)
     {
-        if (CheckWords(urging.Asks, urging.Message) is { } wrong)
-            return wrong;
-        var wasUrged = false;
+        if (ValidateMessage(followUp.Asks, followUp.Message) is { } invalid)
+            return invalid;
+        var wasFollowedUp = false;
         var refusal = await runner.HandleAllAsync(async transaction =>
         {
-            wasUrged = (await urgings.UrgedOnAsync(urging.Day, [urging.Person], transaction)).Count > 0;
-            return new([], wasUrged ? [] : [.. RowsOf(urging, receiverName, [], now)]);
+            wasFollowedUp = (await followUps.UrgedOnAsync(followUp.Day, [followUp.Person], transaction)).Count > 0;
+            return new([], wasFollowedUp ? [] : [.. RowsOf(followUp, receiverName, [], now)]);
         });
-        return wasUrged ? UrgedToday : refusal;
+        return wasFollowedUp ? FollowedUpToday : refusal;
     }
 
-    /// <summary>The receiver answers the urging of a day. A second answer replaces the first in lists; the cases keep both.</summary>
+    /// <summary>The recipient answers the follow-up of a day. A second answer replaces the first in lists; the cases keep both.</summary>
     public async Task<Refusal?> AnswerAsync(Viewer viewer, DateOnly day, string? answer, string? promisedDay)
     {
         var context = views.Context(viewer, Language.Vietnamese);
-        if ((await urgings.OpenAsync(viewer.Person)).Find(open => open.Day == day) is not { } urging)
+        if ((await followUps.OpenAsync(viewer.Person)).Find(open => open.Day == day) is not { } followUp)
             return Refusals.NotFound;
-        if (!urging.Figures.All(context.AnswersFor))
+        if (!followUp.Figures.All(context.AnswersFor))
             return Refusals.NotFound;
-        var answered = urging with
+        var answered = followUp with
         {
             Answer = string.IsNullOrWhiteSpace(answer) ? null : answer,
             PromisedDay = TypedDay.Read(promisedDay),
         };
         if (answered.PromisedDay is null && !string.IsNullOrWhiteSpace(promisedDay))
             return Refusal.At("day", "invalid", TypedDay.Wrong(promisedDay));
-        if (Check(answered, context.Today) is { } wrong)
-            return wrong;
-        if (answered == urging)
+        if (Validate(answered, context.Today) is { } invalid)
+            return invalid;
+        if (answered == followUp)
             return null;
 
         var text = UrgingWords.Answer(answered, Language.Vietnamese);
-        var cases = (await lateItems.UrgedAsync(urging, context.Today))
+        var cases = (await lateItems.UrgedAsync(followUp, context.Today))
             .Where(context.AnswersFor)
             .Select(item => item.Case)
             .Distinct();
-        var act = new ManyCommands(
+        var commands = new ManyCommands(
             [.. cases.Select(@case => Remark(@case, text, context))],
             [UrgingStore.Answering(answered)]
         );
-        return await runner.HandleAllAsync(_ => Task.FromResult(act));
+        return await runner.HandleAllAsync(_ => Task.FromResult(commands));
     }
 
     private static IEnumerable<(CaseId, Command)> RemarksOf(
-        HeldWork[] urged,
+        HeldWork[] recipients,
         UrgingRequest request,
         ViewContext context
     ) =>
-        from held in urged
-        from item in held.Items
-        group held.Holder.Name by item.Case into names
+        from assigned in recipients
+        from item in assigned.Items
+        group assigned.Holder.Name by item.Case into names
         select Remark(names.Key, UrgingWords.Remark(names.Distinct(), request.Asks!, request.Message!), context);
 
     private static (CaseId, Command) Remark(CaseSummary @case, string text, ViewContext context) =>
         (@case.Id, new AddComment(text) { By = Actors.At(context.Viewer, @case.Organisation, context) });
 
-    private IEnumerable<Call> RowsOf(HeldWork held, UrgingRequest request, ViewContext context)
+    private IEnumerable<Call> RowsOf(HeldWork assigned, UrgingRequest request, ViewContext context)
     {
-        var urging = new Urging(held.Person, context.Today, context.Viewer.Name, request.Asks!, request.Message!);
-        return RowsOf(urging, held.Holder.Name, held.Items, context.Now);
+        var followUp = new Urging(assigned.Person, context.Today, context.Viewer.Name, request.Asks!, request.Message!);
+        return RowsOf(followUp, assigned.Holder.Name, assigned.Items, context.Now);
     }
 
-    private IEnumerable<Call> RowsOf(Urging urging, string name, IReadOnlyList<LateItem> items, Instant now)
+    private IEnumerable<Call> RowsOf(Urging followUp, string name, IReadOnlyList<LateItem> items, Instant now)
     {
-        var key = $"urging/{urging.Person}/{urging.Day:yyyyMMdd}";
-        var count = items.Count + urging.Figures.Count;
-        var mail = outbox.Queuing(key, MailKinds.Urging, urging.Person, name, new UrgingMail(urging, count), now);
+        var key = $"urging/{followUp.Person}/{followUp.Day:yyyyMMdd}";
+        var count = items.Count + followUp.Figures.Count;
+        var mail = outbox.Queuing(key, MailKinds.Urging, followUp.Person, name, new UrgingMail(followUp, count), now);
         var message = gateway.Value.IsConfigured
-            ? ShortMessages.Beside(key, urging.Person, Confidentiality.B, count)
+            ? ShortMessages.Beside(key, followUp.Person, Confidentiality.B, count)
             : [];
-        return [.. UrgingStore.Adding(urging, items), mail, .. message];
+        return [.. UrgingStore.Adding(followUp, items), mail, .. message];
     }
 
-    private static Refusal? Check(UrgingRequest request)
+    private static Refusal? Validate(UrgingRequest request)
     {
         if (request.People.Count == 0)
             return Refusal.At(
@@ -155,10 +155,10 @@ public sealed class UrgingCommands(
                 "required",
                 new("Đề nghị chọn ít nhất một người.", "Choose at least one person.")
             );
-        return CheckWords(request.Asks, request.Message);
+        return ValidateMessage(request.Asks, request.Message);
     }
 
-    private static Refusal? CheckWords(string? asks, string? message)
+    private static Refusal? ValidateMessage(string? asks, string? message)
     {
         if (!UrgingWords.AllAsks.Contains(asks))
             return Refusal.At(
@@ -171,7 +171,7 @@ public sealed class UrgingCommands(
         return TooLong(message, "message");
     }
 
-    private static Refusal? Check(Urging answered, DateOnly today)
+    private static Refusal? Validate(Urging answered, DateOnly today)
     {
         if (answered.PromisedDay < today || answered is { Asks: UrgingAsks.NewDay, PromisedDay: null })
             return Refusal.At(

@@ -4,26 +4,26 @@ using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>Somebody who would be urged, with the work that it is about.</summary>
-/// <param name="IsHead">is urged as the head of a unit, also about work that others hold</param>
+/// <summary>A recipient of a follow-up, with the tasks that it covers.</summary>
+/// <param name="IsHead">the recipient heads a unit, so the tasks may be assigned to others</param>
 public sealed record UrgingReceiver(LateHolderView Holder, IReadOnlyList<LateRowView> Items, bool IsHead);
 
-/// <param name="IsCut">there is more late work than one urging can cover</param>
+/// <param name="IsCut">there are more overdue tasks than one follow-up can cover</param>
 public sealed record UrgingPreview(IReadOnlyList<UrgingReceiver> Receivers, bool IsCut);
 
-/// <summary>An urging as its receiver sees it, with the work that is still late and still theirs or their unit's.</summary>
-/// <param name="OthersHoldSome">the receiver leads people who hold some of the work, and can urge them</param>
+/// <summary>A follow-up as its recipient sees it, with the work that is still late and still theirs or their unit's.</summary>
+/// <param name="OthersHoldSome">some tasks are assigned to people whom the recipient leads</param>
 public sealed record OwnUrging(Urging Urging, IReadOnlyList<LateRowView> Items, bool OthersHoldSome);
 
 public sealed class UrgingQueries(
     LateQueries late,
     LateWorkStore lateItems,
-    UrgingStore urgings,
+    UrgingStore followUps,
     ReferenceDataCache referenceData,
     Views views
 )
 {
-    /// <summary>One act writes to at most this many cases, because other acts wait for it.</summary>
+    /// <summary>The most cases in one transaction, because other writers wait for it.</summary>
     public const int MostItems = 200;
 
     public async Task<UrgingPreview> PreviewAsync(Viewer viewer, LateFilter filter, Language language)
@@ -31,55 +31,57 @@ public sealed class UrgingQueries(
         var context = views.Context(viewer, language);
         var work = await late.ShownAsync(filter.Unit);
         var all = Candidates(work, filter, context);
-        var urgedToday = await urgings.UrgedOnAsync(context.Today, all.Select(held => held.Person));
-        HeldWork[] waiting = [.. all.Where(held => !urgedToday.Contains(held.Person))];
+        var followedUpToday = await followUps.UrgedOnAsync(context.Today, all.Select(assigned => assigned.Person));
+        HeldWork[] waiting = [.. all.Where(assigned => !followedUpToday.Contains(assigned.Person))];
         HeldWork[] fitting = [.. Fitting(waiting)];
         HeldWork[] shown = [.. fitting, .. Fitting(all.Except(waiting))];
 
         var holders = await late.HoldersAsync(shown, filter, work, context);
-        var receivers = holders.Zip(shown, (holder, held) =>
+        var receivers = holders.Zip(shown, (holder, assigned) =>
             new UrgingReceiver(
                 holder,
-                [.. held.Items.Select(item => LateQueries.Row(item, work, context))],
-                held.IsHead
+                [.. assigned.Items.Select(item => LateQueries.Row(item, work, context))],
+                assigned.IsHead
             )
         );
-        return new([.. receivers], IsCut: waiting.Sum(held => held.Items.Count) > MostItems);
+        return new([.. receivers], IsCut: waiting.Sum(assigned => assigned.Items.Count) > MostItems);
     }
 
-    /// <summary>The latest first. Work that was urged twice is listed under the later urging.</summary>
+    /// <summary>The latest first. Work that was followed up twice is listed under the later follow-up.</summary>
     public async Task<IReadOnlyList<OwnUrging>> OwnAsync(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
         var own = new List<OwnUrging>();
         var seen = new HashSet<(CaseId, int)>();
-        foreach (var urging in await urgings.OpenAsync(viewer.Person))
+        foreach (var followUp in await followUps.OpenAsync(viewer.Person))
         {
-            if (urging.Figures.Count > 0)
+            if (followUp.Figures.Count > 0)
             {
                 var shownDays = Thresholds.Of(referenceData.Current, context.Today).UrgingDays;
-                var isRecent = (urging.PromisedDay ?? urging.Day) >= context.Today.AddDays(-shownDays);
-                if (isRecent && context.AnswersFor(urging.Figures[0]))
-                    own.Add(new(urging, [], OthersHoldSome: false));
+                var isRecent = (followUp.PromisedDay ?? followUp.Day) >= context.Today.AddDays(-shownDays);
+                if (isRecent && context.AnswersFor(followUp.Figures[0]))
+                    own.Add(new(followUp, [], OthersHoldSome: false));
                 continue;
             }
-            var urged = await lateItems.UrgedAsync(urging, context.Today);
+            var tasks = await lateItems.UrgedAsync(followUp, context.Today);
             LateItem[] items =
             [
-                .. urged.Where(item => context.AnswersFor(item) && seen.Add((item.Case.Id, item.Deadline))),
+                .. tasks.Where(item => context.AnswersFor(item) && seen.Add((item.Case.Id, item.Deadline))),
             ];
             var work = new LateWork(items, referenceData.Current, context.Today);
             var othersHoldSome = items.Any(item => item.Holders.Any(holder => context.MayActOn(item, holder)));
             if (items.Length > 0)
-                own.Add(new(urging, [.. items.Select(item => LateQueries.Row(item, work, context))], othersHoldSome));
+                own.Add(new(followUp, [.. items.Select(item => LateQueries.Row(item, work, context))], othersHoldSome));
         }
         return own;
     }
 
-    /// <summary>Whom the viewer may urge. Somebody who has just left the post is not among them, even before the work has moved on.</summary>
+    /// <summary>Returns the possible recipients. Leaves out anyone who has left the post, even if they still have its tasks.</summary>
     internal static HeldWork[] Candidates(LateWork work, LateFilter filter, ViewContext context)
     {
-        var holders = HeldWork.Of(context.ToActOn(work.List(filter), filter)).Where(held => !HasLeft(held.Holder));
+        var holders = HeldWork
+            .Of(context.ToActOn(work.List(filter), filter))
+            .Where(assigned => !HasLeft(assigned.Holder));
         return filter.GoesToHeads ? new UnitHeads(filter.Unit, context).Gather(holders) : [.. holders];
 
         bool HasLeft(LateHolder holder) =>
@@ -89,19 +91,19 @@ public sealed class UrgingQueries(
     }
 
     /// <summary>
-    /// Takes holders with all their work while it fits into one act. For a holder who alone has too much, takes the oldest work.
+    /// Takes assignees while all their tasks fit in one transaction. If one alone has too many, takes the oldest tasks.
     /// </summary>
     internal static IEnumerable<HeldWork> Fitting(IEnumerable<HeldWork> holders)
     {
         var room = MostItems;
-        foreach (var held in holders)
+        foreach (var assigned in holders)
         {
-            room -= Math.Min(held.Items.Count, MostItems);
+            room -= Math.Min(assigned.Items.Count, MostItems);
             if (room < 0)
                 yield break;
-            yield return held with
+            yield return assigned with
             {
-                Items = [.. held.Items.Take(MostItems)],
+                Items = [.. assigned.Items.Take(MostItems)],
             };
         }
     }

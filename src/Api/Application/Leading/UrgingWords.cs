@@ -7,7 +7,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Leading;
 
-/// <summary>The texts of an urging: in lists, in the history of its cases, and in its mail.</summary>
+/// <summary>The texts of a follow-up: in lists, in the history of its cases, and in its email.</summary>
 public static class UrgingWords
 {
     public static readonly IReadOnlyList<string> AllAsks = [UrgingAsks.Nothing, UrgingAsks.Reason, UrgingAsks.NewDay];
@@ -30,28 +30,28 @@ public static class UrgingWords
             _ => new("Không cần trả lời", "No answer is needed"),
         };
 
-    /// <param name="urgings">the latest first</param>
-    internal static IEnumerable<string> Latest(IEnumerable<Urging> urgings, LateItem item, ViewContext context)
+    /// <param name="followUps">the latest first</param>
+    internal static IEnumerable<string> Latest(IEnumerable<Urging> followUps, LateItem item, ViewContext context)
     {
-        foreach (var own in urgings.GroupBy(urging => urging.Person))
+        foreach (var ofPerson in followUps.GroupBy(followUp => followUp.Person))
         {
-            if (NameOfAnswerable(own.Key, item, context) is not { } name)
+            if (NameIfResponsible(ofPerson.Key, item, context) is not { } name)
                 continue;
-            var latest = own.First();
-            var waits = latest is { IsAnswered: false, Asks: not UrgingAsks.Nothing }
+            var latest = ofPerson.First();
+            var pendingNote = latest is { IsAnswered: false, Asks: not UrgingAsks.Nothing }
                 ? context.Say(", chưa trả lời", ", no answer yet")
                 : "";
             yield return context.Say(
-                $"Đã đôn đốc {name} ngày {latest.Day:dd/MM}{waits}",
-                $"{name} was urged on {latest.Day:dd/MM}{waits}"
+                $"Đã đôn đốc {name} ngày {latest.Day:dd/MM}{pendingNote}",
+                $"{name} was urged on {latest.Day:dd/MM}{pendingNote}"
             );
-            if (own.FirstOrDefault(urging => urging.IsAnswered) is { } answered)
+            if (ofPerson.FirstOrDefault(followUp => followUp.IsAnswered) is { } answered)
                 yield return Answer(answered, context.Language);
         }
     }
 
     /// <summary>Null for somebody who neither holds the work any more nor leads its unit.</summary>
-    private static string? NameOfAnswerable(PersonId person, LateItem item, ViewContext context)
+    private static string? NameIfResponsible(PersonId person, LateItem item, ViewContext context)
     {
         var tree = context.Organisations;
         var leadingPost = tree.PostsOf(person, context.Today)
@@ -63,51 +63,52 @@ public static class UrgingWords
     internal static string Remark(IEnumerable<string> names, string asks, string message) =>
         $"Đôn đốc {string.Join(", ", names)}: {message} ({Asks(asks).Vi})";
 
-    internal static string Answer(Urging urging, Language language)
+    internal static string Answer(Urging followUp, Language language)
     {
         var title = new Text("Trả lời đôn đốc:", "Answer:");
-        Text? promise = urging.PromisedDay is { } day
+        Text? promise = followUp.PromisedDay is { } day
             ? new($"Hẹn xong ngày {day.Print()}.", $"To be done by {day.Print()}.")
             : null;
-        string?[] parts = [title.In(language), promise?.In(language), urging.Answer];
+        string?[] parts = [title.In(language), promise?.In(language), followUp.Answer];
         return string.Join(' ', parts.OfType<string>());
     }
 
     internal static MailContent Mail(UrgingMail mail, string name, MailAddresses addresses, Language language)
     {
-        var urging = mail.Urging;
-        var lead = Say(
-            $"Đồng chí {urging.LeaderName} đôn đốc {mail.Count} việc quá hạn",
-            $"{urging.LeaderName} urges you about late work ({mail.Count})"
+        var followUp = mail.Urging;
+        var lead = language.Say(
+            $"Đồng chí {followUp.LeaderName} đôn đốc {mail.Count} việc quá hạn",
+            $"{followUp.LeaderName} urges you about late work ({mail.Count})"
         );
-        var button = urging.Asks == UrgingAsks.Nothing ? Say("Xem", "Read") : Say("Xem và trả lời", "Read and answer");
+        var button =
+            followUp.Asks == UrgingAsks.Nothing
+                ? language.Say("Xem", "Read")
+                : language.Say("Xem và trả lời", "Read and answer");
         var content = new MailContent
         {
             Language = language,
             Subject = lead,
-            Greeting = Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
+            Greeting = language.Say($"Kính gửi đồng chí {name},", $"Dear {name},"),
             Lead = $"{lead}.",
-            Paragraphs = [urging.Message, $"{Asks(urging.Asks).In(language)}."],
+            Paragraphs = [followUp.Message, $"{Asks(followUp.Asks).In(language)}."],
             Button = new(button, addresses.Of("/urgings")),
-            Footer = Say(
+            Footer = language.Say(
                 "Lời đôn đốc và câu trả lời được ghi vào hồ sơ.",
                 "The urging and the answer are recorded in the cases."
             ),
         };
-        if (urging.Figures is not [var first, ..])
+        if (followUp.Figures is not [var first, ..])
             return content;
         return content with
         {
-            Subject = Say($"Đôn đốc {first.Words}", $"Follow-up for {first.Words}"),
-            Lead = Say($"Đồng chí {urging.LeaderName} đôn đốc về:", $"{urging.LeaderName} follows up on:"),
-            Paragraphs = [.. urging.Figures.Select(figure => $"- {figure.Words}"), .. content.Paragraphs],
-            Button = new(button, addresses.Of($"/urgings?day={Written.Iso(urging.Day)}")),
-            Footer = Say(
+            Subject = language.Say($"Đôn đốc {first.Words}", $"Follow-up for {first.Words}"),
+            Lead = language.Say($"Đồng chí {followUp.LeaderName} đôn đốc về:", $"{followUp.LeaderName} follows up on:"),
+            Paragraphs = [.. followUp.Figures.Select(figure => $"- {figure.Words}"), .. content.Paragraphs],
+            Button = new(button, addresses.Of($"/urgings?day={Written.Iso(followUp.Day)}")),
+            Footer = language.Say(
                 "Đề nghị trả lời trong hệ thống, không trả lời thư này.",
                 "Please answer in the system, not by email."
             ),
         };
-
-        string Say(string vi, string en) => new Text(vi, en).In(language);
     }
 }

@@ -5,6 +5,6 @@ internal static class WeekKeys
 {
     public static string Of(UnitFigure figure) => $"{figure.Id}/{figure.Period}";
 
-    /// <summary>The late work of a unit directly below. A unit without any is not stored.</summary>
+    /// <summary>The overdue tasks of a unit directly below. A unit without any is not stored.</summary>
     public static string OfLateAt(OrganisationId unit) => $"late-at/{unit}";
 }

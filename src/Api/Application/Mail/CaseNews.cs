@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.Mail;
 /// <summary>A reminder or notice to one person, seen against the present state of its case.</summary>
 /// <param name="Id">its row in the outbox</param>
 /// <param name="At">when the case caused it</param>
-/// <param name="About">as of the morning on which it is told</param>
+/// <param name="About">the case and the recipient on the morning of the email</param>
 internal sealed record CaseNews(long Id, Instant At, MailModel Says, MailSubject About)
 {
     public CaseState Case => About.Case;
@@ -25,7 +25,7 @@ internal sealed record CaseNews(long Id, Instant At, MailModel Says, MailSubject
     /// <summary>The reminder is about a day that simply arrives, so nobody can be late.</summary>
     public bool IsOfWatchedDay => Span?.ComesByItself == true;
 
-    /// <summary>A statutory or designed reminder. It comes before the others.</summary>
+    /// <summary>A statutory reminder, or one added in the designer. It comes before the others.</summary>
     public bool IsImportant => Reminder?.IsDesigned == true || (Limit?.Statutory == true && !IsOfWatchedDay);
 
     public bool IsUrgent => IsImportant && Reminder!.DaysLeft <= 0;

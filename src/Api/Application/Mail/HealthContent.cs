@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>The mail that tells administrators which checks have turned bad.</summary>
+/// <summary>The email that tells administrators which checks have turned bad.</summary>
 internal static class HealthContent
 {
     public static MailContent Of(HealthMail mail, string to, MailAddresses addresses, Language language)
@@ -12,16 +12,14 @@ internal static class HealthContent
         {
             Language = language,
             Subject = mail.Lines[0].State.In(language) + more,
-            Greeting = Say($"Kính gửi đồng chí {to},", $"Dear {to},"),
-            Lead = Say("Hệ thống cần người quản trị:", "The system needs its administrator:"),
+            Greeting = language.Say($"Kính gửi đồng chí {to},", $"Dear {to},"),
+            Lead = language.Say("Hệ thống cần người quản trị:", "The system needs its administrator:"),
             Paragraphs = [.. mail.Lines.Select(line => $"{line.State.In(language)}. {line.Remedy.In(language)}")],
-            Button = new(Say("Xem tình trạng hệ thống", "See the health of the system"), addresses.OfHealth),
-            Footer = Say(
+            Button = new(language.Say("Xem tình trạng hệ thống", "See the health of the system"), addresses.OfHealth),
+            Footer = language.Say(
                 "Mỗi việc chỉ báo một lần, cho đến khi được xử lý.",
                 "Each matter is reported once, until it is put right."
             ),
         };
-
-        string Say(string vi, string en) => new Text(vi, en).In(language);
     }
 }

@@ -10,18 +10,18 @@ namespace Procedures.Api.Application.Mail;
 /// </summary>
 internal static class InvitationContent
 {
-    public static MailContent Of(InvitationMail invitation, MailSubject about)
+    public static MailContent Of(InvitationMail invitation, MailSubject context)
     {
-        var called = invitation.Called;
-        var day = called.On.InWords(about.Language);
-        var title = about.IsHidden ? about.Say("Họp", "Meeting") : about.ProcedureName;
-        var words = about.Words(MailKinds.Invitation);
+        var meeting = invitation.Called;
+        var day = meeting.On.InWords(context.Language);
+        var title = context.IsHidden ? context.Say("Họp", "Meeting") : context.ProcedureName;
+        var words = context.Words(MailKinds.Invitation);
         return new MailContent
         {
-            Language = about.Language,
-            Subject = called.News switch
+            Language = context.Language,
+            Subject = meeting.News switch
             {
-                MeetingNews.Convened when called.Changed is null => words.Say(
+                MeetingNews.Convened when meeting.Changed is null => words.Say(
                     "subject",
                     ("day", day),
                     ("meeting", title)
@@ -30,11 +30,11 @@ internal static class InvitationContent
                 MeetingNews.Postponed => words.Say("subjectPostponed", ("day", day), ("meeting", title)),
                 MeetingNews.CalledOff => words.Say("subjectOff", ("day", day), ("meeting", title)),
             },
-            Greeting = words.Say("greeting", ("name", about.Name)),
-            Lead = Lead(called, words, day, title),
-            Lines = [.. Lines(called, about)],
+            Greeting = words.Say("greeting", ("name", context.Name)),
+            Lead = Lead(meeting, words, day, title),
+            Lines = [.. Lines(meeting, context)],
             Paragraphs =
-                called.Agenda is { } agenda && !about.IsHidden && called.News != MeetingNews.CalledOff
+                meeting.Agenda is { } agenda && !context.IsHidden && meeting.News != MeetingNews.CalledOff
                     ?
                     [
                         words.Say("agenda"),
@@ -43,42 +43,42 @@ internal static class InvitationContent
                     : [],
             Footer = words.Say("footer"),
             Calendar = new CalendarMeeting(
-                about.Addresses.MessageId($"meeting.{about.Case.Id}.{called.Step}"),
+                context.Addresses.MessageId($"meeting.{context.Case.Id}.{meeting.Step}"),
                 invitation.Sequence,
                 invitation.SentAt,
-                called.On,
-                TypedTime.Read(called.Time),
+                meeting.On,
+                TypedTime.Read(meeting.Time),
                 title,
-                called.Place,
-                about.IsHidden ? null : called.Agenda
+                meeting.Place,
+                context.IsHidden ? null : meeting.Agenda
             )
             {
-                IsCancelled = called.News == MeetingNews.CalledOff,
+                IsCancelled = meeting.News == MeetingNews.CalledOff,
             },
         };
     }
 
-    private static string Lead(MeetingCalled called, MailWords words, string day, string title) =>
-        called.News switch
+    private static string Lead(MeetingCalled meeting, MailWords words, string day, string title) =>
+        meeting.News switch
         {
             MeetingNews.CalledOff => words.Say("leadOff", ("day", day), ("meeting", title)),
             MeetingNews.Postponed => words.Say("leadPostponed", ("day", day), ("meeting", title)),
             MeetingNews.Convened => words.Say(
-                called.Time is null ? "lead" : "leadAt",
+                meeting.Time is null ? "lead" : "leadAt",
                 ("day", day),
-                ("time", called.Time),
+                ("time", meeting.Time),
                 ("meeting", title)
             ),
         };
 
-    private static IEnumerable<MailLine> Lines(MeetingCalled called, MailSubject about)
+    private static IEnumerable<MailLine> Lines(MeetingCalled meeting, MailSubject context)
     {
-        yield return new(about.Say("Đơn vị", "Organisation"), about.Organisation);
-        if (called is { Place: { } place, News: not MeetingNews.CalledOff })
-            yield return new(about.Say("Nơi họp", "Place"), place);
-        if (called.Changed is { } changed)
-            yield return new(about.Say("Thay đổi", "Changed"), changed.In(about.Language));
-        if (called.Reason is { } reason && !about.IsHidden)
-            yield return new(about.Say("Lý do", "Reason"), reason);
+        yield return new(context.Say("Đơn vị", "Organisation"), context.Organisation);
+        if (meeting is { Place: { } place, News: not MeetingNews.CalledOff })
+            yield return new(context.Say("Nơi họp", "Place"), place);
+        if (meeting.Changed is { } changed)
+            yield return new(context.Say("Thay đổi", "Changed"), changed.In(context.Language));
+        if (meeting.Reason is { } reason && !context.IsHidden)
+            yield return new(context.Say("Lý do", "Reason"), reason);
     }
 }

@@ -6,22 +6,24 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Mail;
 
 /// <summary>
-/// Builds the links in mails and papers (from Public:Url, or else the host's listening address) and the domain part of Message-IDs.
+/// Builds the links in emails and papers (from Public:Url, or else the host's listening address) and the domain part of
+/// Message-IDs.
 /// </summary>
 public sealed class MailAddresses
 {
     /// <summary>Where the code on a paper leads.</summary>
     public const string PaperCodePath = "/q";
-    private static readonly string[] Everywhere = ["0.0.0.0", "[::]", "+", "*"];
-    private readonly Func<string?> find;
+    private static readonly string[] WildcardHosts = ["0.0.0.0", "[::]", "+", "*"];
+    private readonly Func<string?> findRoot;
     private readonly string fallback;
     private string? root;
 
     /// <param name="listening">returns an address on which the host listens, once it has started</param>
     public MailAddresses(IConfiguration configuration, Func<string?> listening)
     {
-        find = () => (configuration["Public:Url"] is { Length: > 0 } url ? url : Reachable(listening()))?.TrimEnd('/');
-        fallback = Reachable(configuration["urls"]?.Split(';')[0])?.TrimEnd('/') ?? "http://localhost:5080";
+        findRoot = () =>
+            (configuration["Public:Url"] is { Length: > 0 } url ? url : WithLocalhost(listening()))?.TrimEnd('/');
+        fallback = WithLocalhost(configuration["urls"]?.Split(';')[0])?.TrimEnd('/') ?? "http://localhost:5080";
         // use the sender's domain: it belongs to us and stays the same after a restart
         Domain =
             configuration["Smtp:From"] is { } from && Mailbox.IsAddress(from)
@@ -32,16 +34,17 @@ public sealed class MailAddresses
     public string Domain { get; }
 
     /// <summary>
-    /// The fallback is not cached. So a mail written before the host listens, as in a demo's past, does not fix the address of later mails.
+    /// The fallback is not cached. So an email written before the host listens, as in a demo's past, does not fix the
+    /// address of later emails.
     /// </summary>
-    private string Root => (root ??= find()) ?? fallback;
+    private string Root => (root ??= findRoot()) ?? fallback;
 
     /// <summary>Replaces a wildcard address with localhost.</summary>
-    private static string? Reachable(string? listening) =>
+    private static string? WithLocalhost(string? listening) =>
         listening is null
             ? null
-            : Everywhere.Aggregate(listening, (address, any) =>
-                address.Replace($"://{any}", "://localhost", StringComparison.Ordinal)
+            : WildcardHosts.Aggregate(listening, (address, wildcard) =>
+                address.Replace($"://{wildcard}", "://localhost", StringComparison.Ordinal)
             );
 
     public string SignIn => $"{Root}/sign-in";
@@ -70,11 +73,14 @@ public sealed class MailAddresses
 
     public string OfDigest => $"{Root}/digest";
 
-    /// <summary>The same for the same mail on every try, so that a mail system recognises a repetition.</summary>
+    /// <summary>The same for the same email on every try, so that a mail system recognises a repetition.</summary>
     public string MessageId(string key) =>
         $"{string.Concat(key.Select(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.' ? c : '.'))}@{Domain}";
 
-    /// <summary>Like <see cref="MessageId"/>. For a need-to-know mail the key is hashed, so that no header reveals its case or person.</summary>
+    /// <summary>
+    /// Like <see cref="MessageId"/>. For a restricted email the key is hashed, so that no header reveals its case or
+    /// person.
+    /// </summary>
     public string MessageIdOf(OutboxMail mail) =>
         mail.MessageId
         ?? MessageId(
@@ -83,6 +89,6 @@ public sealed class MailAddresses
                 : mail.Key
         );
 
-    /// <summary>What all mails of a case refer to, so that mail programs show them as one thread.</summary>
+    /// <summary>What all emails of a case refer to, so that mail programs show them as one thread.</summary>
     public string ThreadOf(CaseId @case) => $"case.{@case}@{Domain}";
 }

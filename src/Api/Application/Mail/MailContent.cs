@@ -2,7 +2,10 @@ using System.Text;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>The content of a mail in one language, before rendering. HTML and plain text are both made from it, so they say the same.</summary>
+/// <summary>
+/// The content of an email in one language, before rendering. HTML and plain text are both made from it, so they say
+/// the same.
+/// </summary>
 public sealed record MailContent
 {
     public required Language Language { get; init; }
@@ -77,5 +80,5 @@ public sealed record MailSection(string Title, ImmutableArray<MailItem> Items);
 /// <param name="Pressing">it is late, or due today</param>
 public sealed record MailItem(string Lead, string Text, MailButton Button, string? State = null, bool Pressing = false);
 
-/// <summary>The one button of a mail, or of an item. The address leads back to the same place after signing in.</summary>
+/// <summary>The one button of an email, or of an item. The address leads back to the same place after signing in.</summary>
 public sealed record MailButton(string Label, string Address);

@@ -1,6 +1,6 @@
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>Days as mails write them.</summary>
+/// <summary>Days as emails write them.</summary>
 internal static class MailDays
 {
     private static readonly string[] Weekdays =

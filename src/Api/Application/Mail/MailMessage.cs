@@ -2,7 +2,10 @@ using System.Text.RegularExpressions;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>One e-mail, ready to be written as MIME. Its Message-ID stays the same on every try, so that a mail system can recognise a repetition.</summary>
+/// <summary>
+/// One email, ready to be written as MIME. Its Message-ID stays the same on every try, so that a mail system can
+/// recognise a repetition.
+/// </summary>
 public sealed partial record MailMessage
 {
     /// <summary>Without angle brackets: "case-17.step-3.rung-1@procedures.example".</summary>
@@ -12,14 +15,14 @@ public sealed partial record MailMessage
         init => field = IsMessageId(value) ? value : throw NotAnId(value);
     }
 
-    /// <summary>The earlier mails of the same conversation, oldest first: mail programs then show a case as one thread.</summary>
+    /// <summary>The earlier emails of the same conversation, oldest first: mail programs then show a case as one thread.</summary>
     public ImmutableArray<string> References
     {
         get;
         init =>
             field =
                 value.IsDefault ? []
-                : value.FirstOrDefault(id => !IsMessageId(id)) is { } wrong ? throw NotAnId(wrong)
+                : value.FirstOrDefault(id => !IsMessageId(id)) is { } invalid ? throw NotAnId(invalid)
                 : value;
     } = [];
 
@@ -38,7 +41,7 @@ public sealed partial record MailMessage
 
     public MailCalendar? Calendar { get; init; }
 
-    /// <summary>RFC 3834. Every mail of this product is automatic, so out-of-office replies must not answer it.</summary>
+    /// <summary>RFC 3834. Every email of this product is automatic, so out-of-office replies must not answer it.</summary>
     public string AutoSubmitted
     {
         get;
@@ -65,7 +68,8 @@ public sealed record MailCalendar
         ArgumentNullException.ThrowIfNull(method);
         if (method.Length == 0 || !method.All(char.IsAsciiLetterUpper))
             throw new ArgumentException($"Calendar method '{method}'.", nameof(method));
-        (Method, Text) = (method, text);
+        Method = method;
+        Text = text;
     }
 
     public string Method { get; }

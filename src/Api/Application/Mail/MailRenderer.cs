@@ -4,7 +4,7 @@ using Procedures.Api.Application.Mail.Templates;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>Renders mails. Create one for each batch, because the renderer keeps its output until it is disposed.</summary>
+/// <summary>Renders emails. Create one for each batch, because the renderer keeps its output until it is disposed.</summary>
 internal sealed class MailRenderer(IServiceProvider services, ILoggerFactory loggers) : IAsyncDisposable
 {
     private readonly HtmlRenderer renderer = new(services, loggers);

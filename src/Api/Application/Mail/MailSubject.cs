@@ -8,9 +8,9 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>What a mail is about and who gets it, with the state of the case when the mail is written.</summary>
-/// <param name="Class">C: the mail names the case by its number and says nothing else.</param>
-/// <param name="AsOf">the day, in case time, on which the mail was queued</param>
+/// <summary>What an email is about and who gets it, with the state of the case when the email is written.</summary>
+/// <param name="Class">C: the email names the case by its number and says nothing else.</param>
+/// <param name="AsOf">the day, in case time, on which the email was queued</param>
 internal sealed record MailSubject(
     CaseState Case,
     Definition? Definition,
@@ -25,9 +25,9 @@ internal sealed record MailSubject(
 {
     public bool IsHidden => Class.IsNeedToKnow();
 
-    public string Say(string vi, string en) => Language == Language.English ? en : vi;
+    public string Say(string vi, string en) => Language.Say(vi, en);
 
-    /// <summary>Returns the texts of a mail that are valid on the day it was queued.</summary>
+    /// <summary>Returns the texts of an email that are valid on the day it was queued.</summary>
     public MailWords Words(string mail) => Register.Words(mail, AsOf, Language);
 
     public string ProcedureName => Definition?.Name.In(Language) ?? Case.Procedure;
@@ -41,19 +41,19 @@ internal sealed record MailSubject(
             ?? PeriodNews.NameOf(stepOrSpan)?.In(Language)
             ?? stepOrSpan;
 
-    /// <summary>The name that those outside the circle read.</summary>
+    /// <summary>The step name shown to people without access.</summary>
     public string NeutralNameOf(string step) =>
         (Definition?.Nodes.GetValueOrDefault(step) as HumanStep)?.Neutral?.In(Language)
         ?? Say("Một việc của đồng chí", "A task of yours");
 
-    /// <summary>Returns the work item to link to: that of the deadline, or else one that the recipient has in this case.</summary>
+    /// <summary>Returns the task to link to: that of the deadline, or else one that the recipient has in this case.</summary>
     public int? WorkItemFor(int? deadline)
     {
-        if (deadline is { } id && Case.Deadlines.GetValueOrDefault(id)?.WorkItem is { } own && Has(own))
+        if (deadline is { } id && Case.Deadlines.GetValueOrDefault(id)?.WorkItem is { } own && IsAssigned(own))
             return own;
-        return Case.WorkItems.Keys.Cast<int?>().FirstOrDefault(item => Has(item!.Value));
+        return Case.WorkItems.Keys.Cast<int?>().FirstOrDefault(item => IsAssigned(item!.Value));
 
-        bool Has(int item) =>
+        bool IsAssigned(int item) =>
             Case.WorkItems.TryGetValue(item, out var found)
             && found.Assignees.Any(assignee => assignee.Person == Person);
     }

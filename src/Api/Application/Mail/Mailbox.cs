@@ -4,7 +4,8 @@ using System.Text.Json.Serialization;
 namespace Procedures.Api.Application.Mail;
 
 /// <summary>
-/// An e-mail address with its display name. The constructor rejects an address that could break out of a header or an SMTP command.
+/// An email address with its display name. The constructor rejects an address that could break out of a header or an
+/// SMTP command.
 /// </summary>
 public sealed record Mailbox
 {

@@ -57,8 +57,8 @@ internal sealed class MorningContent(MorningMail mail, MorningItems items, Immut
         mail.Notices.FirstOrDefault(notice => notice.Lead is not null && notice.Case == mail.Cause?.Case);
 
     private string Cause =>
-        mail.Cause is { } cause && items.Cases.TryGetValue(cause.Case, out var about)
-            ? $"{cause.News.In(items.Language)}: {items.NameOf(about)} ({about.Number})."
+        mail.Cause is { } cause && items.Cases.TryGetValue(cause.Case, out var summary)
+            ? $"{cause.News.In(items.Language)}: {items.NameOf(summary)} ({summary.Number})."
             : "";
 
     private string Subject(ImmutableArray<MailSection> sections)

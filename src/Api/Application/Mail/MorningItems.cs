@@ -16,7 +16,7 @@ internal sealed record MorningItems(
     Language Language
 )
 {
-    /// <summary>More reminders or notices of one kind share a line, which leads to the page that has them all.</summary>
+    /// <summary>Above this number, notices of one kind share a line that links to the full list.</summary>
     private const int MostOfAKind = 5;
 
     private const int MostNames = 20;
@@ -24,20 +24,20 @@ internal sealed record MorningItems(
     /// <summary>For a preview: the unpublished workflow of its case.</summary>
     public Definition? Draft { get; init; }
 
-    public string NameOf(CaseSummary head) =>
-        CaseNames.FromStoredName(Language, head.SubjectName, head.Organisation, Register.Directory);
+    public string NameOf(CaseSummary summary) =>
+        CaseNames.FromStoredName(Language, summary.SubjectName, summary.Organisation, Register.Directory);
 
     public MailItem OfTask(MorningTask task)
     {
-        var head = Cases[task.Case];
-        var definition = Draft ?? Register.Definitions.Find(head.DefinitionVersion);
-        var calendar = Register.CalendarOf(head.Organisation, Day);
+        var summary = Cases[task.Case];
+        var definition = Draft ?? Register.Definitions.Find(summary.DefinitionVersion);
+        var calendar = Register.CalendarOf(summary.Organisation, Day);
         var limits = task.Limits
             ?? new(task.Due is { } due ? [new(LimitKind.Step, task.Step, due, Statutory: false)] : []);
-        var left = limits.Binding is { } binding ? Left(binding, calendar) + SuffixOf(limits) : null;
+        var left = limits.Binding is { } binding ? DaysLeftText(binding, calendar) + SuffixOf(limits) : null;
         string?[] details =
         [
-            Where(head),
+            CaseAndUnit(summary),
             .. limits.All.Where(limit => limit.Statutory || limit.Kind != LimitKind.Step).Select(LineOf),
             definition is null ? null : Warning(task.Step, limits, definition, calendar),
             .. task.Notes.Select(NoteLine),
@@ -53,14 +53,14 @@ internal sealed record MorningItems(
         string LineOf(TimeLimit limit)
         {
             var line = $"{LimitWords.Name(limit, definition).In(Language)}: {limit.Due.Print()}";
-            return limit == limits.Binding ? line : $"{line}, {Left(limit, calendar).ToLowerInvariant()}";
+            return limit == limits.Binding ? line : $"{line}, {DaysLeftText(limit, calendar).ToLowerInvariant()}";
         }
     }
 
     public IEnumerable<MailItem> OfNotices(IEnumerable<MorningNotice> notices) =>
         notices
             .GroupBy(notice => (notice.Kind, Notes: NotesOf(notice)))
-            .SelectMany(alike => alike.Count() <= MostOfAKind ? alike.Select(OfNotice) : [OfMany([.. alike])]);
+            .SelectMany(similar => similar.Count() <= MostOfAKind ? similar.Select(OfNotice) : [OfMany([.. similar])]);
 
     private MailItem OfNotice(MorningNotice notice) =>
         new(
@@ -76,9 +76,9 @@ internal sealed record MorningItems(
     public MailItem OfParked(CaseId id) =>
         new(Cases[id].Number, OrganisationOf(Cases[id]), new(Say("Mở hồ sơ", "Open the case"), Addresses.OfCase(id)));
 
-    private MailItem OfMany(MorningNotice[] alike)
+    private MailItem OfMany(MorningNotice[] similar)
     {
-        var names = alike
+        var names = similar
             .Select(notice => notice.Case)
             .Distinct()
             .Where(Cases.ContainsKey)
@@ -87,8 +87,8 @@ internal sealed record MorningItems(
         var more = names.Length - MostNames;
         var rest = more > 0 ? Say($" và {more} hồ sơ khác", $" and {more} more") : "";
         return new(
-            Lead: $"{alike[0].Kind?.In(Language) ?? Say("Nhắc thời hạn", "Deadlines")}: {alike.Length}",
-            Text: Joined("\n", NotesOf(alike[0]), string.Join("; ", names.Take(MostNames)) + rest),
+            Lead: $"{similar[0].Kind?.In(Language) ?? Say("Nhắc thời hạn", "Deadlines")}: {similar.Length}",
+            Text: Joined("\n", NotesOf(similar[0]), string.Join("; ", names.Take(MostNames)) + rest),
             Button: new(Say("Xem tất cả", "See all"), Addresses.OfNotices)
         );
     }
@@ -113,24 +113,24 @@ internal sealed record MorningItems(
         return shortfall?.Words.In(Language);
     }
 
-    /// <summary>Beside several limits, the days left say to which one they belong.</summary>
+    /// <summary>If a task has several time limits, names the one that the days left refer to.</summary>
     private string SuffixOf(WorkLimits limits) =>
         limits.All is [{ Kind: LimitKind.Step }, _, ..]
             ? Say(" (riêng bước này)", " (this step)")
             : LimitWords.Suffix(limits.Binding!).In(Language);
 
-    private string Left(TimeLimit limit, WorkingCalendar calendar) =>
+    private string DaysLeftText(TimeLimit limit, WorkingCalendar calendar) =>
         LimitWords.Left(limit.DaysLeft(Day, calendar)).In(Language);
 
     /// <summary>A case about an organisation already has its name.</summary>
-    private string Where(CaseSummary head)
+    private string CaseAndUnit(CaseSummary summary)
     {
-        var name = NameOf(head);
-        var organisation = OrganisationOf(head);
+        var name = NameOf(summary);
+        var organisation = OrganisationOf(summary);
         return name.StartsWith(organisation, StringComparison.Ordinal) ? name : Joined(", ", name, organisation);
     }
 
-    private string OrganisationOf(CaseSummary head) => Register.Directory.LabelOf(head.Organisation).In(Language);
+    private string OrganisationOf(CaseSummary summary) => Register.Directory.LabelOf(summary.Organisation).In(Language);
 
     private string? NewsOf(MorningTask task) =>
         task.News switch
@@ -144,11 +144,14 @@ internal sealed record MorningItems(
         at switch
         {
             null => "",
-            { } came when came.Day == Day => Say($" lúc {came.InVietnam:HH:mm}", $" at {came.InVietnam:HH:mm}"),
-            { } came => Say($" từ {came.Day:dd/MM}", $" since {came.Day:dd/MM}"),
+            { } arrival when arrival.Day == Day => Say(
+                $" lúc {arrival.InVietnam:HH:mm}",
+                $" at {arrival.InVietnam:HH:mm}"
+            ),
+            { } arrival => Say($" từ {arrival.Day:dd/MM}", $" since {arrival.Day:dd/MM}"),
         };
 
-    private string Say(string vi, string en) => Language == Language.English ? en : vi;
+    private string Say(string vi, string en) => Language.Say(vi, en);
 
     private static string Joined(string separator, params string?[] parts) =>
         string.Join(separator, parts.Where(part => !string.IsNullOrEmpty(part)));

@@ -44,7 +44,7 @@ internal static class MorningNotices
     private static MorningNotice OfNotice(CaseNews news)
     {
         var notice = (NoticeMail)news.Says;
-        var step = Both(news, about => about.NameOf(notice.Step));
+        var step = InBothLanguages(news, context => context.NameOf(notice.Step));
         return new(news.Case.Id, notice.Subject, notice.Body, Passing: false, step)
         {
             At = news.At,
@@ -56,7 +56,7 @@ internal static class MorningNotices
     private static MorningNotice OfReminder(CaseNews news)
     {
         var today = news.About.AsOf;
-        var work = news.Work.Where(item => !IsSecret(item, news)).ToArray();
+        var work = news.Work.Where(item => !IsRestricted(item, news)).ToArray();
         // the step's own day must not hide an earlier limit
         var limit =
             news.Limit!.Kind == LimitKind.Step && work is [var only]
@@ -69,44 +69,46 @@ internal static class MorningNotices
         );
         return new(
             news.Case.Id,
-            Title: Both(news, about => ReminderContent.Of(reminder, about).Subject),
-            Words: Both(news, about => string.Join('\n', Details(about))),
+            Title: InBothLanguages(news, context => ReminderContent.Of(reminder, context).Subject),
+            Words: InBothLanguages(news, context => string.Join('\n', Details(context))),
             Passing: true,
-            Kind: Both(news, about => $"{about.NameOf(reminder.Of)} ({Deadline(about)})")
+            Kind: InBothLanguages(news, context => $"{context.NameOf(reminder.Of)} ({Deadline(context)})")
         )
         {
             At = news.At,
-            Lead = news.IsOfWatchedDay ? null : Both(news, about => ReminderContent.Of(reminder, about).Lead),
+            Lead = news.IsOfWatchedDay
+                ? null
+                : InBothLanguages(news, context => ReminderContent.Of(reminder, context).Lead),
             Item = own?.Id,
             IsToMember = IsToMember(news),
         };
 
-        string Deadline(MailSubject about) =>
+        string Deadline(MailSubject context) =>
             news.IsOfWatchedDay
                 ? $"{limit.Due.Print()}"
-                : $"{LimitWords.Name(limit, about.Definition).In(about.Language)}: {limit.Due.Print()}";
+                : $"{LimitWords.Name(limit, context.Definition).In(context.Language)}: {limit.Due.Print()}";
 
-        IEnumerable<string> Details(MailSubject about)
+        IEnumerable<string> Details(MailSubject context)
         {
-            yield return $"{about.ProcedureName}, {about.Organisation}";
+            yield return $"{context.ProcedureName}, {context.Organisation}";
             var calendarDays = limit.Due.DayNumber - today.DayNumber;
             if (!news.IsOfWatchedDay)
-                yield return Deadline(about);
+                yield return Deadline(context);
             else if (calendarDays > 0)
-                yield return about.Say($"{calendarDays} ngày nữa", $"Days to go: {calendarDays}");
+                yield return context.Say($"{calendarDays} ngày nữa", $"Days to go: {calendarDays}");
             foreach (var item in work)
-                yield return $"{about.Say("Đang chờ", "Waiting for")} {about.NamesOfHolders(item)}: {about.NameOf(item.Step)}";
+                yield return $"{context.Say("Đang chờ", "Waiting for")} {context.NamesOfHolders(item)}: {context.NameOf(item.Step)}";
         }
     }
 
-    private static bool IsSecret(WorkItem item, CaseNews news) =>
+    private static bool IsRestricted(WorkItem item, CaseNews news) =>
         Projection.ClassOf(item.Step, news.Case.Class, news.About.Definition).IsNeedToKnow();
 
     private static bool IsToMember(CaseNews news) =>
         news.About.WorkItemFor(null) is null
         && !news.About.Register.Directory.PostsOf(news.About.Person, news.About.AsOf).Any();
 
-    private static Text Both(CaseNews news, Func<MailSubject, string> write) =>
+    private static Text InBothLanguages(CaseNews news, Func<MailSubject, string> write) =>
         new(
             write(news.About with { Language = Language.Vietnamese }),
             write(news.About with { Language = Language.English })

@@ -9,22 +9,22 @@ namespace Procedures.Api.Application.Mail;
 /// <summary>For the designer: the morning email of somebody for whom one reminder is the only news.</summary>
 internal static class MorningPreview
 {
-    /// <param name="about">the case while the reminder's deadline runs</param>
-    public static MailContent Of(Reminded reminded, Recipient to, MailSubject about)
+    /// <param name="context">the case while the reminder's deadline runs</param>
+    public static MailContent Of(Reminded reminded, Recipient to, MailSubject context)
     {
-        var @case = about.Case;
-        var news = new CaseNews(Id: 0, Instant.StartOf(about.AsOf), ReminderMail.From(reminded, to), about);
+        var @case = context.Case;
+        var news = new CaseNews(Id: 0, Instant.StartOf(context.AsOf), ReminderMail.From(reminded, to), context);
         OwnWork[] tasks = [.. news.Work.Where(IsOwn).Select(TaskOf)];
         if (news.IsRestricted)
         {
-            var counts = new RestrictedMail(about.AsOf, tasks.Length) { Notices = tasks.Length == 0 ? 1 : 0 };
-            return RestrictedContent.Of(counts, about.Addresses, about.Language);
+            var counts = new RestrictedMail(context.AsOf, tasks.Length) { Notices = tasks.Length == 0 ? 1 : 0 };
+            return RestrictedContent.Of(counts, context.Addresses, context.Language);
         }
         if (news.Limit is null)
-            return ReminderContent.Of(news.Reminder!, about);
+            return ReminderContent.Of(news.Reminder!, context);
 
         var mail = new MorningMail(
-            about.AsOf,
+            context.AsOf,
             Tasks: [.. tasks.Select(task => MorningNotices.TaskOf(task, [news]))],
             MoreTasks: 0,
             Units: [],
@@ -38,9 +38,9 @@ internal static class MorningPreview
         {
             [@case.Id] = new(@case.Id, @case.Number, @case.Name, @case.DefinitionVersion, @case.Organisation),
         };
-        var items = new MorningItems(about.AsOf, cases, about.Register, about.Addresses, about.Language)
+        var items = new MorningItems(context.AsOf, cases, context.Register, context.Addresses, context.Language)
         {
-            Draft = about.Definition,
+            Draft = context.Definition,
         };
         return new MorningContent(mail, items, lateUnits: []).Whole()!;
 
@@ -48,7 +48,7 @@ internal static class MorningPreview
 
         OwnWork TaskOf(WorkItem item)
         {
-            var limits = WorkLimits.Of(item, @case, about.Definition!);
+            var limits = WorkLimits.Of(item, @case, context.Definition!);
             return new(
                 @case.Id,
                 item.Id,

@@ -8,47 +8,47 @@ internal static class NoticeContent
 {
     private static readonly char[] LineEnds = ['\r', '\n'];
 
-    public static MailContent Of(NoticeMail notice, MailSubject about) =>
-        Of(notice, about, about.Words(MailKinds.Notice));
+    public static MailContent Of(NoticeMail notice, MailSubject context) =>
+        Of(notice, context, context.Words(MailKinds.Notice));
 
-    private static MailContent Of(NoticeMail notice, MailSubject about, MailWords words) =>
-        about.IsHidden
-            ? Hidden(about, words)
+    private static MailContent Of(NoticeMail notice, MailSubject context, MailWords words) =>
+        context.IsHidden
+            ? ForRestrictedStep(context, words)
             : new()
             {
-                Language = about.Language,
-                Subject = OneLine(notice.Subject.In(about.Language)),
-                Kind = about.NameOf(notice.Step),
-                Greeting = words.Say("greeting", ("name", about.Name)),
+                Language = context.Language,
+                Subject = OneLine(notice.Subject.In(context.Language)),
+                Kind = context.NameOf(notice.Step),
+                Greeting = words.Say("greeting", ("name", context.Name)),
                 Lead = "",
                 Lines =
                 [
-                    new(about.Say("Hồ sơ", "Case"), $"{about.Case.Number} · {about.ProcedureName}"),
-                    new(about.Say("Về", "About"), about.CaseName),
-                    new(about.Say("Đơn vị", "Organisation"), about.Organisation),
+                    new(context.Say("Hồ sơ", "Case"), $"{context.Case.Number} · {context.ProcedureName}"),
+                    new(context.Say("Về", "About"), context.CaseName),
+                    new(context.Say("Đơn vị", "Organisation"), context.Organisation),
                 ],
                 Paragraphs =
                 [
                     .. notice
-                        .Body.In(about.Language)
+                        .Body.In(context.Language)
                         .Split(LineEnds, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
                 ],
-                Button = about.Button(about.WorkItemFor(null)),
+                Button = context.Button(context.WorkItemFor(null)),
                 Footer = words.Say("footer"),
             };
 
-    private static MailContent Hidden(MailSubject about, MailWords words) =>
+    private static MailContent ForRestrictedStep(MailSubject context, MailWords words) =>
         new()
         {
-            Language = about.Language,
-            Subject = $"{about.Say("Thông báo về hồ sơ", "Notice about case")} {about.Case.Number}",
-            Greeting = words.Say("greeting", ("name", about.Name)),
-            Lead = about.Say(
+            Language = context.Language,
+            Subject = $"{context.Say("Thông báo về hồ sơ", "Notice about case")} {context.Case.Number}",
+            Greeting = words.Say("greeting", ("name", context.Name)),
+            Lead = context.Say(
                 "Có thông báo mới trong hồ sơ này. Nội dung chỉ xem được sau khi đăng nhập.",
                 "There is a new notice in this case. It can be read after signing in only."
             ),
-            Lines = [new(about.Say("Hồ sơ", "Case"), about.Case.Number)],
-            Button = about.Button(null),
+            Lines = [new(context.Say("Hồ sơ", "Case"), context.Case.Number)],
+            Button = context.Button(null),
             Footer = words.Say("footer"),
         };
 

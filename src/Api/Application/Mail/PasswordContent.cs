@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>The mail with a one-time password. The user name is delivered separately.</summary>
+/// <summary>The email with a one-time password. The user name is delivered separately.</summary>
 internal static class PasswordContent
 {
     /// <summary>What the outbox's page shows in place of the password.</summary>

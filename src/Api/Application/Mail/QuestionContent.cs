@@ -2,36 +2,36 @@ using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>The mail about a question or its answer. It holds none of their words, because an administrator may read the outbox.</summary>
+/// <summary>The email about a question or its answer. It holds none of their words, because an administrator may read the outbox.</summary>
 internal static class QuestionContent
 {
-    public static MailContent Of(QuestionMail mail, MailSubject about)
+    public static MailContent Of(QuestionMail mail, MailSubject context)
     {
-        if (about.IsHidden)
-            return RestrictedContent.Of(about, due: null);
-        var number = about.Case.Number;
+        if (context.IsHidden)
+            return RestrictedContent.Of(context, due: null);
+        var number = context.Case.Number;
         var news = mail.IsAnswer
-            ? about.Say(
+            ? context.Say(
                 $"Đồng chí {mail.From} đã trả lời về hồ sơ {number}",
                 $"{mail.From} answered about case {number}"
             )
-            : about.Say($"Đồng chí {mail.From} hỏi về hồ sơ {number}", $"{mail.From} asks about case {number}");
+            : context.Say($"Đồng chí {mail.From} hỏi về hồ sơ {number}", $"{mail.From} asks about case {number}");
         var button = mail.IsAnswer
-            ? about.Say("Xem câu trả lời", "Read the answer")
-            : about.Say("Xem và trả lời", "Read and answer");
+            ? context.Say("Xem câu trả lời", "Read the answer")
+            : context.Say("Xem và trả lời", "Read and answer");
         return new()
         {
-            Language = about.Language,
+            Language = context.Language,
             Subject = news,
-            Greeting = about.Say($"Kính gửi đồng chí {about.Name},", $"Dear {about.Name},"),
+            Greeting = context.Say($"Kính gửi đồng chí {context.Name},", $"Dear {context.Name},"),
             Lead = $"{news}.",
             Lines =
             [
-                new(about.Say("Quy trình", "Procedure"), about.ProcedureName),
-                new(about.Say("Đơn vị", "Organisation"), about.Organisation),
+                new(context.Say("Quy trình", "Procedure"), context.ProcedureName),
+                new(context.Say("Đơn vị", "Organisation"), context.Organisation),
             ],
-            Button = new(button, $"{about.Addresses.OfCase(about.Case.Id)}/talk"),
-            Footer = about.Say(
+            Button = new(button, $"{context.Addresses.OfCase(context.Case.Id)}/talk"),
+            Footer = context.Say(
                 "Nội dung chỉ xem được sau khi đăng nhập.",
                 "The words can be read after signing in only."
             ),

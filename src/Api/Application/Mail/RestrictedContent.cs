@@ -3,8 +3,8 @@ using Procedures.Api.Storage.Mail;
 namespace Procedures.Api.Application.Mail;
 
 /// <summary>
-/// The mail about need-to-know work. It says only that there is work, and when it is due. Mail servers and bystanders see no name, number,
-/// procedure, organisation or step. The button leads to the reader's own work, not to the case.
+/// The email about restricted work. It says only that there is work, and when it is due. Mail servers and bystanders
+/// see no name, number, procedure, organisation or step. The button leads to the reader's own work, not to the case.
 /// </summary>
 internal static class RestrictedContent
 {
@@ -28,13 +28,12 @@ internal static class RestrictedContent
     }
 
     /// <param name="due">the day that it is about</param>
-    public static MailContent Of(MailSubject about, DateOnly? due) =>
-        Of(1, about.AsOf, due, about.Addresses, about.Language);
+    public static MailContent Of(MailSubject context, DateOnly? due) =>
+        Of(1, context.AsOf, due, context.Addresses, context.Language);
 
     private static MailContent Of(int count, DateOnly day, DateOnly? due, MailAddresses addresses, Language language)
     {
-        string Say(string vi, string en) => language == Language.English ? en : vi;
-        var says = Say(
+        var headline = language.Say(
             $"Đồng chí có {count} việc cần xử lý",
             count == 1 ? "You have 1 task to deal with" : $"You have {count} tasks to deal with"
         );
@@ -42,12 +41,12 @@ internal static class RestrictedContent
         return new MailContent
         {
             Language = language,
-            Subject = says,
+            Subject = headline,
             Greeting = greeting.UpperFirst(),
-            Lead = says + ".",
-            Lines = due is { } by ? [new(Say("Ngày", "Day"), by.InWords(language))] : [],
-            Button = new(Say("Mở Việc của tôi", "Open my work"), addresses.OfWork),
-            Footer = Say(
+            Lead = headline + ".",
+            Lines = due is { } dueDate ? [new(language.Say("Ngày", "Day"), dueDate.InWords(language))] : [],
+            Button = new(language.Say("Mở Việc của tôi", "Open my work"), addresses.OfWork),
+            Footer = language.Say(
                 "Nội dung chỉ xem được sau khi đăng nhập. Thư này chỉ đếm những việc không được nêu qua thư; các thư khác không tính những việc ấy.",
                 "What it is about can be read after signing in only. This email counts only work that no email may name; your other emails leave that work out."
             ),

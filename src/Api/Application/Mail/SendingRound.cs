@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Application.Mail;
 
-/// <summary>One round of sending, over all its connections: how many mails it may still offer, and why it has stopped.</summary>
+/// <summary>One round of sending, over all its connections: how many emails it may still offer, and why it has stopped.</summary>
 internal sealed partial class SendingRound
 {
     /// <summary>Servers count their limits by the minute, so a pause lasts that long.</summary>
@@ -11,7 +11,7 @@ internal sealed partial class SendingRound
 
     private const int FullBatch = 200;
 
-    /// <summary>Writing a mail costs time. A server that has just refused will probably take only a few.</summary>
+    /// <summary>Writing an email costs time. A server that has just refused will probably take only a few.</summary>
     private const int BatchAfterPause = 20;
 
     private readonly MailServerState before;
@@ -33,7 +33,7 @@ internal sealed partial class SendingRound
         offeredBefore = isRecent ? before.Offered : 0;
     }
 
-    /// <summary>How many mails to claim next; 0 ends the round.</summary>
+    /// <summary>How many emails to claim next; 0 ends the round.</summary>
     public int NextBatch
     {
         get
@@ -53,7 +53,10 @@ internal sealed partial class SendingRound
 
     public bool WantsSecondConnection(int firstBatch) => perMinute is null && firstBatch == FullBatch;
 
-    /// <summary>Mails that fall due from now on wait for the next round. Otherwise a steady trickle would take a connection for each mail.</summary>
+    /// <summary>
+    /// Emails that fall due from now on wait for the next round. Otherwise a steady trickle would take a connection for
+    /// each email.
+    /// </summary>
     public void NoteEmptyQueue() => hasEmptiedQueue = true;
 
     public void Note(RecipientResult result)
@@ -61,14 +64,14 @@ internal sealed partial class SendingRound
         Interlocked.Increment(ref offered);
         if (result.Verdict == MailVerdict.Accepted)
             Interlocked.Increment(ref accepted);
-        // administrators read the answer, and must not learn who gets a restricted mail
+        // administrators read the answer, and must not learn who gets a restricted email
         if (result.ConcernsServer)
             refusal = result with { Text = Address().Replace(result.Text, "…") };
     }
 
     public MailServerState End(DateTimeOffset now)
     {
-        // a server that takes some mails and then asks for a pause works as it should
+        // a server that takes some emails and then asks for a pause works as it should
         var onlySlow = HasAccepted && refusal?.Verdict == MailVerdict.Temporary;
         return new(now, offeredBefore + offered, Paused: refusal is not null, Fault: onlySlow ? null : refusal?.Answer);
     }

@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Leading;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>The weekly brief as a mail.</summary>
+/// <summary>The weekly brief as an email.</summary>
 internal static class BriefContent
 {
     /// <param name="others">the notices of the same morning</param>
@@ -18,7 +18,7 @@ internal static class BriefContent
         var topNews = brief.News.Take(SituationView.MostNews).Select(NewsItem);
         MailSection[] sections =
         [
-            new(SituationWords.TopNews.In(language), [.. topNews, .. UrgedItems()]),
+            new(SituationWords.TopNews.In(language), [.. topNews, .. FollowUpItems()]),
             SectionOf(brief.Needs),
             .. others,
             new(SituationWords.MoreNews.In(language), [.. brief.News.Skip(SituationView.MostNews).Select(NewsItem)]),
@@ -47,14 +47,14 @@ internal static class BriefContent
                 Pressing: line.Signal == Signal.Poor
             );
 
-        MailItem[] UrgedItems() =>
-            brief.Urged is { } urged
+        MailItem[] FollowUpItems() =>
+            brief.Urged is { } followUps
                 ?
                 [
                     new(
-                        urged.Words,
-                        urged.LatestAnswers ?? "",
-                        new(new Text("Xem", "Look").In(language), addresses.Of(urged.Address))
+                        followUps.Words,
+                        followUps.LatestAnswers ?? "",
+                        new(new Text("Xem", "Look").In(language), addresses.Of(followUps.Address))
                     ),
                 ]
                 : [];

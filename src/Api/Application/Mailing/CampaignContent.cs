@@ -1,11 +1,12 @@
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Mail;
 using Procedures.Definitions;
 using Procedures.Mails;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>One mail that lists everything that a unit has not yet reached in a campaign. There is never a mail for each case.</summary>
+/// <summary>One email that lists everything that a unit has not yet reached in a campaign. There is never an email for each case.</summary>
 internal static class CampaignContent
 {
     public static MailContent Of(
@@ -16,14 +17,18 @@ internal static class CampaignContent
         Language language
     )
     {
-        string Say(string vi, string en) => language == Language.English ? en : vi;
         var late = mail.Lines.Sum(line => line.Count);
         string Line(CampaignMailLine line) =>
-            $"- {Number(line.Count)} {line.Words.In(language)}{(line.Due is { } due ? Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
+            $"- {Written.Number(line.Count)} {line.Words.In(language)}{(line.Due is { } due ? language.Say($", hạn {due.Print()}", $", due {due.Print()}") : "")}";
         return new MailContent
         {
             Language = language,
-            Subject = words.Say("subject", ("unit", mail.Unit), ("count", Number(late)), ("campaign", mail.Campaign)),
+            Subject = words.Say(
+                "subject",
+                ("unit", mail.Unit),
+                ("count", Written.Number(late)),
+                ("campaign", mail.Campaign)
+            ),
             Greeting = words.Say("greeting", ("name", name)),
             Lead = words.Say(mail.IsAhead ? "leadAhead" : "leadLate", ("unit", mail.Unit), ("campaign", mail.Campaign)),
             Paragraphs =
@@ -31,7 +36,7 @@ internal static class CampaignContent
                 .. mail.Lines.Select(Line),
                 .. mail.Note is { Length: > 0 } note ? [note] : Array.Empty<string>(),
             ],
-            Button = new(Say("Xem danh sách", "See the list"), addresses.OfCampaign(mail.Id, mail.UnitId)),
+            Button = new(language.Say("Xem danh sách", "See the list"), addresses.OfCampaign(mail.Id, mail.UnitId)),
             Footer = words.Say("footer"),
         };
     }
@@ -44,12 +49,16 @@ internal static class CampaignContent
         Language language
     )
     {
-        string Say(string vi, string en) => language == Language.English ? en : vi;
         string Line(CampaignWeekUnit unit) =>
-            Say(
-                $"- {unit.Name}: hoàn thành {Number(unit.Done)}/{Number(unit.Scope)}",
-                $"- {unit.Name}: {Number(unit.Done)} of {Number(unit.Scope)} done"
-            ) + (unit.Late > 0 ? Say($", {Number(unit.Late)} chậm", $", {Number(unit.Late)} late") : "");
+            language.Say(
+                $"- {unit.Name}: hoàn thành {Written.Number(unit.Done)}/{Written.Number(unit.Scope)}",
+                $"- {unit.Name}: {Written.Number(unit.Done)} of {Written.Number(unit.Scope)} done"
+            )
+            + (
+                unit.Late > 0
+                    ? language.Say($", {Written.Number(unit.Late)} chậm", $", {Written.Number(unit.Late)} late")
+                    : ""
+            );
         return new MailContent
         {
             Language = language,
@@ -67,10 +76,8 @@ internal static class CampaignContent
                 ("share", mail.Percent)
             ),
             Paragraphs = [.. mail.Units.Where(unit => mail.Changed.Contains(unit.Unit)).Select(Line)],
-            Button = new(Say("Xem bảng theo dõi", "See the board"), addresses.OfBoard(mail.Id)),
+            Button = new(language.Say("Xem bảng theo dõi", "See the board"), addresses.OfBoard(mail.Id)),
             Footer = words.Say("footer"),
         };
     }
-
-    private static string Number(int number) => number.ToString("#,0", Vietnamese.Culture);
 }

@@ -8,7 +8,7 @@ using Procedures.Mails;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>A leader's morning mail: what is late or due soon, the gravest first, one line and one button each.</summary>
+/// <summary>A leader's morning email: what is late or due soon, the gravest first, one line and one button each.</summary>
 internal static class DigestContent
 {
     public static MailContent Of(
@@ -40,7 +40,7 @@ internal static class DigestContent
                     [.. group.Select(line => Item(line, cases[line.Case], words, addresses))]
                 )),
             ],
-            Paragraphs = [.. Rest(mail, texts)],
+            Paragraphs = [.. ClosingParagraphs(mail, texts)],
             Button = new(words.Say("Xem tất cả", "See everything"), addresses.OfDigest),
             Footer = texts.Say("footer", ("address", addresses.OfDigest)),
         };
@@ -53,7 +53,7 @@ internal static class DigestContent
             new(words.Say("Mở hồ sơ", "Open the case"), addresses.OfCase(line.Case))
         );
 
-    private static IEnumerable<string> Rest(DigestMail mail, MailWords texts)
+    private static IEnumerable<string> ClosingParagraphs(DigestMail mail, MailWords texts)
     {
         if (mail.More > 0)
             yield return texts.Say("more", ("count", mail.More));
@@ -62,10 +62,10 @@ internal static class DigestContent
     }
 }
 
-/// <summary>The words of a digest's lines, for the mail and for the page that shows it.</summary>
+/// <summary>The words of a digest's lines, for the email and for the page that shows it.</summary>
 internal sealed class DigestWords(ReferenceData referenceData, DateOnly today, Language language)
 {
-    public string Say(string vi, string en) => language == Language.English ? en : vi;
+    public string Say(string vi, string en) => language.Say(vi, en);
 
     public string Title(Consequence consequence, int count) =>
         consequence switch
@@ -122,12 +122,13 @@ internal sealed class DigestWords(ReferenceData referenceData, DateOnly today, L
                 }.Where(word => word.Length > 0)
             );
 
-    private string NameOf(string of, CaseSummary @case)
+    private string NameOf(string stepOrSpan, CaseSummary @case)
     {
         var definition = referenceData.Definitions.Find(@case.DefinitionVersion);
         return definition is null ? ""
-            : definition.Nodes.TryGetValue(of, out var node) ? node.Label.In(language)
-            : definition.Spans.FirstOrDefault(span => span.Id == of)?.Name.In(language) ?? definition.Name.In(language);
+            : definition.Nodes.TryGetValue(stepOrSpan, out var node) ? node.Label.In(language)
+            : definition.Spans.FirstOrDefault(span => span.Id == stepOrSpan)?.Name.In(language)
+                ?? definition.Name.In(language);
     }
 
     private static string Days(int days) => days == 1 ? "1 working day" : $"{days} working days";

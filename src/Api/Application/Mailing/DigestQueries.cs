@@ -23,7 +23,7 @@ public sealed record DigestView(
 public sealed record DigestSectionView(string Consequence, string Title, IReadOnlyList<DigestLineView> Lines);
 
 /// <param name="Words">"Quá hạn 6 ngày làm việc …"</param>
-/// <param name="About">step, person, case and organisation; for a need-to-know case only its number</param>
+/// <param name="About">step, person, case and organisation; for a restricted case only its number</param>
 /// <param name="ToldOn">the day on which the leader's digest last reported it</param>
 /// <param name="News">a digest written at this moment would report it</param>
 public sealed record DigestLineView(
@@ -83,24 +83,24 @@ public sealed class DigestQueries(DigestStore store, ReferenceDataCache referenc
                     .Select(group => new DigestSectionView(
                         JsonNamingPolicy.KebabCaseLower.ConvertName(group.Key.ToString()),
                         words.Title(group.Key, group.Count()),
-                        [
-                            .. group.Select(line =>
-                            {
-                                var open = found[(line.Item.Case, line.Item.Deadline)];
-                                var mailLine = LineOf(line, open, today);
-                                return new DigestLineView(
-                                    line.Item.Case.ToString(),
-                                    line.Item.CaseNumber,
-                                    words.Lead(mailLine),
-                                    words.Text(mailLine, open.Case),
-                                    line.Told?.On,
-                                    line.IsNews
-                                );
-                            }),
-                        ]
+                        [.. group.Select(ViewOf)]
                     )),
             ]
         );
+
+        DigestLineView ViewOf(DigestLine line)
+        {
+            var open = found[(line.Item.Case, line.Item.Deadline)];
+            var mailLine = LineOf(line, open, today);
+            return new DigestLineView(
+                line.Item.Case.ToString(),
+                line.Item.CaseNumber,
+                words.Lead(mailLine),
+                words.Text(mailLine, open.Case),
+                line.Told?.On,
+                line.IsNews
+            );
+        }
     }
 
     private static DigestMailLine LineOf(DigestLine line, OpenItem open, DateOnly today) =>

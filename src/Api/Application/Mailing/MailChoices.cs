@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Mailing;
 
 /// <param name="Allowed">the rhythms that the office allows</param>
 /// <param name="HasGateway">the office can send short messages</param>
-/// <param name="ReportsBelow">whether the mails report other people's work; null for somebody who leads nothing</param>
+/// <param name="ReportsBelow">whether the emails report other people's work; null for somebody who leads nothing</param>
 public sealed record MailChoiceView(
     MailChoice Choice,
     IReadOnlyList<string> Allowed,
@@ -21,7 +21,7 @@ public sealed record MailChoiceView(
     bool? ReportsBelow
 );
 
-/// <summary>Each person's own choice of mails and short messages.</summary>
+/// <summary>Each person's own choice of emails and short messages.</summary>
 public sealed class MailChoices(
     MailChoiceStore store,
     UserTransactions users,

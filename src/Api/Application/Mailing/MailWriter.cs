@@ -8,19 +8,20 @@ using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Projecting;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
+using Procedures.Mails;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>Writes the mail of an outbox row from the entry that caused it and the current state of the case.</summary>
+/// <summary>Writes the email of an outbox row from the entry that caused it and the current state of the case.</summary>
 public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache referenceData, AccountStore accounts)
 {
-    /// <summary>Returns the cases that are named by mails about several cases.</summary>
+    /// <summary>Returns the cases that are named by emails about several cases.</summary>
     public static IEnumerable<CaseId> CasesOf(IEnumerable<OutboxMail> mails) =>
         mails
-            .Select(Gathered)
-            .SelectMany(says =>
-                says switch
+            .Select(StandaloneModelOf)
+            .SelectMany(model =>
+                model switch
                 {
                     DigestMail digest => digest.Lines.Select(line => line.Case),
                     MorningMail morning => morning
@@ -32,16 +33,16 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
                 }
             );
 
-    /// <summary>Returns the tasks that morning mails name.</summary>
+    /// <summary>Returns the tasks that morning emails name.</summary>
     public static IEnumerable<(PersonId Person, CaseId Case, int Item)> TasksOf(IEnumerable<OutboxMail> mails) =>
         mails.SelectMany(mail =>
-            Gathered(mail) is MorningMail morning
+            StandaloneModelOf(mail) is MorningMail morning
                 ? morning.Tasks.Select(task => (mail.Person, task.Case, task.Item))
                 : []
         );
 
-    /// <summary>What a mail about several cases says.</summary>
-    private static MailModel? Gathered(OutboxMail mail) =>
+    /// <summary>Returns the stored model of an email that does not belong to a single case; otherwise null.</summary>
+    private static MailModel? StandaloneModelOf(OutboxMail mail) =>
         mail
             is {
                 Kind: MailKinds.Digest
@@ -60,19 +61,19 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
             : null;
 
     /// <summary>Writes the content. Returns null if what the row refers to no longer exists.</summary>
-    /// <param name="stillOpen">the named tasks that are not done yet; null: show the mail as it was written</param>
+    /// <param name="stillOpen">the named tasks that are not done yet; null: show the email as it was written</param>
     public MailContent? Write(
         OutboxMail mail,
         MailSource source,
-        IReadOnlyDictionary<CaseId, CaseSummary> heads,
+        IReadOnlyDictionary<CaseId, CaseSummary> summaries,
         Language language,
         IReadOnlySet<(PersonId, CaseId, int)>? stillOpen = null
     )
     {
-        switch (Gathered(mail))
+        switch (StandaloneModelOf(mail))
         {
             case MorningMail morning:
-                return WriteMorning(Without(morning, IsDone), heads, language);
+                return WriteMorning(Without(morning, IsDone), summaries, language);
             case UrgingMail urging:
                 return UrgingWords.Mail(urging, mail.Name, addresses, language);
             case RestrictedMail restricted:
@@ -84,46 +85,40 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
             case HealthMail health:
                 return HealthContent.Of(health, mail.Name, addresses, language);
             case CampaignMail campaign:
-                return CampaignContent.Of(
-                    campaign,
-                    mail.Name,
-                    referenceData.Current.Words(MailKinds.Campaign, mail.QueuedAt.Day, language),
-                    addresses,
-                    language
-                );
+                return CampaignContent.Of(campaign, mail.Name, TextsOf(MailKinds.Campaign), addresses, language);
             case CampaignWeekMail week:
-                return CampaignContent.Of(
-                    week,
-                    mail.Name,
-                    referenceData.Current.Words(MailKinds.CampaignWeek, mail.QueuedAt.Day, language),
-                    addresses,
-                    language
-                );
+                return CampaignContent.Of(week, mail.Name, TextsOf(MailKinds.CampaignWeek), addresses, language);
             case DigestMail digest:
-                return DigestContent.Of(digest, mail.Name, heads, referenceData.Current, addresses, language);
+                return DigestContent.Of(digest, mail.Name, summaries, referenceData.Current, addresses, language);
         }
         if (source.Case is not { } @case)
             return null;
-        return SaysOf(mail, source) switch
+        return ModelOf(mail, source) switch
         {
-            ReminderMail reminder => About(reminder.Of, reminder.Due, about => ReminderContent.Of(reminder, about)),
-            NoticeMail notice => About(notice.Step, null, about => NoticeContent.Of(notice, about)),
-            QuestionMail question => About(question.Step ?? "", null, about => QuestionContent.Of(question, about)),
+            ReminderMail reminder => WriteForCase(reminder.Of, reminder.Due, context =>
+                ReminderContent.Of(reminder, context)
+            ),
+            NoticeMail notice => WriteForCase(notice.Step, null, context => NoticeContent.Of(notice, context)),
+            QuestionMail question => WriteForCase(question.Step ?? "", null, context =>
+                QuestionContent.Of(question, context)
+            ),
             InvitationMail late when mail.HasWaitedForAddress && late.Called.On < mail.QueuedAt.Day => null,
-            InvitationMail invitation => About(invitation.Called.Step, invitation.Called.On, about =>
-                InvitationContent.Of(invitation, about)
+            InvitationMail invitation => WriteForCase(invitation.Called.Step, invitation.Called.On, context =>
+                InvitationContent.Of(invitation, context)
             ),
             _ => null,
         };
 
-        bool IsDone(MorningTask task) =>
-            !heads.ContainsKey(task.Case) || stillOpen?.Contains((mail.Person, task.Case, task.Item)) == false;
+        MailWords TextsOf(string kind) => referenceData.Current.Words(kind, mail.QueuedAt.Day, language);
 
-        MailContent About(string step, DateOnly? day, Func<MailSubject, MailContent> write)
+        bool IsDone(MorningTask task) =>
+            !summaries.ContainsKey(task.Case) || stillOpen?.Contains((mail.Person, task.Case, task.Item)) == false;
+
+        MailContent WriteForCase(string step, DateOnly? day, Func<MailSubject, MailContent> write)
         {
-            var about = SubjectOf(mail, @case, step, language);
-            // for a secret step the mail may give the case number, because the case is not secret; for a secret case it gives nothing
-            return @case.Class.IsNeedToKnow() ? RestrictedContent.Of(about, day) : write(about);
+            var context = ContextOf(mail, @case, step, language);
+            // for a secret step the email may give the case number, because the case is not secret; for a secret case it gives nothing
+            return @case.Class.IsNeedToKnow() ? RestrictedContent.Of(context, day) : write(context);
         }
     }
 
@@ -131,21 +126,21 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
     internal CaseNews? NewsOf(WaitingMail waiting, DateOnly today)
     {
         var (mail, source) = waiting;
-        if (source.Case is not { } @case || SaysOf(mail, source) is not { } says)
+        if (source.Case is not { } @case || ModelOf(mail, source) is not { } model)
             return null;
-        var step = says is ReminderMail reminder ? reminder.Of : ((NoticeMail)says).Step;
+        var step = model is ReminderMail reminder ? reminder.Of : ((NoticeMail)model).Step;
         return new(
             mail.Id,
             mail.QueuedAt,
-            says,
-            SubjectOf(mail, @case, step, Language.Vietnamese) with
+            model,
+            ContextOf(mail, @case, step, Language.Vietnamese) with
             {
                 AsOf = today,
             }
         );
     }
 
-    private static MailModel? SaysOf(OutboxMail mail, MailSource source)
+    private static MailModel? ModelOf(OutboxMail mail, MailSource source)
     {
         if (mail.Model is { } json)
             return MailJson.Read(mail.Kind, json);
@@ -154,7 +149,7 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
             : null;
     }
 
-    private MailSubject SubjectOf(OutboxMail mail, CaseState @case, string step, Language language)
+    private MailSubject ContextOf(OutboxMail mail, CaseState @case, string step, Language language)
     {
         var current = referenceData.Current;
         var definition = current.Definitions.Find(@case.DefinitionVersion);
@@ -164,11 +159,11 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
 
     private MailContent? WriteMorning(
         MorningMail mail,
-        IReadOnlyDictionary<CaseId, CaseSummary> heads,
+        IReadOnlyDictionary<CaseId, CaseSummary> summaries,
         Language language
     )
     {
-        var items = new MorningItems(mail.Day, heads, referenceData.Current, addresses, language);
+        var items = new MorningItems(mail.Day, summaries, referenceData.Current, addresses, language);
         var content = new MorningContent(mail, items, [.. mail.Units.Select(new LateUnitItems(items).Of)]);
         if (mail.Brief is null)
             return content.Whole();
@@ -190,15 +185,15 @@ public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache refer
         };
 
     /// <summary>
-    /// Makes a one-time password at the moment when its mail leaves. Each try makes a new one, and only its hash is stored. Returns null if
-    /// the account has changed since the mail was queued.
+    /// Makes a one-time password at the moment when its email is sent. Each try makes a new one, and only its hash is
+    /// stored. Returns null if the account has changed since the email was queued.
     /// </summary>
     internal async Task<MailContent?> WritePasswordAsync(OutboxMail mail)
     {
-        var says = (PasswordMail)Gathered(mail)!;
+        var model = (PasswordMail)StandaloneModelOf(mail)!;
         var password = OneTimePasswords.New();
-        return await accounts.TrySetOneTimeHashAsync(mail.Person, says.Stamp, OneTimePasswords.Hash(password))
-            ? PasswordContent.Of(says, mail.Name, password, addresses)
+        return await accounts.TrySetOneTimeHashAsync(mail.Person, model.Stamp, OneTimePasswords.Hash(password))
+            ? PasswordContent.Of(model, mail.Name, password, addresses)
             : null;
     }
 

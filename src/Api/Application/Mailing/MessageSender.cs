@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>Sends the outbox's short messages one by one. It runs apart from mail, so a slow gateway holds up no mail.</summary>
+/// <summary>Sends the outbox's short messages one by one. It runs apart from email, so a slow gateway holds up no email.</summary>
 public sealed class MessageSender(
     Outbox outbox,
     GatewayClient gateway,
@@ -18,7 +18,7 @@ public sealed class MessageSender(
     public bool IsConfigured => gateway.IsConfigured;
 
     /// <summary>All hosts leave the gateway alone until then.</summary>
-    private const string PausedUntil = "gateway-paused-until";
+    private const string PausedUntilSetting = "gateway-paused-until";
 
     private Instant Now => Instant.From(time.GetUtcNow());
 
@@ -51,7 +51,7 @@ public sealed class MessageSender(
         if (answer.Pause is { } pause)
         {
             log.LogWarning("The gateway takes no message ({Answer}). Messages wait.", answer.Words);
-            await settings.SetAsync(PausedUntil, $"{(Now + pause).Milliseconds}");
+            await settings.SetAsync(PausedUntilSetting, $"{(Now + pause).Milliseconds}");
             await outbox.RetryAsync(message.Id, id, answer.Words, Now + pause, counts: false);
         }
         else if (answer.Verdict == MailVerdict.Accepted)
@@ -67,7 +67,7 @@ public sealed class MessageSender(
 
     /// <summary>A clock that was set back does not make the pause longer.</summary>
     private async Task<bool> IsPausedAsync(CancellationToken cancel) =>
-        long.TryParse(await settings.GetAsync(PausedUntil, cancel), out var until)
+        long.TryParse(await settings.GetAsync(PausedUntilSetting, cancel), out var until)
         && Now.Milliseconds < until
         && until <= (Now + GatewayClient.LongestPause).Milliseconds;
 }

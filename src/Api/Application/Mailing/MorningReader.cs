@@ -5,19 +5,19 @@ using Procedures.Digests;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>The possible news for one person in one round. It decides whether they are worth a mail.</summary>
+/// <summary>The possible news for one person in one round. Decides whether to send an email.</summary>
 internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Today)
 {
     /// <summary>The deadlines that concern them.</summary>
     public ImmutableArray<DigestLine> Lines { get; init; } = [];
 
-    /// <summary>Reminders and notices that wait for their next mail.</summary>
+    /// <summary>Reminders and notices that wait for their next email.</summary>
     public ImmutableArray<WaitingMail> Waiting { get; init; } = [];
 
     /// <summary>Those of <see cref="Waiting"/> that are still true, and that the person may get.</summary>
     public ImmutableArray<CaseNews> News { get; init; } = [];
 
-    /// <summary>Earlier mails that no server has taken.</summary>
+    /// <summary>Earlier emails that no server has taken.</summary>
     public ImmutableArray<OutboxMail> Unsent { get; init; } = [];
 
     /// <summary>It is their first working morning of the week.</summary>
@@ -37,7 +37,7 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
     public bool MayHaveNews =>
         IsBriefDue || !Waiting.IsEmpty || !Unsent.IsEmpty || Lines.Any(line => IsNews(line) || line.Item.Due == Today);
 
-    /// <summary>Ordinary and need-to-know work are judged separately, so that the mail about one reveals nothing about the other.</summary>
+    /// <summary>Ordinary and restricted work are judged separately, so that the email about one reveals nothing about the other.</summary>
     public bool WantsMail(IEnumerable<OwnWork> own, bool restricted)
     {
         OwnWork[] tasks = [.. own.Where(work => work.Restricted == restricted)];
@@ -56,7 +56,7 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
             || waiting.Any(news => restricted || !WaitsForBrief(news, tasks));
     }
 
-    /// <summary>What is different since the last mail, the most pressing first.</summary>
+    /// <summary>What is different since the last email, the most pressing first.</summary>
     public IEnumerable<MorningCause> Causes(IEnumerable<OwnWork> own)
     {
         OwnWork[] tasks = [.. own.Where(work => !work.Restricted)];
@@ -81,7 +81,7 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
             );
     }
 
-    /// <summary>A mail lists everything that is late, so all of it is repeated together a week later.</summary>
+    /// <summary>An email lists everything that is late, so all of it is repeated together a week later.</summary>
     public IEnumerable<ToldLine> MailedLines() =>
         from line in Lines
         where !line.Item.Secret && (line.Consequence != Consequence.DueSoon || IsOwn(line))
@@ -96,8 +96,8 @@ internal sealed record MorningReader(Leader Leader, string Rhythm, DateOnly Toda
     }
 
     /// <summary>
-    /// A preset reminder causes no email to a leader if the brief comes before the due day. Otherwise it does if the deadline is statutory,
-    /// or if it is about own work that is not overdue yet.
+    /// A preset reminder causes no email to a leader if the brief comes before the due date. Otherwise it does if the
+    /// deadline is statutory, or if it is about own work that is not overdue yet.
     /// </summary>
     private bool WaitsForBrief(CaseNews news, OwnWork[] tasks)
     {

@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>Prepares a claimed batch for sending, and settles the mails in it that will not be sent.</summary>
+/// <summary>Prepares a claimed batch for sending, and settles the emails in it that will not be sent.</summary>
 public sealed class OutboxBatches(
     Outbox outbox,
     OutboxMessages messages,
@@ -15,10 +15,11 @@ public sealed class OutboxBatches(
     TimeProvider time
 )
 {
-    private static readonly TimeSpan TheNextMorning = TimeSpan.FromHours(1);
+    private static readonly TimeSpan ExpiredRetryDelay = TimeSpan.FromHours(1);
 
     /// <summary>
-    /// Writes the messages to send. It finishes even when the host is stopping, because only the sender releases claimed mails.
+    /// Writes the messages to send. It finishes even when the host is stopping, because only the sender releases
+    /// claimed emails.
     /// </summary>
     internal async Task<(List<(OutboxMail Mail, MailMessage Message)> Ready, OutboxRun Run)> PrepareAsync(
         ImmutableArray<OutboxMail> mails
@@ -27,16 +28,16 @@ public sealed class OutboxBatches(
         await referenceData.RefreshAsync();
         var run = OutboxRun.Nothing;
         var ready = new List<(OutboxMail, MailMessage)>(mails.Length);
-        // a morning mail is valid only on its day; the next one replaces it
-        foreach (var late in mails.Where(IsPast))
+        // a morning email is valid only on its day; the next one replaces it
+        foreach (var expired in mails.Where(IsExpired))
             await outbox.RetryAsync(
-                late.Id,
-                addresses.MessageIdOf(late),
+                expired.Id,
+                addresses.MessageIdOf(expired),
                 "Chờ thư sáng hôm sau",
-                Instant.From(time.GetUtcNow()) + TheNextMorning,
+                Instant.From(time.GetUtcNow()) + ExpiredRetryDelay,
                 counts: false
             );
-        await foreach (var (mail, message, fault) in messages.WriteAsync([.. mails.Where(mail => !IsPast(mail))]))
+        await foreach (var (mail, message, fault) in messages.WriteAsync([.. mails.Where(mail => !IsExpired(mail))]))
         {
             if (message is not null)
                 ready.Add((mail, message));
@@ -45,12 +46,12 @@ public sealed class OutboxBatches(
             else
             {
                 await outbox.BouncedAsync(mail.Id, fault);
-                run += new OutboxRun(0, 0, 0, 1);
+                run += new OutboxRun(0, 0, 0, Failed: 1);
             }
         }
         return (ready, run);
     }
 
-    private bool IsPast(OutboxMail mail) =>
+    private bool IsExpired(OutboxMail mail) =>
         mail.Kind is MailKinds.Morning or MailKinds.Brief or MailKinds.Restricted && mail.QueuedAt.Day < clock.Today;
 }

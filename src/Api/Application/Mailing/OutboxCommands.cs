@@ -5,17 +5,17 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <param name="Ids">mails that have bounced or were given up</param>
-/// <param name="All">instead, every mail that has failed in the last seven days</param>
+/// <param name="Ids">emails that have bounced or were given up</param>
+/// <param name="All">instead, every email that has failed in the last seven days</param>
 public sealed record SendAgainRequest(IReadOnlyList<long>? Ids = null, bool All = false);
 
-/// <param name="Queued">how many mails wait again; restricted ones are not counted</param>
+/// <param name="Queued">how many emails wait again; restricted ones are not counted</param>
 public sealed record SentAgainView(int Queued);
 
-/// <summary>Sends failed mails again, after an administrator has removed the cause.</summary>
+/// <summary>Sends failed emails again, after an administrator has removed the cause.</summary>
 public sealed class OutboxCommands(IDatabase database, MailServerStore server, TimeProvider time)
 {
-    /// <summary>Older mails are mostly about things that are over. They can be sent again one by one.</summary>
+    /// <summary>Older emails are mostly about things that are over. They can be sent again one by one.</summary>
     public const int RecentDays = 7;
     private const int MostChosen = 500;
 

@@ -7,7 +7,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>The envelopes of mails as a workbook, for administrators; never what a mail says.</summary>
+/// <summary>The envelopes of emails as a workbook, for administrators; never what an email says.</summary>
 internal sealed class OutboxList(Outbox outbox) : ITakenList
 {
     public string Id => "outbox";
@@ -22,7 +22,6 @@ internal sealed class OutboxList(Outbox outbox) : ITakenList
     {
         if (!viewer.Administrator)
             return new((TakenList?)null);
-        string Say(string vi, string en) => language == Language.English ? en : vi;
         var state = OutboxWords.Known(filter["state"]);
         var search = new OutboxSearch(
             filter[ListFilter.Words],
@@ -33,22 +32,29 @@ internal sealed class OutboxList(Outbox outbox) : ITakenList
             new TakenList(
                 null,
                 [
-                    new(Say("Lúc", "At"), 17),
-                    new(Say("Gửi đến", "To"), 30),
-                    new(Say("Địa chỉ", "Address"), 32),
-                    new(Say("Loại", "Kind"), 20),
-                    new(Say("Hồ sơ", "Case"), 16),
-                    new(Say("Tình trạng", "State"), 24),
-                    new(Say("Số lần gửi", "Attempts"), 10),
-                    new(Say("Trả lời của máy chủ", "Answer of the server"), 60),
+                    new(language.Say("Lúc", "At"), 17),
+                    new(language.Say("Gửi đến", "To"), 30),
+                    new(language.Say("Địa chỉ", "Address"), 32),
+                    new(language.Say("Loại", "Kind"), 20),
+                    new(language.Say("Hồ sơ", "Case"), 16),
+                    new(language.Say("Tình trạng", "State"), 24),
+                    new(language.Say("Số lần gửi", "Attempts"), 10),
+                    new(language.Say("Trả lời của máy chủ", "Answer of the server"), 60),
                 ],
                 Paged
-                    .AllAsync(
+                    .AllAsync<OutboxEnvelope>(
                         async cursor =>
-                            await outbox.ListAsync(viewer.ForReads(), state, cursor, Paged.Size, search, cancel)
-                                is var page
-                                ? new Page<OutboxEnvelope>(page.Items, page.Next)
-                                : null,
+                        {
+                            var page = await outbox.ListAsync(
+                                viewer.ForReads(),
+                                state,
+                                cursor,
+                                Paged.Size,
+                                search,
+                                cancel
+                            );
+                            return new(page.Items, page.Next);
+                        },
                         cancel
                     )
                     .Select<OutboxEnvelope, SheetValue[]>(mail =>

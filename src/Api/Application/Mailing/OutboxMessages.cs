@@ -8,7 +8,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>Writes the messages for mails of the outbox, from what their cases say now.</summary>
+/// <summary>Writes the messages for emails of the outbox, from what their cases say now.</summary>
 public sealed class OutboxMessages(
     MailSourceStore mailSources,
     DigestStore digests,
@@ -21,18 +21,18 @@ public sealed class OutboxMessages(
 )
 {
     // people without a known language read Vietnamese
-    private const Language Spoken = Language.Vietnamese;
+    private const Language DefaultLanguage = Language.Vietnamese;
 
     private readonly SmtpOptions smtp = options.Value;
     private readonly ILogger<OutboxSender> log = loggers.CreateLogger<OutboxSender>();
 
-    /// <summary>A result with neither a message nor a fault means that nothing in the mail is true any more.</summary>
+    /// <summary>A result with neither a message nor a fault means that nothing in the email is true any more.</summary>
     internal async IAsyncEnumerable<(OutboxMail Mail, MailMessage? Message, string? Fault)> WriteAsync(
         ImmutableArray<OutboxMail> mails
     )
     {
         var sources = await mailSources.SourcesAsync(mails);
-        var heads = await digests.HeadsAsync(MailWriter.CasesOf(mails));
+        var summaries = await digests.HeadsAsync(MailWriter.CasesOf(mails));
         var open = await mornings.StillOpenAsync(MailWriter.TasksOf(mails));
         await using var scope = services.CreateAsyncScope();
         await using var renderer = new MailRenderer(scope.ServiceProvider, loggers);
@@ -42,7 +42,7 @@ public sealed class OutboxMessages(
             string? fault = null;
             try
             {
-                (message, fault) = await WriteAsync(mail, sources[mail.Id], heads, open, renderer);
+                (message, fault) = await WriteAsync(mail, sources[mail.Id], summaries, open, renderer);
             }
 #pragma warning disable CA1031 // one mail that cannot be written must not hold up the others; the outbox page shows what is wrong with it
             catch (Exception e) when (e is not OperationCanceledException)
@@ -58,7 +58,7 @@ public sealed class OutboxMessages(
     private async Task<(MailMessage? Message, string? Fault)> WriteAsync(
         OutboxMail mail,
         MailSource source,
-        IReadOnlyDictionary<CaseId, CaseSummary> heads,
+        IReadOnlyDictionary<CaseId, CaseSummary> summaries,
         HashSet<(PersonId, CaseId, int)> open,
         MailRenderer renderer
     )
@@ -68,7 +68,7 @@ public sealed class OutboxMessages(
         var content =
             mail.Kind == MailKinds.Password
                 ? await writer.WritePasswordAsync(mail)
-                : writer.Write(mail, source, heads, Spoken, open);
+                : writer.Write(mail, source, summaries, DefaultLanguage, open);
         var mayBeOutdated = mail.Kind is MailKinds.Morning or MailKinds.Password || mail.HasWaitedForAddress;
         if (content is null)
             return (null, mayBeOutdated ? null : "Hồ sơ của thư này không còn.");

@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Secrecy;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>A mail as its reader would see it.</summary>
+/// <summary>An email as its reader would see it.</summary>
 public sealed record RenderedMail(
     long Id,
     string To,
@@ -20,8 +20,8 @@ public sealed record RenderedMail(
 }
 
 /// <summary>
-/// Shows the mails of an installation without a mail server, where nobody would get them otherwise. With a server, mails are private to
-/// their readers, and the administrator sees only envelopes.
+/// Shows the emails of an installation without a mail server, where nobody would get them otherwise. With a server,
+/// emails are private to their readers, and the administrator sees only envelopes.
 /// </summary>
 public sealed class OutboxPreview(
     Outbox outbox,
@@ -33,10 +33,10 @@ public sealed class OutboxPreview(
     ILoggerFactory loggers
 )
 {
-    /// <summary>Whether mails can be read here at all.</summary>
+    /// <summary>Whether emails can be previewed.</summary>
     public bool IsOpen => !transport.IsConfigured;
 
-    /// <summary>Returns null if there is no such mail, or the viewer may not see it.</summary>
+    /// <summary>Returns null if there is no such email, or the viewer may not see it.</summary>
     public async Task<RenderedMail?> FindAsync(
         ReadScope scope,
         long id,
@@ -49,15 +49,9 @@ public sealed class OutboxPreview(
         // a brief is stored in the language in which it was sent
         if (mail.Kind == MailKinds.Brief)
             language = Language.Vietnamese;
-        if (
-            writer.Write(
-                mail,
-                (await mailSources.SourcesAsync([mail], cancel))[id],
-                await digests.HeadsAsync(MailWriter.CasesOf([mail]), cancel),
-                language
-            )
-            is not { } content
-        )
+        var sources = await mailSources.SourcesAsync([mail], cancel);
+        var summaries = await digests.HeadsAsync(MailWriter.CasesOf([mail]), cancel);
+        if (writer.Write(mail, sources[id], summaries, language) is not { } content)
             return null;
         await using var rendering = services.CreateAsyncScope();
         await using var renderer = new MailRenderer(rendering.ServiceProvider, loggers);

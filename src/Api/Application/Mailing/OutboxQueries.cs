@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>A mail's envelope: to whom, about which case, what became of it. Never its text.</summary>
+/// <summary>An email's envelope: to whom, about which case, what became of it. Never its text.</summary>
 public sealed record EnvelopeView(
     long Id,
     string Kind,
@@ -22,7 +22,7 @@ public sealed record EnvelopeView(
     int Person
 );
 
-/// <param name="Fault">why the mail server takes no mail, in its own words; null when nothing is known to be wrong</param>
+/// <param name="Fault">why the mail server takes no email, in its own words; null when nothing is known to be wrong</param>
 public sealed record MailServerView(bool Configured, string? Fault);
 
 public sealed class OutboxQueries(Outbox outbox, MailServerStore server, IMailTransport transport)
@@ -32,7 +32,7 @@ public sealed class OutboxQueries(Outbox outbox, MailServerStore server, IMailTr
         if (!transport.IsConfigured || !viewer.Administrator)
             return new(transport.IsConfigured, null);
         var state = await server.ReadAsync();
-        // a fault beside an outbox that looks empty would reveal a restricted mail
+        // a fault beside an outbox that looks empty would reveal a restricted email
         var isShown = state.Fault is not null && await outbox.HasOrdinaryWaitingAsync();
         return new(Configured: true, isShown ? state.Fault : null);
     }

@@ -6,7 +6,7 @@ using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>The result of sending, as counts of mails.</summary>
+/// <summary>The result of sending, as counts of emails.</summary>
 /// <param name="Sent">the server has them</param>
 /// <param name="Kept">there is no mail server; they can be read on the administrator's page</param>
 /// <param name="Waiting">are tried again later</param>
@@ -20,9 +20,9 @@ public sealed record OutboxRun(int Sent, int Kept, int Waiting, int Failed)
 }
 
 /// <summary>
-/// Sends the waiting mails in batches, each over one connection, and stores each result as soon as it is known. A mail costs round trips
-/// rather than processor time, so two batches run in parallel when a batch is full. The transport's third connection stays free for
-/// passwords.
+/// Sends the waiting emails in batches, each over one connection, and stores each result as soon as it is known. An
+/// email costs round trips rather than processor time, so two batches run in parallel when a batch is full. The
+/// transport's third connection stays free for passwords.
 /// </summary>
 public sealed class OutboxSender(
     IDatabase database,
@@ -44,7 +44,7 @@ public sealed class OutboxSender(
 
     private Instant Now => Instant.From(time.GetUtcNow());
 
-    /// <summary>Sends until the queue has run empty, the server takes no more, or the mails of this minute are used up.</summary>
+    /// <summary>Sends until the queue has run empty, the server takes no more, or the emails of this minute are used up.</summary>
     public async Task<OutboxRun> SendDueAsync(CancellationToken cancel = default)
     {
         if (!transport.IsConfigured)
@@ -108,7 +108,8 @@ public sealed class OutboxSender(
     }
 
     /// <summary>
-    /// Sends one batch. If it is cancelled or the server accepts no more, it finishes the current mail and releases the others.
+    /// Sends one batch. If it is cancelled or the server accepts no more, it finishes the current email and releases
+    /// the others.
     /// </summary>
     private async Task<OutboxRun> SendBatchAsync(
         ImmutableArray<OutboxMail> mails,
@@ -121,34 +122,34 @@ public sealed class OutboxSender(
         if (ready.Count == 0 || !await lease.HoldsAsync(ready[0].Mail.Id))
             return run;
 
-        // Each result is stored at once, while the next mail is sent. So a crash leaves only one mail in doubt, not the batch.
-        var settled = new List<Task<OutboxRun>>(ready.Count);
+        // Each result is stored at once, while the next email is sent. So a crash leaves only one email in doubt, not the batch.
+        var outcomes = new List<Task<OutboxRun>>(ready.Count);
         var cutOff = true;
         try
         {
             await foreach (var result in transport.SendAsync([.. ready.Select(mail => mail.Message)], cancel))
             {
-                var mail = ready[settled.Count].Mail;
+                var mail = ready[outcomes.Count].Mail;
                 var recipient = result.Recipients[0];
                 round.Note(recipient);
-                settled.Add(
+                outcomes.Add(
                     recipient.ConcernsServer
-                        ? KeepAsync(mail, result.MessageId, recipient, round)
-                        : SettleAsync(mail, result.MessageId, recipient)
+                        ? RequeueAsync(mail, result.MessageId, recipient, round)
+                        : RecordResultAsync(mail, result.MessageId, recipient)
                 );
                 if (round.Refusal is not null)
                     break;
-                if (settled.Count < ready.Count && !await lease.HoldsAsync(ready[settled.Count].Mail.Id))
+                if (outcomes.Count < ready.Count && !await lease.HoldsAsync(ready[outcomes.Count].Mail.Id))
                     break;
             }
             cutOff = false;
         }
         finally
         {
-            foreach (var otherRun in await Task.WhenAll(settled))
-                run += otherRun;
-            // A mail that was cut off while being sent may have arrived, so it keeps its lease. The others were not started.
-            var unsent = ready.Skip(cutOff ? settled.Count + 1 : settled.Count).Select(mail => mail.Mail).ToArray();
+            foreach (var outcome in await Task.WhenAll(outcomes))
+                run += outcome;
+            // An email that was cut off while being sent may have arrived, so it keeps its lease. The others were not started.
+            var unsent = ready.Skip(cutOff ? outcomes.Count + 1 : outcomes.Count).Select(mail => mail.Mail).ToArray();
             if (unsent.Length > 0)
                 await PersistAsync(() =>
                     outbox.GiveBackAsync(unsent, lease, round.Refusal is null ? null : WaitsForServer)
@@ -159,8 +160,8 @@ public sealed class OutboxSender(
         return run;
     }
 
-    /// <summary>Keeps the mail at which the server stopped, however long the fault lasts.</summary>
-    private async Task<OutboxRun> KeepAsync(
+    /// <summary>Keeps the email at which the server stopped, however long the fault lasts.</summary>
+    private async Task<OutboxRun> RequeueAsync(
         OutboxMail mail,
         string messageId,
         RecipientResult result,
@@ -183,13 +184,13 @@ public sealed class OutboxSender(
         return new(0, 0, Waiting: 1, 0);
     }
 
-    private async Task<OutboxRun> SettleAsync(OutboxMail mail, string messageId, RecipientResult result)
+    private async Task<OutboxRun> RecordResultAsync(OutboxMail mail, string messageId, RecipientResult result)
     {
         var answer = result.Answer;
         if (result.Verdict == MailVerdict.Accepted)
         {
             await PersistAsync(() => outbox.AcceptedAsync(mail.Id, messageId, answer));
-            return new(1, 0, 0, 0);
+            return new(Sent: 1, 0, 0, 0);
         }
         if (result.IsInDoubt)
         {
@@ -197,27 +198,27 @@ public sealed class OutboxSender(
             if (mail.LastAnswer == InDoubt)
             {
                 await PersistAsync(() => outbox.GivenUpAsync(mail.Id, InDoubt));
-                return new(0, 0, 0, 1);
+                return new(0, 0, 0, Failed: 1);
             }
             await PersistAsync(() =>
                 outbox.RetryAsync(mail.Id, messageId, InDoubt, Now + OutboxRetry.AfterDoubt, counts: true)
             );
-            return new(0, 0, 1, 0);
+            return new(0, 0, Waiting: 1, 0);
         }
         if (result.Verdict == MailVerdict.Temporary && OutboxRetry.After(mail.Attempts) is { } pause)
         {
             await PersistAsync(() => outbox.RetryAsync(mail.Id, messageId, answer, Now + pause, counts: true));
-            return new(0, 0, 1, 0);
+            return new(0, 0, Waiting: 1, 0);
         }
         await PersistAsync(() =>
             result.Verdict == MailVerdict.Permanent
                 ? outbox.BouncedAsync(mail.Id, answer)
                 : outbox.GivenUpAsync(mail.Id, answer)
         );
-        return new(0, 0, 0, 1);
+        return new(0, 0, 0, Failed: 1);
     }
 
-    /// <summary>Retries the write, so that a short database outage does not cause a sent mail to be sent again.</summary>
+    /// <summary>Retries the write, so that a short database outage does not cause a sent email to be sent again.</summary>
     private async Task PersistAsync(Func<Task> write)
     {
         for (var tries = 1; ; tries++)
@@ -227,7 +228,7 @@ public sealed class OutboxSender(
                 await write();
                 return;
             }
-            catch (Exception passing) when (database.IsPassing(passing) && tries < MostTries)
+            catch (Exception exception) when (database.IsPassing(exception) && tries < MostTries)
             {
                 await Task.Delay(TimeSpan.FromSeconds(1), CancellationToken.None);
             }

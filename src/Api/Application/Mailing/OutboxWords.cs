@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Application.Mailing;
 
-/// <summary>The words of a mail's states and kinds.</summary>
+/// <summary>The words of an email's states and kinds.</summary>
 public static class OutboxWords
 {
     public const string NoAddress = "no-address";

@@ -10,7 +10,10 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Meetings;
 
-/// <summary>A person's deadlines and meetings behind a secret address. Calendar services read it, so it names no person and nothing need-to-know.</summary>
+/// <summary>
+/// A person's deadlines and meetings behind a secret address. Calendar services read it, so it names no person and
+/// nothing restricted.
+/// </summary>
 public sealed class CalendarFeeds(
     CalendarFeedStore store,
     MorningStore work,
@@ -44,20 +47,20 @@ public sealed class CalendarFeeds(
     private async Task<IEnumerable<CalendarMeeting>> DeadlinesAsync(PersonId person)
     {
         var tasks = (await work.OwnAsync(person)).FindAll(task => task is { Restricted: false, Due: not null });
-        var heads = await cases.HeadsAsync(tasks.Select(task => task.Case));
+        var summaries = await cases.HeadsAsync(tasks.Select(task => task.Case));
         // A deadline moves only by an entry of its case, so the latest entry numbers and dates the deadline.
-        var latest = await store.LatestEntriesAsync(heads.Keys);
+        var latest = await store.LatestEntriesAsync(summaries.Keys);
         return from task in tasks
-            let head = heads[task.Case]
-            let definition = referenceData.Current.Definitions.Find(head.DefinitionVersion)!
-            let why = LimitWords.Suffix(task.Limits.Binding!)
+            let summary = summaries[task.Case]
+            let definition = referenceData.Current.Definitions.Find(summary.DefinitionVersion)!
+            let suffix = LimitWords.Suffix(task.Limits.Binding!)
             select new CalendarMeeting(
                 Id: addresses.MessageId($"work.{task.Case}.{task.Item}"),
                 Sequence: latest[task.Case].Number,
                 SentAt: clock.Now,
                 On: task.Due!.Value,
                 At: null,
-                Title: $"Hạn{why.Vi}: {definition.Step(task.Step).Label.Vi} ({head.Number})",
+                Title: $"Hạn{suffix.Vi}: {definition.Step(task.Step).Label.Vi} ({summary.Number})",
                 Place: null,
                 Agenda: addresses.OfWorkItem(task.Case, task.Item)
             )

@@ -59,7 +59,7 @@ internal static class MeetingCalendar
         calendar.AddProperty("X-PUBLISHED-TTL", RefreshInterval);
         foreach (var entry in entries)
         {
-            var shown = new CalendarEvent
+            var calendarEvent = new CalendarEvent
             {
                 Uid = entry.Id,
                 Sequence = entry.Sequence,
@@ -69,8 +69,8 @@ internal static class MeetingCalendar
                 Location = entry.Place,
                 Description = entry.Agenda,
             };
-            SetTime(shown, entry);
-            calendar.Events.Add(shown);
+            SetTime(calendarEvent, entry);
+            calendar.Events.Add(calendarEvent);
         }
         return new CalendarSerializer().SerializeToString(calendar)!;
     }
@@ -80,11 +80,13 @@ internal static class MeetingCalendar
         if (meeting.At is { } at)
         {
             var start = new DateTimeOffset(meeting.On.ToDateTime(at), Instant.VietnamOffset);
-            (entry.DtStart, entry.DtEnd) = (Utc(start), Utc(start + CalendarMeeting.Length));
+            entry.DtStart = Utc(start);
+            entry.DtEnd = Utc(start + CalendarMeeting.Length);
         }
         else
         {
-            (entry.DtStart, entry.DtEnd) = (new CalDateTime(meeting.On), new CalDateTime(meeting.On.AddDays(1)));
+            entry.DtStart = new CalDateTime(meeting.On);
+            entry.DtEnd = new CalDateTime(meeting.On.AddDays(1));
         }
     }
 

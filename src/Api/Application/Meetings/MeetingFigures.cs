@@ -57,7 +57,7 @@ public sealed record MeetingFiguresView(
 );
 
 /// <summary>Counts the meetings that cells have entered in a year, so that nobody has to report them.</summary>
-public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache referenceData, ProvinceSums sums, Views views)
+public sealed class MeetingFigures(MeetingStore store, ReferenceDataCache referenceData, ProvinceSums sums, Views views)
 {
     /// <param name="within">null: as high as the viewer sees</param>
     public Task<MeetingBoard> BoardAsync(Viewer viewer, int year, OrganisationId? within, Language language)
@@ -91,29 +91,21 @@ public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache refere
     )
     {
         var context = views.Context(viewer, language);
-        var months = Enumerable
-            .Range(1, 12)
-            .Select(month => MeetingPeriods.Of(new DateOnly(year, month, 1), 1))
-            .Where(month => month.Start <= context.Today)
-            .ToArray();
-        var quarters = Enumerable
-            .Range(0, 4)
-            .Select(quarter => MeetingPeriods.Of(new DateOnly(year, quarter * 3 + 1, 1), 3))
-            .Where(quarter => quarter.Start <= context.Today)
-            .ToArray();
+        var months = StartedPeriods(year, monthsEach: 1, context.Today);
+        var quarters = StartedPeriods(year, monthsEach: 3, context.Today);
         var definitions = referenceData.Current.Definitions;
         var unit = within ?? context.Organisations.Root;
         if (context.Organisations.Find(unit) is null)
             return new(year, ShareView.Of(0, 0), ShareView.Of(0, 0), [], []);
         var path = context.Organisations.ReachAt(unit, context.Today);
-        var regular = await reads.OfAsync(
+        var regular = await store.OfAsync(
             viewer.ForReads(),
             path,
             definitions.ProceduresFeeding(FigureFeed.RegularMeetings),
             [.. months.Select(month => month.Id)],
             cancel
         );
-        var thematic = await reads.OfAsync(
+        var thematic = await store.OfAsync(
             viewer.ForReads(),
             path,
             definitions.ProceduresFeeding(FigureFeed.ThematicMeetings),
@@ -121,27 +113,31 @@ public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache refere
             cancel
         );
         var meetings = regular.AddRange(thematic);
-        Period[] known =
+        Period[] periodsWithCases =
         [
             .. months.Concat(quarters).Where(period => meetings.Any(meeting => meeting.Period == period.Id)),
         ];
-        var over = known
+        var closedPeriods = periodsWithCases
             .Where(period => MeetingPeriods.IsOver(period, referenceData.Current, context.Today))
             .Select(period => period.Id)
             .ToHashSet();
-        var rhythm = MeetingRhythm.Of(meetings, over);
-        var keeping = rhythm.Keeping.Select(cell => cell.Cell).ToHashSet();
+        var rhythm = MeetingRhythm.Of(meetings, closedPeriods);
+        var regularCells = rhythm.Keeping.Select(cell => cell.Cell).ToHashSet();
         return new MeetingFiguresView(
             year,
-            ShareView.Of(keeping.Count, rhythm.Owing.Count()),
+            ShareView.Of(regularCells.Count, rhythm.Owing.Count()),
             ShareView.Of(meetings.Sum(meeting => meeting.Attended), meetings.Sum(meeting => meeting.Expected)),
-            [.. known.Select(period => Figure(period, over.Contains(period.Id), [.. rhythm.In(period.Id)], context))],
+            [
+                .. periodsWithCases.Select(period =>
+                    Figure(period, closedPeriods.Contains(period.Id), [.. rhythm.In(period.Id)], context)
+                ),
+            ],
             [
                 .. rhythm
                     .Cells.Select(cell => new CellMeetingsView(
                         context.Organisation(cell.Cell),
                         context.OrganisationWords(cell.Cell),
-                        keeping.Contains(cell.Cell),
+                        regularCells.Contains(cell.Cell),
                         cell.Meetings.ToDictionary(pair => pair.Key, pair => pair.Value.Outcome)
                     ))
                     // Cells that missed meetings come first, because readers look for them first.
@@ -150,6 +146,13 @@ public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache refere
             ]
         );
     }
+
+    private static Period[] StartedPeriods(int year, int monthsEach, DateOnly today) =>
+        Enumerable
+            .Range(0, 12 / monthsEach)
+            .Select(index => MeetingPeriods.Of(new DateOnly(year, index * monthsEach + 1, 1), monthsEach))
+            .Where(period => period.Start <= today)
+            .ToArray();
 
     private static PeriodFigureView Figure(Period period, bool isOver, PeriodMeeting[] owed, ViewContext context) =>
         new(

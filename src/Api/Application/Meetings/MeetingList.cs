@@ -25,7 +25,6 @@ public sealed class MeetingList(MeetingFigures figures) : ITakenList
         CancellationToken cancel
     )
     {
-        string Say(string vi, string en) => language == Language.English ? en : vi;
         var view = await figures.OfAsync(
             viewer,
             Math.Clamp(filter.Number("year") ?? viewer.Today.Year, 1, 9998),
@@ -37,9 +36,9 @@ public sealed class MeetingList(MeetingFigures figures) : ITakenList
         return new(
             null,
             [
-                new(Say("Chi bộ", "Cell"), 44),
+                new(language.Say("Chi bộ", "Cell"), 44),
                 .. view.Periods.Select(period => new SheetColumn(period.Name, 14)),
-                new(Say("Đủ các kỳ", "Kept all"), 10),
+                new(language.Say("Đủ các kỳ", "Kept all"), 10),
             ],
             Shown(view, show)
                 .ToAsyncEnumerable()
@@ -53,7 +52,7 @@ public sealed class MeetingList(MeetingFigures figures) : ITakenList
                                     : null
                             )
                         ),
-                        cell.Keeps ? Say("có", "yes") : null,
+                        cell.Keeps ? language.Say("có", "yes") : null,
                     ]
                 )
         )

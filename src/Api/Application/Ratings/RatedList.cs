@@ -22,17 +22,16 @@ internal sealed class RatedList(RatingLists lists, RatingFigures figures) : ITak
         var underReview = filter.Flag("underReview");
         if (await figures.OfAsync(viewer, query, RatingFigures.ByUnit, language, cancel) is not { } table)
             return null;
-        string Say(string vi, string en) => language == Language.English ? en : vi;
         return new(
             new(table.Unit.Name),
             [
-                new(Say("Đảng viên, tổ chức", "Member or organisation"), 32),
-                new(Say("Nơi xếp loại", "Rated at"), 40),
-                new(Say("Kết quả", "Result"), 28),
-                new(Say("Điểm", "Points"), 10),
-                new(Say("Số quyết định", "Decision"), 18),
-                new(Say("Ngày quyết định", "Decided on"), 12),
-                new(Say("Đang xem xét lại", "Under review"), 12),
+                new(language.Say("Đảng viên, tổ chức", "Member or organisation"), 32),
+                new(language.Say("Nơi xếp loại", "Rated at"), 40),
+                new(language.Say("Kết quả", "Result"), 28),
+                new(language.Say("Điểm", "Points"), 10),
+                new(language.Say("Số quyết định", "Decision"), 18),
+                new(language.Say("Ngày quyết định", "Decided on"), 12),
+                new(language.Say("Đang xem xét lại", "Under review"), 12),
             ],
             Paged
                 .AllAsync(cursor => lists.OfAsync(viewer, query, grade, underReview, cursor, language, cancel), cancel)
@@ -44,7 +43,7 @@ internal sealed class RatedList(RatingLists lists, RatingFigures figures) : ITak
                         rating.Points,
                         rating.DecisionNo,
                         rating.DecidedOn,
-                        rating.IsUnderReview ? Say("có", "yes") : null,
+                        rating.IsUnderReview ? language.Say("có", "yes") : null,
                     ]
                 )
         )
@@ -53,9 +52,7 @@ internal sealed class RatedList(RatingLists lists, RatingFigures figures) : ITak
             Narrowed =
             [
                 RatingTableList.WhoseOf(query),
-                .. table
-                    .Grades.Where(otherGrade => otherGrade.Id == grade)
-                    .Select(otherGrade => new Text(otherGrade.Name)),
+                .. table.Grades.Where(column => column.Id == grade).Select(column => new Text(column.Name)),
                 .. underReview ? [new Text("đang xem xét lại", "under review")] : Array.Empty<Text>(),
             ],
             IsOfPeople = query.Object is RatingQuery.Member or "leader",

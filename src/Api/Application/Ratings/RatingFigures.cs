@@ -25,7 +25,7 @@ public sealed record RatingQuery(int Year, string Object = RatingQuery.Member, i
 }
 
 /// <summary>Counts the register's ratings that the viewer may see: by unit, or by the kind, area or level of the organisations.</summary>
-public sealed class RatingFigures(RatingStore reads, Views views)
+public sealed class RatingFigures(RatingStore store, Views views)
 {
     public const string ByUnit = "unit",
         ByKind = "kind",
@@ -33,7 +33,7 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         ByLevel = "level";
     internal const string ComparablePercent = "figures.comparable-percent";
 
-    private const string Grades = "rating.grades";
+    private const string GradesRuleId = "rating.grades";
 
     public static readonly IReadOnlyList<(string Id, Text Name)> Rows =
     [
@@ -55,14 +55,20 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         var context = views.Context(viewer, language);
         if (TopOf(viewer, query, context) is not { } top)
             return null;
-        var year = await OwnAsync(viewer, query, query.Year, top, context, cancel);
+        var counts = await OwnAsync(viewer, query, query.Year, top, context, cancel);
         var before = await OwnAsync(viewer, query, query.Year - 1, top, context, cancel);
-        var grades = GradesOf(query.Year, year, context);
+        var grades = GradesOf(query.Year, counts, context);
+        OrganisationId UnitOf(OrganisationId place) =>
+            context
+                .Organisations.AncestorsAt(place, context.Today)
+                .Prepend(place)
+                .TakeWhile(unit => unit != top)
+                .LastOrDefault(top);
         string? KeyOf(OrganisationId place) =>
-            by == ByUnit ? StepBelow(top, place, context)?.ToString() : AttributeOf(by, place, context);
-        var rows = RatingTable.Of(year.Select(entry => entry.Count), before.Select(entry => entry.Count), KeyOf);
+            by == ByUnit ? UnitOf(place).ToString() : AttributeOf(by, place, context);
+        var rows = RatingTable.Of(counts.Select(entry => entry.Count), before.Select(entry => entry.Count), KeyOf);
         var total = RatingTable
-            .Of(year.Select(entry => entry.Count), before.Select(entry => entry.Count), _ => "")
+            .Of(counts.Select(entry => entry.Count), before.Select(entry => entry.Count), _ => "")
             .FirstOrDefault()
             ?? RatingRow.Nobody;
         return new(
@@ -86,7 +92,7 @@ public sealed class RatingFigures(RatingStore reads, Views views)
             ]
         )
         {
-            Groups = await RatingGroups.OfAsync(reads, query, top, context, cancel),
+            Groups = await RatingGroups.OfAsync(store, query, top, context, cancel),
             NotInUse = !context.InUse.Within(Topic.Ratings, top, context.Today),
         };
     }
@@ -115,7 +121,7 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         var (key, value) = query.Only?.Split(':', 2) is [var by, var wanted] ? (by, wanted) : (null, null);
         return
         [
-            .. (await reads.OfAsync(year, cancel)).Where(entry =>
+            .. (await store.OfAsync(year, cancel)).Where(entry =>
                 entry.Count.Object == query.Object
                 && context.Organisations.Find(entry.Count.Place) is not null
                 && context.Organisations.IsWithin(entry.Count.Place, top, context.Today)
@@ -131,7 +137,7 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         if (query.Unit is { } unit)
             return
                 context.Organisations.Find(new(unit)) is not null
-                && viewer.Paths.Any(path => IsNear(context.Organisations.ReachAt(new(unit), context.Today), path))
+                && viewer.Paths.Any(path => IsSameBranch(context.Organisations.ReachAt(new(unit), context.Today), path))
                 ? new OrganisationId(unit)
                 : null;
         return viewer
@@ -141,7 +147,7 @@ public sealed class RatingFigures(RatingStore reads, Views views)
             .FirstOrDefault();
     }
 
-    private static bool IsNear(string first, string other) =>
+    private static bool IsSameBranch(string first, string other) =>
         first.StartsWith(other, StringComparison.Ordinal) || other.StartsWith(first, StringComparison.Ordinal);
 
     /// <summary>The grades of the rating year, best first, then the reasons for having no grade that occur in the counts.</summary>
@@ -164,24 +170,30 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         ];
     }
 
-    /// <summary>The grades that hold for a rating year.</summary>
+    /// <summary>The grades that apply in a rating year.</summary>
     internal static GradesRule? RuleOf(int year, RuleBook rules) =>
-        rules.TryAt(Grades, new DateOnly(year, 12, 31), out var rule) ? rule.Content as GradesRule : null;
+        rules.TryAt(GradesRuleId, new DateOnly(year, 12, 31), out var rule) ? rule.Content as GradesRule : null;
 
     /// <summary>A year with far fewer results than the year before is still being rated, so its shares are not compared.</summary>
     internal static bool IsPartial(int rated, int ratedBefore, int comparablePercent) =>
         rated > 0 && rated * 100L < ratedBefore * (long)comparablePercent;
 
-    private static RatingRowView View(RatingRow row, string name, bool unit, GradeView[] grades, ViewContext context)
+    private static RatingRowView View(
+        RatingRow row,
+        string name,
+        bool hasUnits,
+        GradeView[] grades,
+        ViewContext context
+    )
     {
-        var named = grades.Where(grade => grade.IsGrade).Select(grade => grade.Id).ToArray();
-        var rated = RatingRow.Rated(row.Grades, named);
-        var before = RatingRow.Rated(row.Before, named);
+        var gradeIds = grades.Where(grade => grade.IsGrade).Select(grade => grade.Id).ToArray();
+        var rated = RatingRow.Rated(row.Grades, gradeIds);
+        var before = RatingRow.Rated(row.Before, gradeIds);
         var isPartial = IsPartial(rated, before, context.Rules.At(ComparablePercent, context.Today).Count);
         return new(
             row.Key,
             name,
-            unit,
+            hasUnits,
             rated,
             before,
             [
@@ -211,13 +223,13 @@ public sealed class RatingFigures(RatingStore reads, Views views)
         by switch
         {
             ByLevel => context.Organisations.TypeAt(place, context.Today),
-            ByKind => Grassroots(place, context).Kind ?? "",
-            ByArea => Grassroots(place, context).Area ?? "",
+            ByKind => KindAndAreaOf(place, context).Kind ?? "",
+            ByArea => KindAndAreaOf(place, context).Area ?? "",
             _ => null,
         };
 
     /// <summary>A cell without its own kind or area takes those of its grassroots organisation.</summary>
-    private static (string? Kind, string? Area) Grassroots(OrganisationId place, ViewContext context)
+    private static (string? Kind, string? Area) KindAndAreaOf(OrganisationId place, ViewContext context)
     {
         var all = context
             .Organisations.AncestorsAt(place, context.Today)
@@ -245,21 +257,6 @@ public sealed class RatingFigures(RatingStore reads, Views views)
 
     private static bool HasUnits(string key, ViewContext context) =>
         int.TryParse(key, out var id) && context.Organisations.ChildrenAt(new(id), context.Today).Any();
-
-    /// <summary>The unit directly below, or the place itself where it is the top.</summary>
-    private static OrganisationId? StepBelow(OrganisationId top, OrganisationId place, ViewContext context)
-    {
-        if (place == top)
-            return top;
-        for (
-            OrganisationId? at = place;
-            at is { } organisation;
-            at = context.Organisations.ParentAt(organisation, context.Today)
-        )
-            if (context.Organisations.ParentAt(organisation, context.Today) == top)
-                return organisation;
-        return null;
-    }
 }
 
 /// <summary>Why somebody has no grade, as records note it.</summary>

@@ -20,7 +20,7 @@ internal static class RatingGroups
 
     /// <returns>none for a unit that decides no list of its own</returns>
     public static async Task<IReadOnlyList<GroupPlacesView>> OfAsync(
-        RatingStore reads,
+        RatingStore store,
         RatingQuery query,
         OrganisationId committee,
         ViewContext context,
@@ -39,15 +39,15 @@ internal static class RatingGroups
             context.Rules.TryAt(id, new DateOnly(query.Year, 12, 31), out var rule) ? rule.Content as T : null;
         if (
             RuleOf<CapRule>(Quota) is not { } cap
-            || RuleOf<GradesRule>(Grades)?.Grades is not [var best, var lower, ..] grades
+            || RuleOf<GradesRule>(Grades)?.Grades is not [var best, var secondBest, ..] grades
         )
             return [];
 
-        var rated = await reads.InGroupsAsync(query.Year, query.Object, path, cancel);
+        var rated = await store.InGroupsAsync(query.Year, query.Object, path, cancel);
         // A grade raised by a review displaces nobody. So raised ratings are ranked after all others, one by one.
         var rows = rated.Select(
-            (rating, at) =>
-                new QuotaRow($"{at}", rating.Group, rating.Grade, -at, 0, 0)
+            (rating, index) =>
+                new QuotaRow($"{index}", rating.Group, rating.Grade, -index, 0, 0)
                 {
                     Fixed = !rating.IsRaised,
                     IsOrganisation = query.Object is "collective" or "organisation",
@@ -69,7 +69,7 @@ internal static class RatingGroups
                     group.Allowed,
                     group.Base,
                     group.Over.Length,
-                    context.Say(group.Words(best.Short, lower.Short))
+                    context.Say(group.Words(best.Short, secondBest.Short))
                         + (
                             group.Over.Length == 0
                                 ? ""

@@ -10,16 +10,16 @@ namespace Procedures.Api.Application.Ratings;
 /// Lists the people and organisations behind the figures, in the order of the tree. Also lists who is due for an award for consecutive
 /// years.
 /// </summary>
-public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views views)
+public sealed class RatingLists(RatingStore store, RatingFigures figures, Views views)
 {
-    private const int Size = 50;
+    private const int PageSize = 50;
 
     // This many ratings are scanned for one page, because only a few of them may be due.
     private const int MostScanned = 500;
 
     // A place with more ratings than this is read separately, and only as far as the page needs.
-    private const int Large = 1000;
-    private const string Run = "award.run";
+    private const int LargePlaceSize = 1000;
+    private const string ConsecutiveYearsRule = "award.run";
 
     /// <param name="grade">a grade, or a reason why somebody is not rated; null: all</param>
     /// <returns>null where the viewer sees nothing of that unit</returns>
@@ -38,12 +38,12 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
             return null;
         var grades = RatingFigures
             .GradesOf(query.Year, places.All, context)
-            .ToDictionary(otherGrade => otherGrade.Id, otherGrade => otherGrade.Name);
-        var found = await ReadAsync(places.Places, query, grade, underReview, cursor, Size + 1, cancel);
+            .ToDictionary(column => column.Id, column => column.Name);
+        var found = await ReadAsync(places.Places, query, grade, underReview, cursor, PageSize + 1, cancel);
         return new(
             [
                 .. found
-                    .Take(Size)
+                    .Take(PageSize)
                     .Select(entry => new RatingView(
                         entry.Rating.Person?.Value,
                         entry.Rating.Name,
@@ -57,7 +57,7 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
                         entry.Rating.IsUnderReview
                     )),
             ],
-            found.Count > Size ? CursorOf(found[Size - 1]) : null
+            found.Count > PageSize ? CursorOf(found[PageSize - 1]) : null
         );
     }
 
@@ -75,19 +75,19 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
         var context = views.Context(viewer, language);
         if (await PlacesAsync(viewer, query, YearsRunning.Best, false, context, cancel) is not { } places)
             return null;
-        var needed = context.Rules.At(Run, new DateOnly(query.Year, 12, 31)).Count;
-        var looked = await ReadAsync(places.Places, query, YearsRunning.Best, false, cursor, MostScanned + 1, cancel);
-        var years = await reads.YearsAsync(
-            looked.Take(MostScanned).Select(rating => rating.Rating.Person).OfType<PersonId>(),
+        var needed = context.Rules.At(ConsecutiveYearsRule, new DateOnly(query.Year, 12, 31)).Count;
+        var scanned = await ReadAsync(places.Places, query, YearsRunning.Best, false, cursor, MostScanned + 1, cancel);
+        var years = await store.YearsAsync(
+            scanned.Take(MostScanned).Select(rating => rating.Rating.Person).OfType<PersonId>(),
             cancel
         );
         var due = new List<DueAwardView>();
-        for (var at = 0; at < Math.Min(looked.Count, MostScanned); at++)
+        for (var index = 0; index < Math.Min(scanned.Count, MostScanned); index++)
         {
-            if (looked[at].Rating is not { Person: { } person } rating)
+            if (scanned[index].Rating is not { Person: { } person } rating)
                 continue;
-            var running = YearsRunning.Of(years[person].Years, years[person].LastAward, query.Year, needed);
-            if (running.Standing == AwardStanding.No)
+            var streak = YearsRunning.Of(years[person].Years, years[person].LastAward, query.Year, needed);
+            if (streak.Standing == AwardStanding.No)
                 continue;
             due.Add(
                 new(
@@ -95,30 +95,30 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
                     rating.Name,
                     context.Organisation(rating.Place),
                     context.OrganisationWords(rating.Place),
-                    running.Standing.ToString().ToLowerInvariant(),
-                    WordsOf(running, context),
-                    running.Years,
-                    running.Missing
+                    streak.Standing.ToString().ToLowerInvariant(),
+                    WordsOf(streak, context),
+                    streak.Years,
+                    streak.Missing
                 )
             );
-            if (due.Count == Size && at + 1 < looked.Count)
-                return new(due, CursorOf(looked[at]));
+            if (due.Count == PageSize && index + 1 < scanned.Count)
+                return new(due, CursorOf(scanned[index]));
         }
-        return new(due, looked.Count > MostScanned ? CursorOf(looked[MostScanned - 1]) : null);
+        return new(due, scanned.Count > MostScanned ? CursorOf(scanned[MostScanned - 1]) : null);
     }
 
-    private static string WordsOf(YearsRunning running, ViewContext context) =>
-        running.Standing switch
+    private static string WordsOf(YearsRunning streak, ViewContext context) =>
+        streak.Standing switch
         {
             AwardStanding.Incomplete => context.Say(
-                $"thiếu kết quả năm {running.Missing}",
-                $"the rating of {running.Missing} is missing"
+                $"thiếu kết quả năm {streak.Missing}",
+                $"the rating of {streak.Missing} is missing"
             ),
             AwardStanding.Waits => context.Say(
-                $"{running.Years} năm liền xuất sắc, đang xem xét lại",
-                $"excellent for {running.Years} years running, under review"
+                $"{streak.Years} năm liền xuất sắc, đang xem xét lại",
+                $"excellent for {streak.Years} years running, under review"
             ),
-            _ => context.Say($"{running.Years} năm liền xuất sắc", $"excellent for {running.Years} years running"),
+            _ => context.Say($"{streak.Years} năm liền xuất sắc", $"excellent for {streak.Years} years running"),
         };
 
     /// <summary>Returns the paths of the places that have such ratings, with their counts, in the order of today's tree.</summary>
@@ -174,47 +174,52 @@ public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views 
         var found = new List<(string, StoredRating)>();
         // If the cursor's place has disappeared since the last page, the list starts again.
         for (
-            var at = from is { } ended ? Math.Max(0, Array.FindIndex(places, place => place.Path == ended.Path)) : 0;
-            at < places.Length && found.Count < count;
+            var index = from is { } position
+                ? Math.Max(0, Array.FindIndex(places, place => place.Path == position.Path))
+                : 0;
+            index < places.Length && found.Count < count;
 
         )
         {
-            var room = count - found.Count;
-            var few = 0;
+            var remaining = count - found.Count;
+            var placeCount = 0;
             var sum = 0;
-            for (; at + few < places.Length && sum < room && places[at + few].Count <= Large; few++)
-                sum += places[at + few].Count;
-            if (few == 0)
+            for (
+                ;
+                index + placeCount < places.Length
+                    && sum < remaining
+                    && places[index + placeCount].Count <= LargePlaceSize;
+                placeCount++
+            )
+                sum += places[index + placeCount].Count;
+            if (placeCount == 0)
             {
-                var place = places[at++].Path;
-                found.AddRange(
-                    (
-                        await reads.AtAsync(
-                            query.Year,
-                            place,
-                            query.Object,
-                            grade,
-                            underReview,
-                            After(place),
-                            room,
-                            cancel
-                        )
-                    ).Select(rating => (place, rating))
+                var place = places[index++].Path;
+                var ofPlace = await store.AtAsync(
+                    query.Year,
+                    place,
+                    query.Object,
+                    grade,
+                    underReview,
+                    After(place),
+                    remaining,
+                    cancel
                 );
+                found.AddRange(ofPlace.Select(rating => (place, rating)));
                 continue;
             }
-            string[] some = [.. places.Skip(at).Take(few).Select(place => place.Path)];
-            var ratings = await reads.AtAsync(query.Year, some, query.Object, grade, underReview, cancel);
+            string[] paths = [.. places.Skip(index).Take(placeCount).Select(place => place.Path)];
+            var ratings = await store.AtAsync(query.Year, paths, query.Object, grade, underReview, cancel);
             found.AddRange(
-                some.SelectMany(place =>
+                paths.SelectMany(place =>
                     ratings[place].Where(rating => rating.Id > After(place)).Select(rating => (place, rating))
                 )
             );
-            at += few;
+            index += placeCount;
         }
         return found.Count > count ? found[..count] : found;
 
-        long After(string place) => from is { } ended && ended.Path == place ? ended.Id : 0;
+        long After(string place) => from is { } position && position.Path == place ? position.Id : 0;
     }
 
     private static string CursorOf((string Path, StoredRating Rating) last) => Cursor.Write(last.Path, last.Rating.Id);

@@ -9,7 +9,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Ratings;
 
 /// <summary>Describes a person's ratings year by year from the register's records. The latest year also shows the votes.</summary>
-public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views views)
+public sealed class RatingStories(RatingStore store, CaseQueries cases, Views views)
 {
     private const string ByPost = "leader";
 
@@ -21,25 +21,25 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
         CancellationToken cancel = default
     )
     {
-        var noted = await reads.OfPersonAsync(new PersonId(page.Member.Id), cancel);
-        if (noted.Count == 0)
+        var ratings = await store.OfPersonAsync(new PersonId(page.Member.Id), cancel);
+        if (ratings.Count == 0)
             return page;
         var context = views.Context(viewer, language);
         var years = new List<RatedYearView>();
-        foreach (var rows in noted.GroupBy(row => (row.Year, row.Object)))
+        foreach (var rows in ratings.GroupBy(row => (row.Year, row.Object)))
         {
             var sentences = new List<string>();
-            var before = (NotedRating?)null;
+            var previous = (NotedRating?)null;
             var all = rows.ToArray();
             foreach (var row in all)
             {
                 // The votes of earlier years can be read in their cases.
                 var votes =
-                    row.Year == noted[0].Year && IsDecided(row, before) && !IsRedone(row, all)
+                    row.Year == ratings[0].Year && IsDecided(row, previous) && !IsRedone(row, all)
                         ? await VotesAsync(viewer, page, row, language)
                         : [];
-                sentences.AddRange(Describe(row, before, all.Length == 1, votes, context));
-                before = row;
+                sentences.AddRange(Describe(row, previous, all.Length == 1, votes, context));
+                previous = row;
             }
             years.Add(
                 new(
@@ -61,8 +61,8 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
         NotedRating row,
         Language language
     ) =>
-        page.Cases.FirstOrDefault(otherRow => row.Cause.StartsWith(otherRow.Id, StringComparison.Ordinal)) is { } known
-        && await cases.CaseAsync(viewer, new CaseId(Guid.Parse(known.Id)), language) is { } @case
+        page.Cases.FirstOrDefault(caseRow => row.Cause.StartsWith(caseRow.Id, StringComparison.Ordinal)) is { } source
+        && await cases.CaseAsync(viewer, new CaseId(Guid.Parse(source.Id)), language) is { } @case
             ? [.. @case.Votes.Where(vote => !vote.Lapsed)]
             : [];
 
@@ -75,24 +75,24 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
             );
 
     /// <summary>Whether the row records a new grade. Otherwise it only records the progress of a review.</summary>
-    private static bool IsDecided(NotedRating row, NotedRating? before) =>
+    private static bool IsDecided(NotedRating row, NotedRating? previous) =>
         row is { State: null, NotRated: false }
         && !(
-            before?.State == RegisterRecord.UnderReview
-            && (row.Grade, row.DecisionNo) == (before.Grade, before.DecisionNo)
+            previous?.State == RegisterRecord.UnderReview
+            && (row.Grade, row.DecisionNo) == (previous.Grade, previous.DecisionNo)
         );
 
     private static IEnumerable<string> Describe(
         NotedRating row,
-        NotedRating? before,
-        bool alone,
+        NotedRating? previous,
+        bool isOnlyRow,
         IReadOnlyList<VoteResultView> votes,
         ViewContext context
     )
     {
         if (row.NotRated)
             yield break;
-        if (!IsDecided(row, before))
+        if (!IsDecided(row, previous))
         {
             var on = row.RecordedOn.Print();
             yield return row.State switch
@@ -109,12 +109,12 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
             };
             yield break;
         }
-        if (before is null && row.Self is { } self)
+        if (previous is null && row.Self is { } self)
             yield return context.Say(
                 $"Tự nhận: {NameOf(self, row.Year, context)}.",
                 $"Own rating: {NameOf(self, row.Year, context)}."
             );
-        if (before is null && votes.Count == 0 && row.Cell is { } cell)
+        if (previous is null && votes.Count == 0 && row.Cell is { } cell)
             yield return context.Say(
                 $"Chi bộ đề nghị: {NameOf(cell, row.Year, context)}.",
                 $"The cell proposed: {NameOf(cell, row.Year, context)}."
@@ -122,6 +122,17 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
         foreach (var vote in votes)
             yield return $"{vote.On.Print()}: {vote.Name}. {vote.Words}.";
 
+        var isOnlySentence = isOnlyRow && row is { Self: null, Cell: null } && votes.Count == 0;
+        yield return DescribeDecision(row, previous, isOnlySentence, context);
+    }
+
+    private static string DescribeDecision(
+        NotedRating row,
+        NotedRating? previous,
+        bool isOnlySentence,
+        ViewContext context
+    )
+    {
         var paper = row.DecisionNo is { } number
             ? context.Say($"quyết định {number}", $"decision {number}")
             : context.Say("quyết định", "decision");
@@ -129,24 +140,21 @@ public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views vi
         var when = row.DecidedOn is { } day ? day.Print() : context.Say($"Ghi ngày {entered}", $"Entered on {entered}");
         var decided = $"{when}: {paper}";
         // If this is the only sentence, it does not repeat the result that is shown beside it.
-        if (alone && row is { Self: null, Cell: null } && votes.Count == 0)
-        {
-            yield return decided + ".";
-            yield break;
-        }
+        if (isOnlySentence)
+            return decided + ".";
         var points = row.Points is { } sum
             ? context.Say(
                 $", {sum.ToString("0.##", Vietnamese.Culture)} điểm",
                 $", {sum.ToString("0.##", Vietnamese.Culture)} points"
             )
             : "";
-        var moved =
+        var quotaNote =
             row.How == GradedVote.ByQuota
                 ? context.Say(", vì mức trên đã đủ chỉ tiêu", ", because the places of the grade above are taken")
                 : "";
-        yield return context.Say(
-            $"{decided} {(before is null ? "xếp loại" : "xếp loại lại")} {NameOf(row.Grade, row.Year, context)}{points}{moved}.",
-            $"{decided}, {(before is null ? "rated" : "rated again")} {NameOf(row.Grade, row.Year, context)}{points}{moved}."
+        return context.Say(
+            $"{decided} {(previous is null ? "xếp loại" : "xếp loại lại")} {NameOf(row.Grade, row.Year, context)}{points}{quotaNote}.",
+            $"{decided}, {(previous is null ? "rated" : "rated again")} {NameOf(row.Grade, row.Year, context)}{points}{quotaNote}."
         );
     }
 

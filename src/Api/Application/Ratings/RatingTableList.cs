@@ -20,28 +20,29 @@ internal sealed class RatingTableList(RatingFigures figures) : ITakenList
     {
         var query = QueryOf(viewer, filter);
         var by =
-            filter["by"] is { } asked && RatingFigures.Rows.Any(row => row.Id == asked) ? asked : RatingFigures.ByUnit;
+            filter["by"] is { } requested && RatingFigures.Rows.Any(row => row.Id == requested)
+                ? requested
+                : RatingFigures.ByUnit;
         if (await figures.OfAsync(viewer, query, by, language, cancel) is not { } table)
             return null;
-        string Say(string vi, string en) => language == Language.English ? en : vi;
         string Share(string name) => $"{name} (%)";
         return new(
             new(table.Unit.Name),
             [
                 new(RatingFigures.Rows.First(row => row.Id == by).Name.In(language), 40),
-                new(Say("Đã xếp loại", "Rated"), 12),
-                new(Say("Năm trước", "Year before"), 12),
+                new(language.Say("Đã xếp loại", "Rated"), 12),
+                new(language.Say("Năm trước", "Year before"), 12),
                 .. table.Grades.SelectMany(grade =>
                     grade.IsGrade
                         ? new SheetColumn[]
                         {
                             new(grade.Name, 14),
                             new(Share(grade.Name), 14),
-                            new(Say($"{grade.Name}, năm trước (%)", $"{grade.Name}, year before (%)"), 14),
+                            new(language.Say($"{grade.Name}, năm trước (%)", $"{grade.Name}, year before (%)"), 14),
                         }
-                        : [new(Say($"Không xếp loại: {grade.Name}", $"Not rated: {grade.Name}"), 16)]
+                        : [new(language.Say($"Không xếp loại: {grade.Name}", $"Not rated: {grade.Name}"), 16)]
                 ),
-                new(Say("Đang xem xét lại", "Under review"), 14),
+                new(language.Say("Đang xem xét lại", "Under review"), 14),
             ],
             table
                 .Rows.Append(table.Total)
@@ -77,8 +78,8 @@ internal sealed class RatingTableList(RatingFigures figures) : ITakenList
     internal static RatingQuery QueryOf(Viewer viewer, ListFilter filter) =>
         new(
             Math.Clamp(filter.Number("year") ?? viewer.Today.Year, 2, 9998),
-            filter["object"] is { } asked && RatingQuery.Objects.Any(kind => kind.Id == asked)
-                ? asked
+            filter["object"] is { } requested && RatingQuery.Objects.Any(kind => kind.Id == requested)
+                ? requested
                 : RatingQuery.Member,
             filter.Number("unit"),
             filter["only"]

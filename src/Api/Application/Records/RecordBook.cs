@@ -42,8 +42,8 @@ internal sealed class RecordBook(RecordScope scope, string id, RecordRule kind, 
     /// <summary>The records of the period, or those that have not ended by its last day.</summary>
     public IEnumerable<KeptRecord> Current =>
         kind.ListsEvents
-            ? records.Where(kept => scope.Counted.Covers(kept.Record.From))
-            : records.Where(kept => !kept.HasEnded(scope.Counted.Last));
+            ? records.Where(record => scope.Counted.Covers(record.Record.From))
+            : records.Where(record => !record.HasEnded(scope.Counted.Last));
 
     // The last day would reveal the date of the sanction.
     private bool ShowsLastDay => !kind.ListsEvents && kind.EndedBy != RecordKinds.Sanction;
@@ -72,35 +72,35 @@ internal sealed class RecordBook(RecordScope scope, string id, RecordRule kind, 
     }
 
     /// <summary>The members whom the fields of a record name.</summary>
-    public IEnumerable<PersonId> PeopleIn(KeptRecord kept) =>
+    public IEnumerable<PersonId> PeopleIn(KeptRecord record) =>
         kind
             .Fields.Where(field => field.Type == RecordField.Member)
-            .Select(field => kept[field.Id].Whole)
+            .Select(field => record[field.Id].Whole)
             .OfType<int>()
             .Select(person => new PersonId(person));
 
-    public RecordRowView RowOf(KeptRecord kept, IReadOnlyDictionary<PersonId, string> names)
+    public RecordRowView RowOf(KeptRecord record, IReadOnlyDictionary<PersonId, string> names)
     {
         List<string> values =
         [
-            .. kind.Fields.Select(field => Print(field, kept[field.Id], names)),
-            kept.Record.From.Print(),
+            .. kind.Fields.Select(field => Print(field, record[field.Id], names)),
+            record.Record.From.Print(),
         ];
         if (ShowsLastDay)
-            values.Add(Value.Of(kept.Record.To).Print());
-        return new(kept.Member?.Name ?? NameOf(kept.Organisation!.Value), values);
+            values.Add(Value.Of(record.Record.To).Print());
+        return new(record.Member?.Name ?? NameOf(record.Organisation!.Value), values);
     }
 
-    private RecordFigureView ViewOf(RecordFigure figure, int place)
+    private RecordFigureView ViewOf(RecordFigure figure, int index)
     {
         var aim =
             figure.Aim is { } rule && scope.Register.Rules.TryAt(rule, scope.Counted.Last, out var value)
                 ? value.Short
                 : null;
-        return ViewOf(figure.Name, Counts[place]) with
+        return ViewOf(figure.Name, Counts[index]) with
         {
             Aim = aim?.In(scope.Language),
-            Address = AddressOf($"{place}"),
+            Address = AddressOf($"{index}"),
         };
     }
 

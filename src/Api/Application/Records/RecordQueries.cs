@@ -10,7 +10,7 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Application.Records;
 
-/// <summary>The records of an office's kinds and their figures, for those who may know them.</summary>
+/// <summary>Reads records of the kinds that an office has defined, with their figures.</summary>
 public sealed class RecordQueries(
     ReferenceDataCache referenceData,
     KeptRecordStore store,
@@ -33,8 +33,8 @@ public sealed class RecordQueries(
         if (ScopeOf(viewer, new(unit), period, language) is not { } scope)
             return null;
         var kinds = scope.Register.Rules.OfficeKinds(viewer.Today);
-        var books = await Task.WhenAll(kinds.Select(kind => OpenAsync(viewer, scope, kind.Id, kind.Rule, cancel)));
-        return [.. books.Where(book => book is { IsInUse: true }).Select(book => book!.View())];
+        var reports = await Task.WhenAll(kinds.Select(kind => OpenAsync(viewer, scope, kind.Id, kind.Rule, cancel)));
+        return [.. reports.Where(report => report is { IsInUse: true }).Select(report => report!.View())];
     }
 
     /// <summary>Null for what does not exist, and for what the viewer may not know.</summary>
@@ -48,31 +48,31 @@ public sealed class RecordQueries(
         if (
             ScopeOf(viewer, new(query.Unit), query.Period, language) is not { } scope
             || scope.Register.Rules.OfficeKind(query.Kind, viewer.Today) is not { } kind
-            || await OpenAsync(viewer, scope, query.Kind, kind, cancel) is not { } book
+            || await OpenAsync(viewer, scope, query.Kind, kind, cancel) is not { } report
         )
             return null;
 
         var figure = query.Figure ?? -1;
-        var count = book.Counts.ElementAtOrDefault(figure) ?? new(0) { Records = [.. book.Current] };
+        var count = report.Counts.ElementAtOrDefault(figure) ?? new(0) { Records = [.. report.Current] };
         var longest = Math.Max(count.Records.Length, count.Parts.Length);
         var skipped = Math.Clamp(query.Cursor ?? 0, 0, longest);
         var page = count.Records.Reverse().Skip(skipped).Take(PageSize).ToArray();
         var next = skipped + PageSize < longest ? $"{skipped + PageSize}" : null;
-        var names = await people.NamesAsync([.. page.SelectMany(book.PeopleIn).Distinct()], cancel);
+        var names = await people.NamesAsync([.. page.SelectMany(report.PeopleIn).Distinct()], cancel);
 
         var directory = scope.Register.Directory;
-        var view = book.View();
+        var view = report.View();
         return new(
             view,
             new(query.Unit, directory.LabelOf(scope.Unit).In(language), directory.TypeAt(scope.Unit, viewer.Today)),
             FormPeriods.IdOf(scope.Period),
-            [.. book.Columns()],
-            [.. page.Select(kept => book.RowOf(kept, names))],
+            [.. report.Columns()],
+            [.. page.Select(record => report.RowOf(record, names))],
             next
         )
         {
             Figure = view.Figures.ElementAtOrDefault(figure),
-            Parts = [.. count.Parts.Skip(skipped).Take(PageSize).Select(part => book.ViewOf(part.Name, part.Count))],
+            Parts = [.. count.Parts.Skip(skipped).Take(PageSize).Select(part => report.ViewOf(part.Name, part.Count))],
             Missing = [.. count.Missing.Select(name => name.In(language))],
         };
     }
@@ -85,8 +85,8 @@ public sealed class RecordQueries(
             return null;
         if (period?.Contains("..", StringComparison.Ordinal) == true)
             return null;
-        var asked = period is null ? FigurePeriod.Year(viewer.Today.Year) : FormPeriods.Parse(period);
-        return asked is { } days && days.First <= viewer.Today
+        var requested = period is null ? FigurePeriod.Year(viewer.Today.Year) : FormPeriods.Parse(period);
+        return requested is { } days && days.First <= viewer.Today
             ? new(current, unit, days, viewer.Today, language)
             : null;
     }

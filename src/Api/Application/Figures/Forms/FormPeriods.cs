@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Figures.Forms;
 public static class FormPeriods
 {
     /// <summary>A period stays the current one for this many days after its end.</summary>
-    private const int Reported = 45;
+    private const int ReportingDays = 45;
 
     public static string IdOf(FigurePeriod period) =>
         period.IsYear ? $"{period.First.Year}"
@@ -15,26 +15,31 @@ public static class FormPeriods
         : string.Create(CultureInfo.InvariantCulture, $"{period.First:yyyy-MM-dd}..{period.Last:yyyy-MM-dd}");
 
     /// <summary>Returns null if the id is not a period.</summary>
-    public static FigurePeriod? Parse(string id) =>
-        id.Split("..") is [var first, var last] && DayOf(first) is { } from && DayOf(last) is { } to
-            ? FigurePeriod.Of(from, to)
-        : id is [_, _, _, _, ..]
-        && int.TryParse(id.AsSpan(0, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
-        && year is > 1900 and < 9999
-            ? id[4..] switch
-            {
-                "" => FigurePeriod.Year(year),
-                "-H1" => FigurePeriod.HalfYear(year, 1),
-                "-H2" => FigurePeriod.HalfYear(year, 2),
-                _ => null,
-            }
-        : null;
+    public static FigurePeriod? Parse(string id)
+    {
+        if (id.Split("..") is [var first, var last] && DayOf(first) is { } from && DayOf(last) is { } to)
+            return FigurePeriod.Of(from, to);
+        if (
+            id.Length < 4
+            || !int.TryParse(id.AsSpan(0, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
+        )
+            return null;
+        if (year is <= 1900 or >= 9999)
+            return null;
+        return id[4..] switch
+        {
+            "" => FigurePeriod.Year(year),
+            "-H1" => FigurePeriod.HalfYear(year, 1),
+            "-H2" => FigurePeriod.HalfYear(year, 2),
+            _ => null,
+        };
+    }
 
     /// <summary>Returns the period that is reported next or has just ended: the first half of a year, then the whole year.</summary>
     public static FigurePeriod Current(DateOnly today) =>
-        today.AddDays(-Reported) is { Month: <= 6, Year: var half }
-            ? FigurePeriod.HalfYear(half, 1)
-            : FigurePeriod.Year(today.AddDays(-Reported).Year);
+        today.AddDays(-ReportingDays) is { Month: <= 6, Year: var year }
+            ? FigurePeriod.HalfYear(year, 1)
+            : FigurePeriod.Year(today.AddDays(-ReportingDays).Year);
 
     /// <summary>The period that has just ended; null between two reports.</summary>
     public static FigurePeriod? Due(DateOnly today) =>

@@ -72,7 +72,7 @@ public sealed class FormQueries(
                         now.IsLocked(organisation),
                         below.GetValueOrDefault(organisation)?.At.InVietnam
                     ))
-                    .OrderBy(otherUnit => otherUnit.IsLocked),
+                    .OrderBy(child => child.IsLocked),
             ],
             context.Say(balance.Words),
             balance.Off == 0,
@@ -91,13 +91,17 @@ public sealed class FormQueries(
     )
     {
         var figures = now.Of(unit);
-        var then = before.Of(unit);
-        var look = new FormLook(
+        var figuresBefore = before.Of(unit);
+        var layout = new FormLook(
             FormBands.On(context.Rules, period.Last, referenceData.Current.Province),
             FormReports.Grades(referenceData.Current, period),
-            figures.Concat(then).Where(pair => pair.Value.N is not (null or 0)).Select(pair => pair.Key).ToHashSet()
+            figures
+                .Concat(figuresBefore)
+                .Where(pair => pair.Value.N is not (null or 0))
+                .Select(pair => pair.Key)
+                .ToHashSet()
         );
-        var least = context.Rules.At(SmallGroup, context.Today, referenceData.Current.Province).Count;
+        var minGroupSize = context.Rules.At(SmallGroup, context.Today, referenceData.Current.Province).Count;
         var seesSanctions =
             context.Viewer.SanctionsAt(unit, context.Organisations, context.Today) != SanctionsTold.Nothing;
         return
@@ -106,20 +110,20 @@ public sealed class FormQueries(
                 form.Number,
                 form.Code,
                 context.Say(form.Name),
-                [.. form.Rows(look).Select(Line)]
+                [.. form.Rows(layout).Select(Line)]
             )),
         ];
 
         FormLineView Line(FormRow row)
         {
             var number = row.In(figures);
-            var other = row.In(then);
+            var numberBefore = row.In(figuresBefore);
             // For a viewer who may not know of expulsions, a small number gets the same neutral name as in the list of members.
             var name =
                 row.Figure == MovementForm.Expelled
                 && !seesSanctions
-                && (number.N ?? 0) < least
-                && (other.N ?? 0) < least
+                && (number.N ?? 0) < minGroupSize
+                && (numberBefore.N ?? 0) < minGroupSize
                     ? MemberStates.LabelOf(MemberStates.Out)
                     : row.Name;
             return new(
@@ -127,9 +131,9 @@ public sealed class FormQueries(
                 row.Mark,
                 context.Say(name),
                 row.Level,
-                Shown(row, number),
-                Shown(row, other),
-                row.IsMean || row.Figure is null ? null : Share(number, other),
+                DisplayValue(row, number),
+                DisplayValue(row, numberBefore),
+                row.IsMean || row.Figure is null ? null : Share(number, numberBefore),
                 row is { Figure: { } figure, IsMean: false, Sum.IsEmpty: true } ? now.Later(unit, figure) : null,
                 row.Figure is { } typed ? now.Typed(unit, typed)?.Source : null
             )
@@ -150,10 +154,10 @@ public sealed class FormQueries(
             || MovementForm.IsPart(figure) && !book.Register.Of(unit).GetValueOrDefault(MovementForm.Opening).IsKnown
         );
 
-    private static decimal? Shown(FormRow row, FigureNumber number) =>
+    private static decimal? DisplayValue(FormRow row, FigureNumber number) =>
         !number.IsKnown ? null
         : !row.IsMean ? number.N
-        : number.Of is > 0 and var of ? decimal.Truncate(number.N!.Value * 10m / of) / 10
+        : number.Of is > 0 and var divisor ? decimal.Truncate(number.N!.Value * 10m / divisor) / 10
         : null;
 
     private static string? Share(FigureNumber now, FigureNumber before) =>

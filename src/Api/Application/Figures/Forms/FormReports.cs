@@ -13,7 +13,7 @@ public sealed class FormReports(
     FigureEntryStore entries,
     MemberBookCache members,
     FigureLockStore locks,
-    FormFactStore noted,
+    FormFactStore factStore,
     ReferenceDataCache referenceData,
     CaseClock clock,
     ProvinceSums sums
@@ -29,21 +29,21 @@ public sealed class FormReports(
 
     private async Task<PeriodBook> CountAsync(FigurePeriod period, CancellationToken cancel)
     {
-        var book = await members.CurrentAsync(cancel);
+        var register = await members.CurrentAsync(cancel);
         var current = referenceData.Current;
         var on = period.Until(clock.Today).Last;
         var facts = new PeriodFacts(
             period,
             on,
-            book,
+            register,
             current.Directory,
             FormBands.On(current.Rules, on, current.Province)
         )
         {
             Grades = Grades(current, period),
-            Noted = await noted.OfAsync(period, cancel),
-            Admissions = await noted.AdmissionsAsync(
-                book.Moves(period).Where(move => move.Kind == MemberMoves.Admitted).Select(move => move.Person),
+            Noted = await factStore.OfAsync(period, cancel),
+            Admissions = await factStore.AdmissionsAsync(
+                register.Moves(period).Where(move => move.Kind == MemberMoves.Admitted).Select(move => move.Person),
                 cancel
             ),
         };

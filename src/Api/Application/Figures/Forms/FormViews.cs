@@ -20,7 +20,7 @@ public sealed record FormLineView(
     string? Source
 )
 {
-    /// <summary>Whether somebody may write the number down, because the register cannot know it.</summary>
+    /// <summary>Whether the number may be typed in, because the register does not have it.</summary>
     public bool MayType { get; init; }
     public bool MayTypeBefore { get; init; }
 

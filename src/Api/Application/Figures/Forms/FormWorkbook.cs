@@ -5,14 +5,14 @@ namespace Procedures.Api.Application.Figures.Forms;
 
 /// <summary>The heading of every form: who issues it, and to whom.</summary>
 /// <param name="Above">null: nobody is above</param>
-/// <param name="Place">where it is dated</param>
+/// <param name="Place">the place name in the date line</param>
 public sealed record FormHeading(string? Above, string Issuer, string Place);
 
 /// <summary>
 /// Writes the forms as one workbook, a sheet for each, ready to be signed. Unknown numbers stay empty and yellow. When somebody fills one
 /// in, a formula computes its percentage.
 /// </summary>
-internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int last)
+internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int lastColumn)
 {
     private const int Mark = 0,
         Name = 1,
@@ -22,7 +22,7 @@ internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int last)
         Later = 5;
     private const int HeaderRow = 9;
 
-    /// <summary>Its titles take two lines.</summary>
+    /// <summary>The column titles take two lines.</summary>
     private const double HeaderHeight = 34;
 
     private static readonly double[] Widths = [5.7, 52.7, 13.7, 13.7, 11.7, 13.7];
@@ -49,9 +49,9 @@ internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int last)
         using var book = new Workbook(to);
         foreach (var form in forms.Forms)
         {
-            var last = form.Lines.Any(line => line.Later is not null) ? Later : Share;
+            var lastColumn = form.Lines.Any(line => line.Later is not null) ? Later : Share;
             var sheet = book.Add($"Biểu {form.Number}", new(Widths, HeaderRow));
-            new FormWorkbook(book, sheet, last).Write(form, forms, heading);
+            new FormWorkbook(book, sheet, lastColumn).Write(form, forms, heading);
         }
     }
 
@@ -60,24 +60,24 @@ internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int last)
     {
         var month = $"{(forms.At.Month < 3 ? "0" : "")}{forms.At.Month}";
         var date = $"{heading.Place}, ngày {forms.At.Day:00} tháng {month} năm {forms.At.Year}";
-        Line(Left(heading.Above?.ToUpperInvariant() ?? "", Centred), Right("ĐẢNG CỘNG SẢN VIỆT NAM", Bold));
-        Line(Left(heading.Issuer.ToUpperInvariant(), Bold), Right(date, Italic));
-        Line(Right(form.Code, Centred));
-        Line();
-        Line(Across(form.Name.ToUpperInvariant(), Bold with { Size = 14 }));
-        Line(Across($"{forms.Name[..1].ToUpperInvariant()}{forms.Name[1..]}", Italic));
-        Line(Across(StateOf(forms), Italic));
-        Line();
+        WriteRow(Left(heading.Above?.ToUpperInvariant() ?? "", Centred), Right("ĐẢNG CỘNG SẢN VIỆT NAM", Bold));
+        WriteRow(Left(heading.Issuer.ToUpperInvariant(), Bold), Right(date, Italic));
+        WriteRow(Right(form.Code, Centred));
+        WriteRow();
+        WriteRow(FullWidth(form.Name.ToUpperInvariant(), Bold with { Size = 14 }));
+        WriteRow(FullWidth($"{forms.Name[..1].ToUpperInvariant()}{forms.Name[1..]}", Italic));
+        WriteRow(FullWidth(StateOf(forms), Italic));
+        WriteRow();
 
         sheet.BeginRow(HeaderHeight);
-        for (var column = Mark; column <= last; column++)
-            Cell(column, Titles[column], Bold with { Fill = "EDEDED", Vertical = "center", HasBorder = true });
+        for (var column = Mark; column <= lastColumn; column++)
+            WriteCell(column, Titles[column], Bold with { Fill = "EDEDED", Vertical = "center", HasBorder = true });
         foreach (var line in form.Lines)
             Write(line);
 
-        Line();
-        Line(Left("NGƯỜI LẬP BIỂU", Bold), Right("T/M CẤP ỦY", Bold));
-        Line(Left("(ký, ghi rõ họ tên)", Italic), Right("(ký, ghi rõ họ tên)", Italic));
+        WriteRow();
+        WriteRow(Left("NGƯỜI LẬP BIỂU", Bold), Right("T/M CẤP ỦY", Bold));
+        WriteRow(Left("(ký, ghi rõ họ tên)", Italic), Right("(ký, ghi rõ họ tên)", Italic));
     }
 
     private static string StateOf(FormsView forms)
@@ -97,24 +97,24 @@ internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int last)
             Bold = line.Level == 0,
         };
         sheet.BeginRow();
-        Cell(Mark, line.Mark, style with { Horizontal = "center" });
-        Cell(Name, line.Name, style with { Horizontal = "left", Indent = line.Level, Wraps = true });
+        WriteCell(Mark, line.Mark, style with { Horizontal = "center" });
+        WriteCell(Name, line.Name, style with { Horizontal = "left", Indent = line.Level, Wraps = true });
         if (line.Figure is null)
         {
-            for (var column = Now; column <= last; column++)
-                Cell(column, default, style);
+            for (var column = Now; column <= lastColumn; column++)
+                WriteCell(column, default, style);
             return;
         }
         var number = style with { Format = line.IsMean ? "#,##0.0" : "#,##0" };
         var missing = number with { Fill = "FFF299" };
-        Cell(Now, line.Now, line.Now is null ? missing : number);
-        Cell(Before, line.Before, line.Before is null ? missing : number);
+        WriteCell(Now, line.Now, line.Now is null ? missing : number);
+        WriteCell(Before, line.Before, line.Before is null ? missing : number);
         if (line.IsMean)
-            Cell(Share, default, style);
+            WriteCell(Share, default, style);
         else
             WriteShare(line, style with { Format = "#,##0.00", Horizontal = "right" });
-        if (last == Later)
-            Cell(Later, line.Later, style with { Format = "+#,##0;-#,##0" });
+        if (lastColumn == Later)
+            WriteCell(Later, line.Later, style with { Format = "+#,##0;-#,##0" });
     }
 
     /// <summary>The share is cut off and never rounded, like every share that is printed.</summary>
@@ -133,26 +133,29 @@ internal sealed class FormWorkbook(Workbook book, Worksheet sheet, int last)
         sheet.Formula(Share, formula, result, book.NumberOf(style));
     }
 
-    private void Cell(int column, SheetValue value, CellStyle style) => sheet.Cell(column, value, book.NumberOf(style));
+    private void WriteCell(int column, SheetValue value, CellStyle style) =>
+        sheet.Cell(column, value, book.NumberOf(style));
 
-    private static Span Left(string text, CellStyle style) => new(Mark, Name, text, style, Room: 45);
+    private static Span Left(string text, CellStyle style) => new(Mark, Name, text, style, LineLength: 45);
 
-    private Span Right(string text, CellStyle style) => new(Now, last, text, style, Room: 42);
+    private Span Right(string text, CellStyle style) => new(Now, lastColumn, text, style, LineLength: 42);
 
-    private Span Across(string text, CellStyle style) => new(Mark, last, text, style, Room: 95);
+    private Span FullWidth(string text, CellStyle style) => new(Mark, lastColumn, text, style, LineLength: 95);
 
-    private void Line(params Span[] spans)
+    private void WriteRow(params Span[] spans)
     {
         // a merged cell does not grow with its text
-        var twoLines = spans.Where(span => span.Text.Length > span.Room).Max(span => (double?)span.Style.Size * 2.6);
+        var twoLines = spans
+            .Where(span => span.Text.Length > span.LineLength)
+            .Max(span => (double?)span.Style.Size * 2.6);
         sheet.BeginRow(twoLines);
         foreach (var span in spans)
         {
-            Cell(span.First, span.Text, span.Style);
+            WriteCell(span.First, span.Text, span.Style);
             sheet.Merge(span.First, span.Last);
         }
     }
 
-    /// <param name="Room">how many characters fit in one line</param>
-    private sealed record Span(int First, int Last, string Text, CellStyle Style, int Room);
+    /// <param name="LineLength">how many characters fit in one line</param>
+    private sealed record Span(int First, int Last, string Text, CellStyle Style, int LineLength);
 }

@@ -54,7 +54,7 @@ public sealed class HalfYearPapers(
                 {
                     ["period"] = period.Name.Vi,
                     ["groups"] = groups,
-                    ["paper"] = OfPaper(unit, tree, now),
+                    ["paper"] = PaperValues(unit, tree, now),
                 }
             );
     }
@@ -76,31 +76,31 @@ public sealed class HalfYearPapers(
                 number is null or 0 || number >= current.Rules.At(SmallGroup, today, current.Province).Count
             );
 
-    private static Dictionary<string, object?> OfPaper(OrganisationId unit, OrganisationDirectory tree, Instant now)
+    private static Dictionary<string, object?> PaperValues(OrganisationId unit, OrganisationDirectory tree, Instant now)
     {
         var heading = FormFiles.HeadingOf(unit, tree, now);
-        var cell = OrganisationTypes.IsCell(tree.TypeAt(unit, now.Day));
-        var signs = tree.Holders(cell ? Roles.CellSecretary : Roles.CommitteeSecretary, unit, now.Day)
+        var isCell = OrganisationTypes.IsCell(tree.TypeAt(unit, now.Day));
+        var signer = tree.Holders(isCell ? Roles.CellSecretary : Roles.CommitteeSecretary, unit, now.Day)
             .FirstOrDefault(holder => holder.How != Holder.OnBehalf && holder.Organisation == unit);
         var words = new Dictionary<string, object?>
         {
             ["issuer"] = heading.Issuer.ToUpperInvariant(),
             ["place"] = heading.Place,
-            ["series"] = cell ? "BC/CB" : $"BC/{tree.Get(unit).Symbol ?? (unit == tree.Root ? "TU" : "ĐU")}",
+            ["series"] = isCell ? "BC/CB" : $"BC/{tree.Get(unit).Symbol ?? (unit == tree.Root ? "TU" : "ĐU")}",
             ["date"] = string.Create(
                 CultureInfo.InvariantCulture,
                 $"ngày {now.Day:dd} tháng {(now.Day.Month < 3 ? "0" : "")}{now.Day.Month} năm {now.Day.Year}"
             ),
-            ["body"] = cell ? "T/M CHI BỘ" : "T/M BAN THƯỜNG VỤ",
-            ["post"] = signs?.Role is Roles.CellDeputy or Roles.StandingDeputySecretary ? "PHÓ BÍ THƯ" : "BÍ THƯ",
+            ["body"] = isCell ? "T/M CHI BỘ" : "T/M BAN THƯỜNG VỤ",
+            ["post"] = signer?.Role is Roles.CellDeputy or Roles.StandingDeputySecretary ? "PHÓ BÍ THƯ" : "BÍ THƯ",
         };
         if (heading.Above is { } above)
         {
             words["above"] = above.ToUpperInvariant();
             words["aboveName"] = CommitteeNames.Of(above);
         }
-        if (signs is not null)
-            words["signer"] = PersonNames.Written(signs.Name);
+        if (signer is not null)
+            words["signer"] = PersonNames.Written(signer.Name);
         return words;
     }
 }

@@ -39,7 +39,7 @@ public sealed class LockCommands(
         )
     );
 
-    private static readonly Refusal BuiltOn =
+    private static readonly Refusal LockedByParent =
             new(
                 "built-on",
                 "Cấp trên đã chốt số liệu kỳ này nên không mở lại được.",
@@ -50,7 +50,7 @@ public sealed class LockCommands(
     /// <param name="forThoseBelow">also lock the lower units that have not locked yet</param>
     /// <returns>how many organisations were locked, or why none was</returns>
     public async Task<(int Units, Refusal? Refusal)> LockAsync(
-        Viewer by,
+        Viewer viewer,
         OrganisationId unit,
         FigurePeriod period,
         bool forThoseBelow,
@@ -58,33 +58,36 @@ public sealed class LockCommands(
         CancellationToken cancel = default
     )
     {
-        if (RefusalOf(by, unit) is { } refusal)
+        if (RefusalOf(viewer, unit) is { } refusal)
             return (0, refusal);
         while (true)
         {
             // Counting is slow, so it runs outside the transaction. If somebody has locked figures meanwhile, count again.
-            var book = await reports.BookAsync(period, cancel);
-            var decision = FigureLocking.Decide(book, unit, forThoseBelow, clock.Today);
+            var report = await reports.BookAsync(period, cancel);
+            var decision = FigureLocking.Decide(report, unit, forThoseBelow, clock.Today);
             if (
                 decision.Refusal is null
-                && await WriteAsync(by, unit, period, book, decision, idempotency) is { } written
+                && await WriteAsync(viewer, unit, period, report, decision, idempotency) is { } written
             )
                 return (written, null);
             if (decision.Refusal is not null)
-                return (0, await WasAnsweredAsync(idempotency) ? null : decision.Refusal);
+            {
+                var isRepeat = await WasAnsweredAsync(idempotency, queries => database.ReadAsync(default, queries));
+                return (0, isRepeat ? null : decision.Refusal);
+            }
         }
     }
 
-    /// <summary>Takes a lock back.</summary>
+    /// <summary>Unlocks the figures of a period.</summary>
     public async Task<Refusal?> ReopenAsync(
-        Viewer by,
+        Viewer viewer,
         OrganisationId unit,
         FigurePeriod period,
         string? reason,
         Idempotency? idempotency = null
     )
     {
-        if (RefusalOf(by, unit) is { } refusal)
+        if (RefusalOf(viewer, unit) is { } refusal)
             return refusal;
         if (Remarks.TooLong(reason) is { } tooLong)
             return tooLong;
@@ -97,18 +100,25 @@ public sealed class LockCommands(
                 var now = clock.Now;
                 var tree = referenceData.Current.Directory;
                 var locked = await FigureLockStore.WhoAsync(period, session.ReadAsync);
-                var answered = false;
-                if (idempotency is not null)
-                    await session.ReadAsync(AuditLog.Answered(idempotency, (_, _, _) => answered = true));
-                if (answered)
+                if (await WasAnsweredAsync(idempotency, session.ReadAsync))
                     return null;
                 if (!locked.Contains(unit))
                     return NotLocked;
                 if (tree.AncestorsAt(unit, period.Last).Any(locked.Contains))
-                    return BuiltOn;
+                    return LockedByParent;
                 await session.CommitAsync([
-                    FigureLockStore.Undoing(unit, period, now, by.Person),
-                    await EntryAsync(session, now, by, Reopened, unit, period, null, reason.Trim(), idempotency),
+                    FigureLockStore.Undoing(unit, period, now, viewer.Person),
+                    await AuditEntryAsync(
+                        session,
+                        now,
+                        viewer,
+                        Reopened,
+                        unit,
+                        period,
+                        null,
+                        reason.Trim(),
+                        idempotency
+                    ),
                 ]);
                 return (Refusal?)null;
             },
@@ -116,20 +126,20 @@ public sealed class LockCommands(
         );
     }
 
-    private Refusal? RefusalOf(Viewer by, OrganisationId unit)
+    private Refusal? RefusalOf(Viewer viewer, OrganisationId unit)
     {
         var tree = referenceData.Current.Directory;
-        return tree.Find(unit) is null || !by.Sees(tree.PathAt(unit, by.Today)) ? Refusals.NotFound
-            : ReportingUnits.MayKeep(unit, by.Person, tree, by.Today) ? null
+        return tree.Find(unit) is null || !viewer.Sees(tree.PathAt(unit, viewer.Today)) ? Refusals.NotFound
+            : ReportingUnits.MayKeep(unit, viewer.Person, tree, viewer.Today) ? null
             : Refusal.NotAllowed;
     }
 
     /// <returns>null if somebody has locked or reopened figures since they were counted</returns>
     private Task<int?> WriteAsync(
-        Viewer by,
+        Viewer viewer,
         OrganisationId unit,
         FigurePeriod period,
-        ReportBook book,
+        ReportBook report,
         LockDecision decision,
         Idempotency? idempotency
     ) =>
@@ -138,46 +148,43 @@ public sealed class LockCommands(
             {
                 await AuditLog.LockAsync(session);
                 var now = clock.Now;
-                var answered = false;
-                if (idempotency is not null)
-                    await session.ReadAsync(AuditLog.Answered(idempotency, (_, _, _) => answered = true));
-                if (answered)
+                if (await WasAnsweredAsync(idempotency, session.ReadAsync))
                     return 0;
-                if (!(await FigureLockStore.WhoAsync(period, session.ReadAsync)).SetEquals(book.Locked))
+                if (!(await FigureLockStore.WhoAsync(period, session.ReadAsync)).SetEquals(report.Locked))
                     return null;
-                var tree = book.Register.Tree;
+                var tree = report.Register.Tree;
                 var others = decision.Units.Length - 1;
-                var named = decision.Units.Take(others).Take(10).Select(entry => tree.NameOf(entry.Unit)).ToArray();
+                var names = decision.Units.Take(others).Take(10).Select(entry => tree.NameOf(entry.Unit)).ToArray();
                 var detail =
                     others == 0
                         ? null
-                        : $"chốt thay {Written.Number(others)} đơn vị: {string.Join(", ", named)}{(others > named.Length ? "…" : "")}";
+                        : $"chốt thay {Written.Number(others)} đơn vị: {string.Join(", ", names)}{(others > names.Length ? "…" : "")}";
                 await session.CommitAsync([
                     .. decision
-                        .Units.SelectMany(entry => book.MergedInto(entry.Unit))
-                        .Select(merged => FigureLockStore.Undoing(merged, period, now, by.Person)),
+                        .Units.SelectMany(entry => report.MergedInto(entry.Unit))
+                        .Select(merged => FigureLockStore.Undoing(merged, period, now, viewer.Person)),
                     .. decision.Units.Select(entry =>
-                        FigureLockStore.Locking(entry.Unit, period, now, by.Person, entry.Figures)
+                        FigureLockStore.Locking(entry.Unit, period, now, viewer.Person, entry.Figures)
                     ),
-                    await EntryAsync(session, now, by, Locked, unit, period, detail, null, idempotency),
+                    await AuditEntryAsync(session, now, viewer, Locked, unit, period, detail, null, idempotency),
                 ]);
                 return decision.Units.Length;
             },
             alone: true
         );
 
-    private async Task<bool> WasAnsweredAsync(Idempotency? idempotency)
+    private static async Task<bool> WasAnsweredAsync(Idempotency? idempotency, Func<Query[], Task> read)
     {
         var answered = false;
         if (idempotency is not null)
-            await database.ReadAsync(default, AuditLog.Answered(idempotency, (_, _, _) => answered = true));
+            await read([AuditLog.Answered(idempotency, (_, _, _) => answered = true)]);
         return answered;
     }
 
-    private Task<Call> EntryAsync(
+    private Task<Call> AuditEntryAsync(
         ITransaction session,
         Instant now,
-        Viewer by,
+        Viewer viewer,
         AuditAct act,
         OrganisationId unit,
         FigurePeriod period,
@@ -188,8 +195,8 @@ public sealed class LockCommands(
         AuditLog.AddingAsync(
             session,
             now,
-            by.Person,
-            by.Name,
+            viewer.Person,
+            viewer.Name,
             act,
             new(
                 PersonName: referenceData.Current.Directory.NameOf(unit),

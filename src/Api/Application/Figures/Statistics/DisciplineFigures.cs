@@ -27,7 +27,7 @@ public sealed record DisciplineFigure(string Form, string Members);
 /// </summary>
 public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCache referenceData, Views views)
 {
-    private const int Shown = 4;
+    private const int HalfYearsShown = 4;
     private static readonly string[] Grades =
     [
         Sanctions.Expulsion,
@@ -46,29 +46,29 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
         var context = views.Context(viewer, language);
         // The first day of the current half-year.
         var end = new DateOnly(context.Today.Year, context.Today.Month <= 6 ? 1 : 7, 1);
-        int HalfOf(DateOnly day) => ((end.Year - day.Year) * 12 + end.Month - day.Month + 5) / 6;
-        var begin = end.AddMonths(-6 * Shown);
+        int HalfYearsAgo(DateOnly day) => ((end.Year - day.Year) * 12 + end.Month - day.Month + 5) / 6;
+        var begin = end.AddMonths(-6 * HalfYearsShown);
         var decided = await discipline.CountAsync(begin, end, cancel);
         var sanctions = decided
-            .AggregateBy(day => (HalfOf(day.On), day.Grade), 0, (sum, day) => sum + day.Count)
+            .AggregateBy(day => (HalfYearsAgo(day.On), day.Grade), 0, (sum, day) => sum + day.Count)
             .ToDictionary();
-        var struckOff = (await discipline.StruckOffAsync(begin, end, cancel)).CountBy(HalfOf).ToDictionary();
-        var least = referenceData
+        var struckOff = (await discipline.StruckOffAsync(begin, end, cancel)).CountBy(HalfYearsAgo).ToDictionary();
+        var minGroupSize = referenceData
             .Current.Rules.At(GuardedOverrides.SmallGroup, context.Today, referenceData.Current.Province)
             .Count;
         var halfYears = new List<DisciplineHalfYear>();
-        for (var half = 1; half <= Shown; half++)
+        for (var half = 1; half <= HalfYearsShown; half++)
         {
             int[] counted = [.. Grades.Select(grade => sanctions.GetValueOrDefault((half, grade)))];
             if (counted.Sum() + struckOff.GetValueOrDefault(half) == 0)
                 continue;
             // Each half-year is masked separately, so that its published figures do not change when the next one is added.
-            var figures = SmallGroups.Tell([.. counted.Select(count => (int[])[count])], least);
-            var others = SmallGroups.Tell(
+            var figures = SmallGroups.Tell([.. counted.Select(count => (int[])[count])], minGroupSize);
+            var maskedStruckOff = SmallGroups.Tell(
                 [
                     [struckOff.GetValueOrDefault(half)],
                 ],
-                least
+                minGroupSize
             );
             var first = end.AddMonths(-6 * half);
             halfYears.Add(
@@ -90,12 +90,12 @@ public sealed class DisciplineFigures(SanctionStore discipline, ReferenceDataCac
                         ),
                     ],
                     Words(figures.Total),
-                    Words(others.Total)
+                    Words(maskedStruckOff.Total)
                 )
             );
         }
         return halfYears;
 
-        string Words(ToldFigure figure) => figure.Number == 0 ? "" : context.Say(figure.Words(least));
+        string Words(ToldFigure figure) => figure.Number == 0 ? "" : context.Say(figure.Words(minGroupSize));
     }
 }

@@ -24,7 +24,7 @@ public sealed record StatisticsQuery(string Procedure, string? Version, int? Uni
 
 /// <summary>One time that a step was handled. Days are working days, and null while it is open.</summary>
 /// <param name="Unit">the unit directly below the unit that is shown</param>
-/// <param name="WaitingDays">until a holder first acted</param>
+/// <param name="WaitingDays">until an assignee first acted</param>
 /// <param name="WorkingDays">from then until it was done</param>
 public sealed record Handling(
     StepTime Time,
@@ -47,7 +47,7 @@ public sealed record Handling(
             _ => (Time.Step, StepName),
         };
 
-    /// <summary>Tells bars apart without writing their names: a province has thousands of handlings.</summary>
+    /// <summary>Returns a grouping key without formatting a name, which is slow for thousands of rows.</summary>
     internal (int Number, string? Step) BarOf(string by) =>
         by switch
         {
@@ -58,7 +58,7 @@ public sealed record Handling(
 }
 
 /// <summary>The handlings of a step, a unit or a month. Days are means over those that are done, so the two add up.</summary>
-/// <param name="Address">their list</param>
+/// <param name="Address">the URL of the list behind the bar</param>
 public sealed record TimeBarView(
     string Name,
     int Count,

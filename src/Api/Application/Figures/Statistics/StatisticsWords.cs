@@ -1,6 +1,6 @@
 namespace Procedures.Api.Application.Figures.Statistics;
 
-/// <summary>Days and shares in words, the same on the drawing and in the table beside it.</summary>
+/// <summary>Formats durations and shares for the diagram and its table.</summary>
 public static class StatisticsWords
 {
     private static CultureInfo Culture(Language language) => CultureInfo.GetCultureInfo(language.Say("vi-VN", "en-GB"));

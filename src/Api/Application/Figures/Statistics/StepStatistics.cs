@@ -80,11 +80,11 @@ public sealed class StepStatistics(
         var version = isOfAllVersions ? null : query.Version;
         if (referenceData.Current.Definitions.IsOff(procedure))
             return null;
-        var known = (await versions.OfAsync(procedure, cancel)).Where(each => !each.IsDraft).ToArray();
-        var asked = version is null
-            ? known.FirstOrDefault(each => each.Published) ?? known.FirstOrDefault()
-            : known.FirstOrDefault(each => each.Id == version);
-        if (asked is null || definitions.Find(asked.Id)?.ForOutsiders() is not { } definition)
+        var released = (await versions.OfAsync(procedure, cancel)).Where(stored => !stored.IsDraft).ToArray();
+        var selected = version is null
+            ? released.FirstOrDefault(stored => stored.Published) ?? released.FirstOrDefault()
+            : released.FirstOrDefault(stored => stored.Id == version);
+        if (selected is null || definitions.Find(selected.Id)?.ForOutsiders() is not { } definition)
             return null;
         var context = views.Context(viewer, language);
         var top = FigureQueries.UnitOf(viewer, query.Unit, context);
@@ -92,7 +92,7 @@ public sealed class StepStatistics(
             return null;
         var filter = new StepTimeFilter(
             procedure,
-            Version: isOfAllVersions ? null : asked.Id,
+            Version: isOfAllVersions ? null : selected.Id,
             Path: query.Unit is { } unit
                 ? context.Organisations.ReachAt(new(unit), context.Today)
                 : OrganisationDirectory.Everywhere,
@@ -109,39 +109,18 @@ public sealed class StepStatistics(
         );
         var handlings = HandlingsOf(found, definition, top, context);
         string[] groupings = [Handling.ByStep, Handling.ByUnit, Handling.ByMonth];
-        var steps = handlings
-            .GroupBy(handling => handling.Time.Step)
-            .Select(group =>
-            {
-                int[] days =
-                [
-                    .. group.Select(handling => handling.WaitingDays + handling.WorkingDays).OfType<int>().Order(),
-                ];
-                var late = group.Count(handling => handling.Time.Late);
-                return new StepTimeView(
-                    group.Key,
-                    group.First().StepName,
-                    days.Length,
-                    group.Count() - days.Length,
-                    days.Length == 0 ? null : (days[(days.Length - 1) / 2] + days[days.Length / 2]) / 2m,
-                    Math.Round((decimal)late / group.Count(), 3)
-                )
-                {
-                    NineOfTenWorkingDays = days.Length == 0 ? null : days[(days.Length * 9 + 9) / 10 - 1],
-                    Late = late,
-                };
-            });
+        var steps = handlings.GroupBy(handling => handling.Time.Step).Select(SummariseStep);
         return new StepStatisticsView(
             procedure,
             context.Say(definition.Name),
-            asked.Version,
+            selected.Version,
             cases,
             [
-                .. known.Select(each => new StatisticsVersion(
-                    each.Id,
-                    each.Version,
-                    each.Published,
-                    each.Id == asked.Id
+                .. released.Select(stored => new StatisticsVersion(
+                    stored.Id,
+                    stored.Version,
+                    stored.Published,
+                    stored.Id == selected.Id
                 )),
             ],
             [
@@ -157,6 +136,24 @@ public sealed class StepStatistics(
         };
     }
 
+    private static StepTimeView SummariseStep(IGrouping<string, Handling> group)
+    {
+        int[] days = [.. group.Select(handling => handling.WaitingDays + handling.WorkingDays).OfType<int>().Order()];
+        var late = group.Count(handling => handling.Time.Late);
+        return new StepTimeView(
+            group.Key,
+            group.First().StepName,
+            days.Length,
+            group.Count() - days.Length,
+            days.Length == 0 ? null : (days[(days.Length - 1) / 2] + days[days.Length / 2]) / 2m,
+            Math.Round((decimal)late / group.Count(), 3)
+        )
+        {
+            NineOfTenWorkingDays = days.Length == 0 ? null : days[(days.Length * 9 + 9) / 10 - 1],
+            Late = late,
+        };
+    }
+
     /// <summary>A step is counted only if its own version shows it to outsiders. Its name comes from the version that is shown.</summary>
     private Handling[] HandlingsOf(
         IReadOnlyList<StepTime> found,
@@ -165,27 +162,28 @@ public sealed class StepStatistics(
         ViewContext context
     )
     {
-        var drawings = found
+        var definitionsByVersion = found
             .Select(time => time.Case.DefinitionVersion)
             .Distinct()
             .ToDictionary(id => id, id => definitions.Find(id)?.ForOutsiders());
         var units = found.Select(time => time.Case.Organisation).Distinct().ToDictionary(id => id, UnitOf);
-        var open = found.Where(time => StepOf(time) is not null).ToArray();
-        var names = open.DistinctBy(time => time.Step)
+        var visible = found.Where(time => StepOf(time) is not null).ToArray();
+        var names = visible
+            .DistinctBy(time => time.Step)
             .ToDictionary(
                 time => time.Step,
                 time => context.Say((shown.Nodes.GetValueOrDefault(time.Step) as HumanStep ?? StepOf(time))!.Label)
             );
-        return [.. open.Select(HandlingOf)];
+        return [.. visible.Select(HandlingOf)];
 
         HumanStep? StepOf(StepTime time) =>
-            drawings[time.Case.DefinitionVersion]?.Nodes.GetValueOrDefault(time.Step) as HumanStep;
+            definitionsByVersion[time.Case.DefinitionVersion]?.Nodes.GetValueOrDefault(time.Step) as HumanStep;
 
         OrganisationReference UnitOf(OrganisationId id)
         {
-            var way = context.Organisations.AncestorsAt(id, context.Today).Prepend(id);
+            var ancestors = context.Organisations.AncestorsAt(id, context.Today).Prepend(id);
             return context.Organisation(
-                way.FirstOrDefault(unit => context.Organisations.ParentAt(unit, context.Today) == top, id)
+                ancestors.FirstOrDefault(unit => context.Organisations.ParentAt(unit, context.Today) == top, id)
             );
         }
 
@@ -197,14 +195,14 @@ public sealed class StepStatistics(
             var calendar = context.Calendars.Province;
             var days = calendar.WorkingDaysBetween(time.OpenedOn, done);
             var working =
-                time.TakenOn is { } taken && taken < done
-                    ? Math.Min(days, calendar.WorkingDaysBetween(taken, done))
+                time.TakenOn is { } startedOn && startedOn < done
+                    ? Math.Min(days, calendar.WorkingDaysBetween(startedOn, done))
                     : 0;
             return handling with { WaitingDays = days - working, WorkingDays = working };
         }
     }
 
-    /// <summary>The drawing with the times on its cards.</summary>
+    /// <summary>Returns the diagram with the times on its steps.</summary>
     public Flowchart Drawing(StepStatisticsView statistics, StatisticsQuery query, Viewer viewer, Language language)
     {
         var definition = definitions

@@ -19,23 +19,14 @@ internal sealed class StepTimeList(StepStatistics statistics, ProcedureQueries p
         CancellationToken cancel
     )
     {
-        string Say(string vi, string en) => language == Language.English ? en : vi;
         var version = filter["version"] ?? StatisticsQuery.AllVersions;
         // If no procedure is given, use the first one, as the page does.
-        if (
-            (
-                filter["procedure"]
-                ?? procedures.List(viewer, language).Select(otherProcedure => otherProcedure.Id).FirstOrDefault()
-            )
-                is not { } procedure
-            || await statistics.OfAsync(
-                viewer,
-                new(procedure, version, filter.Number("organisation"), filter["period"]),
-                language,
-                cancel
-            )
-                is not { } found
-        )
+        var procedure = filter["procedure"]
+            ?? procedures.List(viewer, language).Select(listed => listed.Id).FirstOrDefault();
+        if (procedure is null)
+            return null;
+        var query = new StatisticsQuery(procedure, version, filter.Number("organisation"), filter["period"]);
+        if (await statistics.OfAsync(viewer, query, language, cancel) is not { } found)
             return null;
         var versions =
             version == StatisticsQuery.AllVersions
@@ -44,13 +35,13 @@ internal sealed class StepTimeList(StepStatistics statistics, ProcedureQueries p
         return new(
             new(found.Name),
             [
-                new(Say("Bước", "Step"), 50),
-                new(Say("Số lần đã xong", "Done"), 12),
-                new(Say("Đang mở", "Open"), 12),
-                new(Say("Trung vị (ngày làm việc)", "Median (working days)"), 14),
-                new(Say("P90 (ngày làm việc)", "P90 (working days)"), 14),
-                new(Say("Trễ hạn", "Late"), 12),
-                new(Say("Trễ hạn (%)", "Late (%)"), 12),
+                new(language.Say("Bước", "Step"), 50),
+                new(language.Say("Số lần đã xong", "Done"), 12),
+                new(language.Say("Đang mở", "Open"), 12),
+                new(language.Say("Trung vị (ngày làm việc)", "Median (working days)"), 14),
+                new(language.Say("P90 (ngày làm việc)", "P90 (working days)"), 14),
+                new(language.Say("Trễ hạn", "Late"), 12),
+                new(language.Say("Trễ hạn (%)", "Late (%)"), 12),
             ],
             found
                 .Steps.ToAsyncEnumerable()

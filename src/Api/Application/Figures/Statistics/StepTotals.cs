@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Application.Figures.Statistics;
 
-/// <param name="Late">how many of the open work items are past their due day</param>
+/// <param name="Late">how many of the open tasks are past their due date</param>
 /// <param name="MedianWorkingDays">from the arrival of the work until it was entered; null if none is done</param>
 public sealed record StepTotalView(string Step, int Done, int Open, int Late, int? MedianWorkingDays);
 

@@ -18,7 +18,7 @@ internal sealed record UnlaunchedDuty(Definition Procedure, Period Year, string?
 /// <summary>Reads what units should have done by the calendar.</summary>
 public sealed class DutyBooks(DutyStore store, ProvinceSums sums, ReferenceDataCache referenceData, CaseClock clock)
 {
-    /// <summary>For pages. The book of a large province is cached for a minute.</summary>
+    /// <summary>For pages. The result for a large province is cached for a minute.</summary>
     internal Task<DutyBook> ShownAsync(OrganisationId top) => sums.ForLeadersOfAsync(top, top, () => ReadAsync(top));
 
     internal async Task<DutyBook> ReadAsync(OrganisationId top)
@@ -32,7 +32,10 @@ public sealed class DutyBooks(DutyStore store, ProvinceSums sums, ReferenceDataC
         return new(current.InUse, new(lapses, closedInBulk, current, today));
     }
 
-    /// <summary>The unit's own yearly campaigns. Last year's are among them for as long as any lapsed duty is named.</summary>
+    /// <summary>
+    /// Returns the unit's yearly campaigns that are due but not launched. Last year's are reported for as long as
+    /// lapsed duties are.
+    /// </summary>
     internal async Task<IReadOnlyList<UnlaunchedDuty>> UnlaunchedAsync(
         OrganisationId unit,
         ProcedureUse use,
@@ -63,7 +66,7 @@ public sealed class DutyBooks(DutyStore store, ProvinceSums sums, ReferenceDataC
         return unlaunched;
     }
 
-    /// <summary>Other yearly suggestions, such as awards, are offers and no duties. They launch no campaign.</summary>
+    /// <summary>Only suggestions that launch a campaign are duties. Others, such as awards, are optional.</summary>
     private IEnumerable<(Definition Procedure, Opening Opening)> YearlyCampaignsOf(OrganisationId unit)
     {
         var current = referenceData.Current;

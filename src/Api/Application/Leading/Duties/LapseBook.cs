@@ -26,32 +26,32 @@ internal sealed class LapseBook(
     private readonly ILookup<string, Lapse> byPath = UnitPaths.RollUp(lapses, lapse => lapse.UnitPath);
     private readonly ILookup<string, BulkLapse> bulkByPath = UnitPaths.RollUp(closedInBulk, lapse => lapse.UnitPath);
 
-    /// <summary>The duties and periods that the book needs, the latest period of each first.</summary>
+    /// <summary>Returns the duties and periods to load, the latest period of each first.</summary>
     public static IEnumerable<(string Procedure, Period Period)> ToRead(
         ReferenceData current,
         DateOnly today,
         Thresholds thresholds
     )
     {
-        var named = today.AddDays(-thresholds.LapseDays);
+        var reportedSince = today.AddDays(-thresholds.LapseDays);
         return (
             from definition in current.Definitions.Published
             from opening in definition.Start.Openings
             where opening is { OfOrganisations: true, Suggest: null, Every: not null, Closes: not null }
-            // the book of meetings has the earlier months
-            let first = IsRegularMeeting(definition.Id, current) ? today.AddMonths(-2) : named.AddYears(-1)
+            // the meeting figures cover the earlier months
+            let first = IsRegularMeeting(definition.Id, current) ? today.AddMonths(-2) : reportedSince.AddYears(-1)
             from period in PeriodsBack(opening.Every!, today, first)
             select (definition.Id, period)
         ).Distinct();
     }
 
-    /// <summary>How many cases have lapsed after a day, by themselves or in a closing.</summary>
+    /// <summary>Counts the cases that lapsed after a date, automatically or in a closing.</summary>
     public int CountSince(OrganisationId unit, DateOnly day)
     {
-        var byThemselves = Within(unit).Count(lapse => lapse.On > day && !lapse.IsClosedInBulk);
+        var automatic = Within(unit).Count(lapse => lapse.On > day && !lapse.IsClosedInBulk);
         // The last brief was written in the morning, so a closing of its day came after it.
         var inBulk = bulkByPath[current.Directory.PathAt(unit, today)].Count(lapse => lapse.On >= day);
-        return byThemselves + inBulk;
+        return automatic + inBulk;
     }
 
     /// <summary>The latest lapsed period of each duty, unless it ended before a day. Regular meetings have their own news.</summary>
@@ -75,7 +75,7 @@ internal sealed class LapseBook(
         }
     }
 
-    /// <param name="duty">as the address of its list names it</param>
+    /// <param name="duty">the key in the list's URL: "procedure/period"</param>
     public LapsedDuty? Find(OrganisationId unit, string? duty) =>
         Within(unit).Where(lapse => KeyOf(lapse) == duty).ToArray() is [_, ..] found ? Describe(unit, found) : null;
 

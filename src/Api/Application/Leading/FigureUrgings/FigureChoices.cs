@@ -9,33 +9,33 @@ using Procedures.Records;
 
 namespace Procedures.Api.Application.Leading.FigureUrgings;
 
-/// <summary>Words the figures that can be followed up. Sanctions and restricted records never go into an email.</summary>
+/// <summary>Lists the figures to follow up. Sanctions and restricted records never go into an email.</summary>
 public sealed class FigureChoices(FigureQueries board, RecordQueries records, ReferenceDataCache referenceData)
 {
-    /// <summary>The figure that was asked for, then the unit's troubles, then its other figures.</summary>
+    /// <summary>The figure that was asked for, then the unit's problems, then its other figures.</summary>
     internal async Task<FigureChoice[]> OfAsync(Situation situation, FigureUrgingQuery query)
     {
         var top = situation.Top;
-        var troubles =
-            from trouble in situation.Heat.TroublesOf(top.Unit)
-            select new FigureChoice(trouble.Figure, trouble.Words, trouble.Address)
+        var problems =
+            from problem in situation.Heat.TroublesOf(top.Unit)
+            select new FigureChoice(problem.Figure, problem.Words, problem.Address)
             {
-                Signal = trouble.Signal,
-                Detail = trouble.Detail,
+                Signal = problem.Signal,
+                Detail = problem.Detail,
             };
         var others = top.Figures.Where(figure => figure.Number.IsKnown).Select(figure => ChoiceOf(figure, top));
-        var asked = query.Figure?.Split('/') switch
+        var requested = query.Figure?.Split('/') switch
         {
-            null => troubles,
+            null => problems,
             [FigureUrgingQuery.Board, ..] => await OfBoardAsync(query, top.Context),
             [FigureUrgingQuery.Records, var kind, ..] => await OfRecordsAsync(kind, query, top.Context),
             _ => Find(situation, top.Unit, query) is { } found ? [ChoiceOf(found, top)] : [],
         };
-        var first = asked.Select(choice => choice with { IsSuggested = (query.Figure ?? choice.Id) == choice.Id });
-        return [.. first.Concat(troubles).Concat(others).DistinctBy(choice => choice.Id)];
+        var first = requested.Select(choice => choice with { IsSuggested = (query.Figure ?? choice.Id) == choice.Id });
+        return [.. first.Concat(problems).Concat(others).DistinctBy(choice => choice.Id)];
     }
 
-    /// <summary>The units directly below, each with its own number, or else with its worst trouble.</summary>
+    /// <summary>The units directly below, each with its own number, or else with its worst problem.</summary>
     internal static IEnumerable<CountLink> Below(Situation situation, FigureUrgingQuery query)
     {
         var context = situation.Top.Context;
@@ -53,7 +53,7 @@ public sealed class FigureChoices(FigureQueries board, RecordQueries records, Re
     private static UnitFigure? Find(Situation situation, OrganisationId unit, FigureUrgingQuery query)
     {
         var meetings = situation.Top.Book.Meetings;
-        var month = meetings.Months.FirstOrDefault(known => known.Id == query.Period);
+        var month = meetings.Months.FirstOrDefault(period => period.Id == query.Period);
         return query.Figure switch
         {
             UnitFigure.Met when month is not null => meetings.Met(unit, month),

@@ -13,7 +13,7 @@ public sealed class FigureUrging(
     SituationQueries situations,
     FigureChoices choices,
     HandOver handOver,
-    UrgingStore urgings,
+    UrgingStore followUps,
     UrgingCommands commands,
     Views views
 )
@@ -66,17 +66,17 @@ public sealed class FigureUrging(
             return Refusal.At("person", "required", new("Đề nghị chọn người nhận.", "Choose the receiver."));
 
         var now = views.Context(viewer, Language.Vietnamese).Now;
-        var urging = new Urging(new(receiver.Person), now.Day, viewer.Name, request.Asks ?? "", request.Message ?? "")
+        var followUp = new Urging(new(receiver.Person), now.Day, viewer.Name, request.Asks ?? "", request.Message ?? "")
         {
             Figures = figures,
         };
-        return await commands.SendAsync(urging, receiver.Name, now);
+        return await commands.SendAsync(followUp, receiver.Name, now);
     }
 
     private static OrganisationId? LedUnit(FigureUrgingQuery query, ViewContext context) =>
         FigureQueries.UnitOf(context.Viewer, query.Unit, context) is { } unit && context.Leads(unit) ? unit : null;
 
-    /// <summary>The unit's leaders who can sign in. If it has none, the next level answers for it.</summary>
+    /// <summary>The unit's leaders who can sign in. If it has none, the next level is responsible for it.</summary>
     private async Task<FigureReceiver[]> ReceiversAsync(OrganisationId unit, ViewContext context)
     {
         foreach (var place in context.Organisations.AncestorsAt(unit, context.Today).Prepend(unit).Where(context.Leads))
@@ -88,7 +88,7 @@ public sealed class FigureUrging(
             var withAccount = await handOver.ReceiversAsync(context.Viewer, people, context.Language);
             if (withAccount.Count == 0)
                 continue;
-            var urgedToday = await urgings.UrgedOnAsync(context.Today, people);
+            var followedUpToday = await followUps.UrgedOnAsync(context.Today, people);
             var receivers =
                 from post in posts
                 join account in withAccount on post.Person.Value equals account.Id
@@ -97,7 +97,7 @@ public sealed class FigureUrging(
                     account.Id,
                     post.Name,
                     title,
-                    urgedToday.Contains(post.Person),
+                    followedUpToday.Contains(post.Person),
                     account.AwayUntil
                 );
             return [.. receivers.OrderBy(receiver => receiver.AwayUntil is not null)];

@@ -24,7 +24,7 @@ public sealed record FigureChoice(string Id, string Words, string Address)
     public Signal Signal { get; init; } = Signal.Unknown;
     public string Detail { get; init; } = "";
 
-    /// <summary>The leader came from this figure. If they came from none, every trouble is suggested.</summary>
+    /// <summary>The leader came from this figure. If they came from none, every problem is suggested.</summary>
     public bool IsSuggested { get; init; }
 }
 
@@ -41,7 +41,7 @@ public sealed record FigureUrgingPreview(
 
 /// <param name="Asks">"nothing", "reason" or "new-day"</param>
 /// <param name="Figures">ids from the preview</param>
-/// <param name="Person">one of the preview's receivers</param>
+/// <param name="Person">one of the preview's recipients</param>
 public sealed record FigureUrgingRequest(
     [Required] IReadOnlyList<string>? Figures,
     int? Person,

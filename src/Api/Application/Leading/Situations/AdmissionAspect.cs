@@ -45,8 +45,8 @@ internal sealed class AdmissionAspect(Overview top, ProcedureUse use) : Aspect(t
     {
         if (!use.FeedHasBegun(FigureFeed.Admissions, unit, Context.Today))
             return new(Signal.NotInUse);
-        var own = Top with { Unit = unit };
-        return Judgement.Of(Top.IsYearStart ? own.LastYearSignal : own.PaceSignal, FigureOf(unit).Number);
+        var overview = Top with { Unit = unit };
+        return Judgement.Of(Top.IsYearStart ? overview.LastYearSignal : overview.PaceSignal, FigureOf(unit).Number);
     }
 
     public override UnitFigure FigureOf(OrganisationId unit)
@@ -62,7 +62,7 @@ internal sealed class AdmissionAspect(Overview top, ProcedureUse use) : Aspect(t
 
     private DateOnly? BehindSince(OrganisationId unit)
     {
-        // a year that is over has no duration, and a typed number has no days
+        // a past year cannot still be behind, and a typed number has no admission dates
         if (Top.IsYearStart || FigureOf(unit).Address is null || (Top with { Unit = unit }).Pace is not { } pace)
             return null;
         var admittedOn = Top.Book.Admissions(unit, FigurePeriod.YearTo(Today)).CountBy(day => day).ToDictionary();
@@ -82,13 +82,13 @@ internal sealed class AdmissionAspect(Overview top, ProcedureUse use) : Aspect(t
     protected override Trouble Describe(OrganisationId unit, Signal signal) =>
         Top.IsYearStart ? OfMissedYear(unit, signal) : OfPace(unit, signal);
 
-    protected override long? PartOf(Trouble trouble, OrganisationId unit) =>
-        trouble.Figure == Figure.Admitted && Judge(unit).Signal >= Signal.Fine ? Missing(unit) : null;
+    protected override long? PartOf(Trouble problem, OrganisationId unit) =>
+        problem.Figure == Figure.Admitted && Judge(unit).Signal >= Signal.Fine ? ShortfallOf(unit) : null;
 
     protected override Trouble? OtherNews() =>
         Judge(Top.Unit).Signal == Signal.Unknown && !Top.IsYearStart ? OfMissingTarget() : null;
 
-    private long? Missing(OrganisationId unit)
+    private long? ShortfallOf(OrganisationId unit)
     {
         var (admitted, planned) = FigureOf(unit).Number;
         return planned - admitted;
@@ -97,7 +97,7 @@ internal sealed class AdmissionAspect(Overview top, ProcedureUse use) : Aspect(t
     private Trouble OfMissedYear(OrganisationId unit, Signal signal)
     {
         var result = FigureOf(unit).Number.Words;
-        var missing = Number(Missing(unit));
+        var missing = Number(ShortfallOf(unit));
         return new(
             Figure.Admitted,
             signal,
@@ -113,11 +113,11 @@ internal sealed class AdmissionAspect(Overview top, ProcedureUse use) : Aspect(t
 
     private Trouble OfPace(OrganisationId unit, Signal signal)
     {
-        var behind = Number(Missing(unit));
+        var behind = Number(ShortfallOf(unit));
         var soFar = Top.Book.Find(unit, Figure.Admitted).Number.Words;
         var detail = Context.Say($"mới được {soFar.Vi}", $"{soFar.En} so far");
-        if (BehindSince(unit) is { } since && SituationWords.Lasted(since, Today) is var lasted)
-            detail += Context.Say($", chậm đã {lasted.Vi}", $", behind for {lasted.En}");
+        if (BehindSince(unit) is { } since && SituationWords.Lasted(since, Today) is var duration)
+            detail += Context.Say($", chậm đã {duration.Vi}", $", behind for {duration.En}");
         return new(
             Figure.Admitted,
             signal,

@@ -4,7 +4,7 @@ using Procedures.Figures;
 
 namespace Procedures.Api.Application.Leading.Situations;
 
-/// <summary>How a unit stands in one aspect.</summary>
+/// <summary>A unit's status in one indicator.</summary>
 /// <param name="Gap">how many cells, people or tasks are missing. It orders units that have the same signal</param>
 internal readonly record struct Judgement(Signal Signal, long Gap = 0)
 {
@@ -14,8 +14,8 @@ internal readonly record struct Judgement(Signal Signal, long Gap = 0)
         new(signal, signal >= Signal.Watch ? share.Of!.Value - share.N!.Value : 0);
 }
 
-/// <summary>One side by which units are judged. It is a column of the heat table, and it writes its own news.</summary>
-/// <param name="top">the unit whose leader reads</param>
+/// <summary>An indicator by which units are assessed. It is a column of the heat table, and writes its own news.</summary>
+/// <param name="top">the unit that the reader leads</param>
 internal abstract class Aspect(Overview top)
 {
     public abstract HeatColumnView Column { get; }
@@ -29,31 +29,31 @@ internal abstract class Aspect(Overview top)
 
     public abstract Judgement Judge(OrganisationId unit);
 
-    /// <summary>Null if the aspect does not concern the unit.</summary>
+    /// <summary>Null if the indicator does not concern the unit.</summary>
     public abstract UnitFigure? FigureOf(OrganisationId unit);
 
     /// <summary>The values for the small curve, the earliest first.</summary>
     public abstract IEnumerable<double?> MonthsOf(OrganisationId unit);
 
-    /// <summary>Null unless the unit is poor or to be watched.</summary>
+    /// <summary>Null unless the unit is behind or at risk.</summary>
     public Trouble? TroubleOf(OrganisationId unit) =>
         Judge(unit) is { IsTrouble: true } judgement ? Describe(unit, judgement.Signal) : null;
 
     /// <summary>What is wrong in the whole of <see cref="Top"/>.</summary>
     public NewsLine? News()
     {
-        if ((TroubleOf(Top.Unit) ?? OtherNews()) is not { } trouble)
+        if ((TroubleOf(Top.Unit) ?? OtherNews()) is not { } problem)
             return null;
-        var line = trouble.AsNewsOf(Top.Unit, Context);
-        return line with { Detail = SituationWords.Joined(line.Detail, WhereMost(trouble)) };
+        var line = problem.AsNewsOf(Top.Unit, Context);
+        return line with { Detail = SituationWords.Joined(line.Detail, DescribeWorstUnit(problem)) };
     }
 
     protected abstract Trouble Describe(OrganisationId unit, Signal signal);
 
-    /// <summary>How many of a trouble's cells, people or tasks fall to a unit below.</summary>
-    protected abstract long? PartOf(Trouble trouble, OrganisationId unit);
+    /// <summary>Counts how many of a problem's cells, people or tasks belong to a lower unit.</summary>
+    protected abstract long? PartOf(Trouble problem, OrganisationId unit);
 
-    /// <summary>What the leader must know although the whole is not judged to be in trouble.</summary>
+    /// <summary>A problem to report even though the unit as a whole is on track.</summary>
     protected virtual Trouble? OtherNews() => null;
 
     protected string SmallGapMethod =>
@@ -62,15 +62,15 @@ internal abstract class Aspect(Overview top)
             $" A small gap (at most {Thresholds.SmallGapMost}, and at most {Thresholds.SmallGapPercent} %) is fine."
         );
 
-    private string? WhereMost(Trouble trouble)
+    private string? DescribeWorstUnit(Trouble problem)
     {
-        var most = Top
-            .Below.Select(child => (child.Unit, Count: PartOf(trouble, child.Unit)))
+        var worst = Top
+            .Below.Select(child => (child.Unit, Count: PartOf(problem, child.Unit)))
             .DefaultIfEmpty()
             .MaxBy(part => part.Count);
-        if (most.Count is not > 1)
+        if (worst.Count is not > 1)
             return null;
-        var place = $"{Context.Organisation(most.Unit).Name} ({Number(most.Count)})";
+        var place = $"{Context.Organisation(worst.Unit).Name} ({Number(worst.Count)})";
         return Context.Say($"nhiều nhất ở {place}", $"most in {place}");
     }
 

@@ -15,7 +15,7 @@ internal sealed class CampaignAspect(
 {
     public const string Id = "campaign";
 
-    /// <summary>It is another object whenever the campaign was counted again.</summary>
+    /// <summary>A cache key that changes whenever the campaign is counted again.</summary>
     public object Source => below;
 
     public override Text Duty => new("đợt công tác", "the campaign");
@@ -48,7 +48,7 @@ internal sealed class CampaignAspect(
 
     public override IEnumerable<double?> MonthsOf(OrganisationId unit) => [];
 
-    protected override long? PartOf(Trouble trouble, OrganisationId unit) => CountsOf(unit).Late;
+    protected override long? PartOf(Trouble problem, OrganisationId unit) => CountsOf(unit).Late;
 
     protected override Trouble Describe(OrganisationId unit, Signal signal)
     {
@@ -56,12 +56,12 @@ internal sealed class CampaignAspect(
         var name = Context.Say(campaign.Names);
         var late = Number(counts.Late);
         var done = $"{Number(counts.Done)}/{Number(counts.Scope)}";
-        var lasted = SituationWords.Lasted(campaign.LaunchedOn, Context.Today);
+        var duration = SituationWords.Lasted(campaign.LaunchedOn, Context.Today);
         return new(
             Id,
             signal,
             Context.Say($"“{name}” có {late} hồ sơ chậm mốc", $"“{name}” has cases behind a milestone: {late}"),
-            Context.Say($"sau {lasted.Vi} mới xong {done}", $"{done} are done after {lasted.En}"),
+            Context.Say($"sau {duration.Vi} mới xong {done}", $"{done} are done after {duration.En}"),
             Context.Say("Xem hồ sơ chậm", "See the cases"),
             (Top with { Unit = unit }).AddressOf(campaign, "/cases", "late")
         );

@@ -15,18 +15,18 @@ internal static class DutyNews
         var isWidespread = top.Book.Thresholds.OfMeetings(new(peers - count, peers)) == Signal.Poor;
         var name = duty.Figure.Name;
         var place = context.Organisation(count == 1 ? duty.Organisations[0] : top.Unit).Label;
-        var written = Written.Number(count);
-        var lasted = SituationWords.Lasted(duty.Since, context.Today);
+        var countText = Written.Number(count);
+        var duration = SituationWords.Lasted(duty.Since, context.Today);
         return new(
             isWidespread ? Signal.Poor : Signal.Watch,
-            context.Say($"{place}: {name.Vi} ở {written} tổ chức", $"{place}: {name.En} ({written})"),
+            context.Say($"{place}: {name.Vi} ở {countText} tổ chức", $"{place}: {name.En} ({countText})"),
             duty.PeriodsInARow > 1
                 ? context.Say(
                     $"đã {duty.PeriodsInARow} kỳ liền có nơi bỏ lỡ",
                     $"it has lapsed for {duty.PeriodsInARow} periods in a row"
                 )
-                : context.Say($"hết hạn đã {lasted.Vi}", $"it lapsed {lasted.En} ago"),
-            context.Say($"Xem {written} tổ chức", "See where"),
+                : context.Say($"hết hạn đã {duration.Vi}", $"it lapsed {duration.En} ago"),
+            context.Say($"Xem {countText} tổ chức", "See where"),
             duty.Figure.Address!
         );
     }
@@ -38,10 +38,10 @@ internal static class DutyNews
         var name = duty.Procedure.Name;
         var year = duty.Year.Name;
         var lead = context.Say($"Chưa ai mở “{name.Vi}” {year.Vi}", $"Nobody has launched “{name.En}” for {year.En}");
-        var lasted = SituationWords.Lasted(duty.Since ?? duty.Year.End.AddDays(1), context.Today);
+        var duration = SituationWords.Lasted(duty.Since ?? duty.Year.End.AddDays(1), context.Today);
         var detail = duty.Since is null
-            ? context.Say($"năm đã hết {lasted.Vi}", $"the year ended {lasted.En} ago")
-            : context.Say($"đến kỳ đã {lasted.Vi}", $"it has been due for {lasted.En}");
+            ? context.Say($"năm đã hết {duration.Vi}", $"the year ended {duration.En} ago")
+            : context.Say($"đến kỳ đã {duration.Vi}", $"it has been due for {duration.En}");
         var line = new NewsLine(
             duty.Since is null ? Signal.Poor : Signal.Watch,
             $"{context.Organisation(top.Unit).Name}: {lead}",

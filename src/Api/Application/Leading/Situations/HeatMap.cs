@@ -5,7 +5,7 @@ using Procedures.Api.Storage.Leading;
 
 namespace Procedures.Api.Application.Leading.Situations;
 
-/// <summary>The units directly below a unit, each judged in every aspect. The table and the tiles are made from it.</summary>
+/// <summary>The units directly below a unit, each judged in every indicator. The table and the tiles are made from it.</summary>
 internal sealed partial class HeatMap
 {
     private const int MostRows = 7;
@@ -13,17 +13,17 @@ internal sealed partial class HeatMap
 
     private readonly Overview top;
     private readonly IReadOnlyList<Aspect> aspects;
-    private readonly UrgingResults urgings;
+    private readonly UrgingResults followUps;
 
     /// <summary>In the order of the tree.</summary>
     private readonly JudgedUnit[] units;
 
-    /// <param name="sources">what the aspects read beside the overview</param>
-    public HeatMap(Overview top, IReadOnlyList<Aspect> aspects, object sources, UrgingResults urgings)
+    /// <param name="sources">a cache key for the indicators' other inputs</param>
+    public HeatMap(Overview top, IReadOnlyList<Aspect> aspects, object sources, UrgingResults followUps)
     {
         this.top = top;
         this.aspects = aspects;
-        this.urgings = urgings;
+        this.followUps = followUps;
         units = top.Book.Derived<JudgedUnit[]>((top.Unit, top.Late, sources), () =>
             [.. top.Below.Where(child => child.Exists).Select(child => Judge(child.Unit))]
         );
@@ -43,14 +43,14 @@ internal sealed partial class HeatMap
 
     public IEnumerable<OrganisationId> UnitsByWeakness() => WeakestFirst(units).Select(unit => unit.Id);
 
-    /// <summary>The few units that are in most trouble.</summary>
+    /// <summary>The weakest units.</summary>
     public HeatTableView Weakest() =>
         TableOf(WeakestFirst(units.Where(unit => unit.Signal >= Signal.Watch)).Take(MostRows));
 
     public HeatTableView Table(HeatFilter filter)
     {
         var ofRow = filter.TileRow is { } row
-            ? units.Where((_, at) => at / SituationView.TilesInRow + 1 == row)
+            ? units.Where((_, index) => index / SituationView.TilesInRow + 1 == row)
             : units;
         var shown = WeakestFirst(ofRow.Where(unit => unit.Signal == (filter.Only ?? unit.Signal)));
         var column = aspects.Select(aspect => aspect.Column.Id).ToList().IndexOf(filter.By ?? "");
@@ -88,31 +88,31 @@ internal sealed partial class HeatMap
         );
     }
 
-    /// <summary>The worst first. Late work comes last among equals, because it often follows from the others.</summary>
+    /// <summary>The worst first. Overdue tasks come last among equals, because they often follow from other problems.</summary>
     public Trouble[] TroublesOf(OrganisationId unit) =>
         [
             .. aspects
                 .Select(aspect => aspect.TroubleOf(unit))
                 .OfType<Trouble>()
-                .OrderByDescending(trouble => (trouble.Signal, trouble.Figure != UnitFigure.Late)),
+                .OrderByDescending(problem => (problem.Signal, problem.Figure != UnitFigure.Late)),
         ];
 
     private NewsLine HeadlineOf(OrganisationId unit)
     {
-        var troubles = TroublesOf(unit);
-        var worst = troubles[0];
+        var problems = TroublesOf(unit);
+        var worst = problems[0];
         return worst.AsNewsOf(unit, Context) with
         {
             Detail = SituationWords.Joined(
-                troubles.Skip(1).Select(other => other.Words).Prepend(worst.Detail).Append(urgings.NoteOn(unit))
+                problems.Skip(1).Select(other => other.Words).Prepend(worst.Detail).Append(followUps.NoteOn(unit))
             ),
             Button = Context.Say("Xem và đôn đốc", "Follow up"),
             Address = worst.Figure == UnitFigure.Late ? worst.Address : new FigureUrgingQuery(unit.Value).Address,
         };
     }
 
-    private static IEnumerable<JudgedUnit> WeakestFirst(IEnumerable<JudgedUnit> some) =>
-        some.OrderByDescending(unit => unit.Weakness);
+    private static IEnumerable<JudgedUnit> WeakestFirst(IEnumerable<JudgedUnit> judged) =>
+        judged.OrderByDescending(unit => unit.Weakness);
 
     private JudgedUnit Judge(OrganisationId unit) => new(unit, [.. aspects.Select(aspect => aspect.Judge(unit))]);
 
@@ -120,7 +120,7 @@ internal sealed partial class HeatMap
         new(
             [.. aspects.Select(aspect => aspect.Column)],
             RowOf(Judge(top.Unit), followUp: null),
-            [.. rows.Select(unit => RowOf(unit, urgings.FollowUpOf(unit.Id) ?? OfferToUrge(unit)))]
+            [.. rows.Select(unit => RowOf(unit, followUps.FollowUpOf(unit.Id) ?? OfferFollowUp(unit)))]
         );
 
     private HeatRowView RowOf(JudgedUnit unit, FollowUpView? followUp)
@@ -133,9 +133,11 @@ internal sealed partial class HeatMap
                 : new(judgement.Signal, Figure: null, Months: []);
     }
 
-    private FollowUpView? OfferToUrge(JudgedUnit unit)
+    private FollowUpView? OfferFollowUp(JudgedUnit unit)
     {
-        var hasWeakFigure = aspects.Where((aspect, at) => aspect is not LateAspect && unit.Cells[at].IsTrouble).Any();
+        var hasWeakFigure = aspects
+            .Where((aspect, index) => aspect is not LateAspect && unit.Cells[index].IsTrouble)
+            .Any();
         if (hasWeakFigure && Context.Leads(unit.Id))
             return Offer(new FigureUrgingQuery(unit.Id.Value).Address);
         var filter = new LateFilter(unit.Id) { WhereHeld = true };
@@ -147,7 +149,7 @@ internal sealed partial class HeatMap
     [GeneratedRegex("^(Đảng bộ|Chi bộ)( bộ phận| xã| phường| đặc khu)? ")]
     private static partial Regex KindOfUnit();
 
-    /// <param name="Cells">one for each aspect</param>
+    /// <param name="Cells">one for each indicator</param>
     private sealed record JudgedUnit(OrganisationId Id, Judgement[] Cells)
     {
         public Signal Signal { get; } = Cells.Max(cell => cell.Signal);

@@ -27,10 +27,10 @@ internal sealed class LateAspect(Overview top, ProcedureUse use, IReadOnlyList<W
 
     public override Judgement Judge(OrganisationId unit)
     {
-        if (Top.Late.HeldIn(unit) is not { } held)
+        if (Top.Late.HeldIn(unit) is not { } overdue)
             return new(use.AnyWithin(unit, Context.Today) ? Signal.Fine : Signal.NotInUse);
-        var count = held.Items.Count;
-        var signal = Thresholds.OfLate(count, held.Days, Context.CellsIn(unit));
+        var count = overdue.Items.Count;
+        var signal = Thresholds.OfLate(count, overdue.Days, Context.CellsIn(unit));
         return new(signal, Gap: count);
     }
 
@@ -45,23 +45,23 @@ internal sealed class LateAspect(Overview top, ProcedureUse use, IReadOnlyList<W
         yield return now.Number.N;
     }
 
-    protected override long? PartOf(Trouble trouble, OrganisationId unit) =>
+    protected override long? PartOf(Trouble problem, OrganisationId unit) =>
         Top.Late.Count(new(unit) { WhereHeld = true });
 
     protected override Trouble Describe(OrganisationId unit, Signal signal)
     {
-        var held = Top.Late.HeldIn(unit)!;
-        var count = Number(held.Items.Count);
+        var overdue = Top.Late.HeldIn(unit)!;
+        var count = Number(overdue.Items.Count);
         return new(
             UnitFigure.Late,
             signal,
             Context.Say(
-                $"{count} việc quá hạn, lâu nhất {held.Days} ngày làm việc",
-                $"{count} overdue, by up to {held.Days} working days"
+                $"{count} việc quá hạn, lâu nhất {overdue.Days} ngày làm việc",
+                $"{count} overdue, by up to {overdue.Days} working days"
             ),
-            LateWords.CauseOf(held, Top.Late, Context),
+            LateWords.CauseOf(overdue, Top.Late, Context),
             Context.Say("Xem ai giữ", "See who holds it"),
-            held.Filter.Address
+            overdue.Filter.Address
         );
     }
 }

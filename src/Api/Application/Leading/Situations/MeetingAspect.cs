@@ -54,8 +54,8 @@ internal sealed class MeetingAspect(Overview top, ProcedureUse use) : Aspect(top
     public override IEnumerable<double?> MonthsOf(OrganisationId unit) =>
         Meetings.MonthsOver.Select(month => Meetings.Met(unit, month).Number).Select(met => (double?)met.N / met.Of);
 
-    protected override long? PartOf(Trouble trouble, OrganisationId unit) =>
-        (trouble.Figure == UnitFigure.Paused ? Meetings.Paused(unit) : Meetings.NotMet(unit, TopMonth)).Count();
+    protected override long? PartOf(Trouble problem, OrganisationId unit) =>
+        (problem.Figure == UnitFigure.Paused ? Meetings.Paused(unit) : Meetings.NotMet(unit, TopMonth)).Count();
 
     protected override Trouble Describe(OrganisationId unit, Signal signal)
     {
@@ -82,7 +82,7 @@ internal sealed class MeetingAspect(Overview top, ProcedureUse use) : Aspect(top
                 .Where(first => first.Start < month.Start),
         ];
         var namedMonth = month;
-        string? ofSome = null;
+        string? longPauseNote = null;
         if (longPauses.MaxBy(first => first.Start) is { } since)
         {
             var pause = Context.Say($"chi bộ chưa họp từ {since.Name.Vi}", $"cells have not met since {since.Name.En}");
@@ -92,13 +92,13 @@ internal sealed class MeetingAspect(Overview top, ProcedureUse use) : Aspect(top
                 namedMonth = since;
             }
             else
-                ofSome = $"{Context.Say("trong đó", "of these,")} {Number(longPauses.Length)} {pause}";
+                longPauseNote = $"{Context.Say("trong đó", "of these,")} {Number(longPauses.Length)} {pause}";
         }
-        var detail = SituationWords.Joined(ofSome, EarlierMonths(unit, namedMonth));
-        return new(UnitFigure.Met, signal, words, detail, ShowCells(figure.Number.N), figure.Address!);
+        var detail = SituationWords.Joined(longPauseNote, EarlierMonths(unit, namedMonth));
+        return new(UnitFigure.Met, signal, words, detail, ButtonLabel(figure.Number.N), figure.Address!);
     }
 
-    /// <summary>A later month never hides a worse one. Of two that stand alike, it takes the later.</summary>
+    /// <summary>Returns the worst month, or the later one if there is a tie.</summary>
     private Period MonthOf(OrganisationId unit)
     {
         var overdue = Meetings.MonthsOpen.Where(month =>
@@ -121,7 +121,7 @@ internal sealed class MeetingAspect(Overview top, ProcedureUse use) : Aspect(top
 
     private string? EarlierMonths(OrganisationId unit, Period namedMonth)
     {
-        var months = MonthsInTrouble(unit).Count();
+        var months = WeakMonths(unit).Count();
         if (months == 0 || months == 1 && namedMonth == Meetings.LastMonth)
             return null;
         var last = Meetings.LastMonth.Name;
@@ -148,21 +148,21 @@ internal sealed class MeetingAspect(Overview top, ProcedureUse use) : Aspect(top
             Signal.Poor,
             Context.Say($"{count} chi bộ không họp hai tháng liền", $"{count} cells have not met for two months"),
             Context.Say($"lâu nhất đã {longest}", $"the longest pause is {longest}"),
-            ShowCells(paused.Number.N),
+            ButtonLabel(paused.Number.N),
             paused.Address!
         );
     }
 
     /// <summary>The latest first.</summary>
-    private IEnumerable<Period> MonthsInTrouble(OrganisationId unit) =>
+    private IEnumerable<Period> WeakMonths(OrganisationId unit) =>
         Meetings.MonthsOver.Reverse().TakeWhile(month => Thresholds.OfMeetings(InTime(unit, month)) >= Signal.Watch);
 
-    /// <summary>The book does not reach further back than its first month.</summary>
+    /// <summary>Says "at least" if the count covers all loaded months.</summary>
     private string Months(int count) =>
         count == Meetings.MonthsOver.Count
             ? Context.Say($"ít nhất {count} tháng", $"at least {count} months")
             : Context.Say($"{count} tháng", $"{count} months");
 
-    private string ShowCells(long? count) =>
+    private string ButtonLabel(long? count) =>
         Context.Say($"Xem {Number(count)} chi bộ", $"See the cells ({Number(count)})");
 }

@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Leading;
 
 namespace Procedures.Api.Application.Leading.Situations;
 
-/// <summary>How a committee stands today. The first page, the weekly brief and its files all take their news from here.</summary>
+/// <summary>A committee's current status. The dashboard and the weekly brief take their news from here.</summary>
 internal sealed class Situation
 {
     public required Overview Top { get; init; }

@@ -11,10 +11,10 @@ namespace Procedures.Api.Application.Leading.Situations;
 /// <summary>Reads a <see cref="Situation"/>. The public queries answer null for a unit that the viewer does not see.</summary>
 public sealed class SituationQueries(
     UnitQueries units,
-    UnitBooks books,
+    UnitBooks metrics,
     DutyBooks duties,
     CampaignQueries campaigns,
-    UrgedWorkStore urged,
+    UrgedWorkStore followUpStore,
     WeekFigureStore weeks,
     ProvinceSums sums,
     Views views
@@ -33,26 +33,26 @@ public sealed class SituationQueries(
         var context = views.Context(viewer, language);
         if (FigureQueries.UnitOf(viewer, id, context) is not { } unit)
             return null;
-        var results = new UrgingResults(await UrgedWorkAsync(unit, context, books.Thresholds), context);
+        var results = new UrgingResults(await FollowUpsAsync(unit, context, metrics.Thresholds), context);
         return new(context.Organisation(unit), results.TallyOf(unit), [.. results.PeopleOf(unit)]);
     }
 
-    /// <summary>For pages. The sums of a large province may be a minute old; the answers to urgings never are.</summary>
+    /// <summary>For pages. The sums of a large province may be a minute old; the answers to follow-ups never are.</summary>
     internal async Task<Situation> ShownAsync(OrganisationId unit, ViewContext context)
     {
-        var thresholds = books.Thresholds;
+        var thresholds = metrics.Thresholds;
         var readingDuties = duties.ShownAsync(unit);
         var readingCampaigns = units.CampaignsAsync(unit);
-        var readingUrged = UrgedWorkAsync(unit, context, thresholds);
+        var readingFollowUps = FollowUpsAsync(unit, context, thresholds);
         var top = await units.OverviewAsync(unit, context, allMonths: false);
-        var book = await readingDuties;
+        var dutyStatus = await readingDuties;
         var running = await readingCampaigns;
         return new()
         {
             Top = top,
-            Duties = book,
-            Unlaunched = await duties.UnlaunchedAsync(unit, book.Use, thresholds),
-            Urgings = new(await readingUrged, context),
+            Duties = dutyStatus,
+            Unlaunched = await duties.UnlaunchedAsync(unit, dutyStatus.Use, thresholds),
+            Urgings = new(await readingFollowUps, context),
             Campaigns = running,
             Campaign = await CampaignAsync(top, running, campaign =>
                 sums.ForLeadersOfAsync(unit, (campaign.Id, campaign.Step), () => campaigns.BelowAsync(unit, campaign))
@@ -63,14 +63,14 @@ public sealed class SituationQueries(
         };
     }
 
-    /// <summary>For mails, which never use the cache. It counts the province once for all these committees.</summary>
+    /// <summary>For emails, which never use the cache. It counts the province once for all these committees.</summary>
     internal async Task<List<Situation>> ReadAsync(IEnumerable<OrganisationId> committees, LateWork late)
     {
         var province = views.Context(views.ProvinceReader(), Language.Vietnamese);
         var root = province.Organisations.Root;
-        var figures = await books.ReadAsync(root);
-        var book = await duties.ReadAsync(root);
-        var urgings = new UrgingResults(await UrgedWorkAsync(root, province, figures.Thresholds), province);
+        var figures = await metrics.ReadAsync(root);
+        var dutyStatus = await duties.ReadAsync(root);
+        var followUps = new UrgingResults(await FollowUpsAsync(root, province, figures.Thresholds), province);
         var situations = new List<Situation>();
         foreach (var unit in committees)
         {
@@ -80,9 +80,9 @@ public sealed class SituationQueries(
                 new()
                 {
                     Top = top,
-                    Duties = book,
-                    Unlaunched = await duties.UnlaunchedAsync(unit, book.Use, figures.Thresholds),
-                    Urgings = urgings,
+                    Duties = dutyStatus,
+                    Unlaunched = await duties.UnlaunchedAsync(unit, dutyStatus.Use, figures.Thresholds),
+                    Urgings = followUps,
                     Campaigns = running,
                     Campaign = await CampaignAsync(top, running, campaign => campaigns.BelowAsync(unit, campaign)),
                     MonthEnds = [],
@@ -92,13 +92,13 @@ public sealed class SituationQueries(
         return situations;
     }
 
-    private async Task<List<UrgedWork>> UrgedWorkAsync(OrganisationId unit, ViewContext context, Thresholds thresholds)
+    private async Task<List<UrgedWork>> FollowUpsAsync(OrganisationId unit, ViewContext context, Thresholds thresholds)
     {
         var tree = context.Organisations;
         var since = context.Today.AddDays(-thresholds.UrgingDays);
-        var ofWork = await urged.WithinAsync(tree.ReachAt(unit, context.Today), since, context.Today);
+        var ofWork = await followUpStore.WithinAsync(tree.ReachAt(unit, context.Today), since, context.Today);
         var ofFigures =
-            from sent in await urged.OfFiguresAsync(since)
+            from sent in await followUpStore.OfFiguresAsync(since)
             let place = new OrganisationId(sent.Urging.Figures[0].Unit)
             where tree.Find(place) is not null
             select new UrgedWork(sent.Urging, sent.Name, tree.PathAt(place, context.Today), IsLate: true);

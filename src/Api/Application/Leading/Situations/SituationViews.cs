@@ -3,9 +3,9 @@ using Procedures.Api.Storage.Leading;
 
 namespace Procedures.Api.Application.Leading.Situations;
 
-/// <summary>What a leader sees first: what is wrong, and how each unit directly below stands.</summary>
+/// <summary>What a leader sees first: the problems, and the status of each unit directly below.</summary>
 /// <param name="News">everything that is wrong, the worst first</param>
-/// <param name="Urged">null if nobody was urged lately</param>
+/// <param name="Urged">null if nobody was followed up lately</param>
 /// <param name="Heat">with the weakest units only</param>
 /// <param name="Tiles">all units, in the order of the tree</param>
 public sealed record SituationView(
@@ -15,7 +15,7 @@ public sealed record SituationView(
     IReadOnlyList<TileView> Tiles
 )
 {
-    /// <summary>So many lines of news stand at the top. The others come later.</summary>
+    /// <summary>The number of news lines shown at the top.</summary>
     public const int MostNews = 3;
 
     public const int TilesInRow = 15;
@@ -31,22 +31,22 @@ public sealed record HeatTableView(
 
 /// <param name="ShortName">for a phone</param>
 /// <param name="Note">"tháng 8/2027", "so với kế hoạch đến nay"</param>
-/// <param name="Method">when a cell is poor, and when it is to be watched</param>
+/// <param name="Method">explains the thresholds of the column</param>
 public sealed record HeatColumnView(string Id, string Name, string ShortName, string Note, string Method);
 
 /// <param name="Cells">one for each column</param>
-/// <param name="FollowUp">null: nobody was urged, and the viewer can urge nobody</param>
+/// <param name="FollowUp">null if there was no follow-up and the viewer cannot send one</param>
 public sealed record HeatRowView(OrganisationReference Unit, IReadOnlyList<HeatCellView> Cells, FollowUpView? FollowUp);
 
 /// <param name="Figure">null: the duty is not in use, or does not concern the unit</param>
 /// <param name="Months">the values of up to twelve months, the earliest first; null where a month is not known</param>
 public sealed record HeatCellView(Signal Signal, UnitFigureView? Figure, IReadOnlyList<double?> Months);
 
-/// <summary>Where the urging of a unit stands, or the offer to urge it.</summary>
+/// <summary>The status of a unit's follow-up, or a link to send one.</summary>
 /// <param name="Words">"Lỡ hẹn 10/09", "Chờ trả lời", "Đôn đốc"</param>
 public sealed record FollowUpView(string Words, string Address)
 {
-    /// <summary>Nobody was urged yet. The address leads to the form.</summary>
+    /// <summary>Nobody was followed up yet. The address leads to the form.</summary>
     public bool IsOffer { get; init; }
 
     public bool IsMissed { get; init; }
@@ -62,9 +62,9 @@ public sealed record TileView(int Unit, string Name, string Label, Signal Signal
 /// <param name="TileRow">the units of this row of tiles, counted from 1</param>
 public sealed record HeatFilter(string? By = null, Signal? Only = null, int? TileRow = null);
 
-/// <summary>Somebody who was urged about the work of a unit.</summary>
-/// <param name="Day">of the latest urging</param>
-/// <param name="Answer">shown only while the work is late, as in the list of late work</param>
+/// <summary>The recipient of a follow-up about a unit.</summary>
+/// <param name="Day">of the latest follow-up</param>
+/// <param name="Answer">shown only while the work is late, as in the list of overdue tasks</param>
 public sealed record UrgedPersonView(
     string Name,
     OrganisationReference Place,
@@ -78,11 +78,11 @@ public sealed record UrgedPersonView(
     /// <summary>Set if the answer belongs to an earlier follow-up: the day of that one.</summary>
     public DateOnly? EarlierDay { get; init; }
 
-    /// <summary>What the leader wrote about the figures. A message about late work is in its cases.</summary>
+    /// <summary>What the leader wrote about the figures. A message about overdue tasks is in its cases.</summary>
     public string? Message { get; init; }
 }
 
-/// <param name="Tally">null if nobody was urged lately</param>
+/// <param name="Tally">null if nobody was followed up lately</param>
 /// <param name="People">missed promises first</param>
 public sealed record UrgedListView(
     OrganisationReference Unit,

@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Leading;
 
 namespace Procedures.Api.Application.Leading.Situations;
 
-/// <summary>The words that the page, the mail and the files share.</summary>
+/// <summary>The words that the page, the email and the files share.</summary>
 public static class SituationWords
 {
     private const int DaysOfWeek = 7;

@@ -8,8 +8,8 @@ namespace Procedures.Api.Application.Leading.Situations;
 internal static class UnitSizes
 {
     private static readonly DirectoryCache<(OrganisationId Unit, bool OfCells), int> Sizes = new(
-        (tree, day, asked) =>
-            tree.WithinAt(asked.Unit, day).Count(id => OrganisationTypes.IsCell(tree.TypeAt(id, day)) == asked.OfCells)
+        (tree, day, key) =>
+            tree.WithinAt(key.Unit, day).Count(id => OrganisationTypes.IsCell(tree.TypeAt(id, day)) == key.OfCells)
     );
 
     public static int CellsIn(this ViewContext context, OrganisationId unit) =>

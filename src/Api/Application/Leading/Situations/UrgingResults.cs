@@ -5,13 +5,13 @@ using Procedures.Api.Storage.Leading;
 
 namespace Procedures.Api.Application.Leading.Situations;
 
-/// <summary>What came of the urgings in a unit and below it. Each person counts once, however often they were urged.</summary>
+/// <summary>The results of the follow-ups in a unit and below it. Each person counts once.</summary>
 internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext context)
 {
     private const int MostAnswers = 2;
     private const int LongestAnswer = 120;
 
-    /// <summary>In the order in which a leader wants to hear of them.</summary>
+    /// <summary>The most important first.</summary>
     private enum State
     {
         Missed,
@@ -23,8 +23,8 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
         NoLongerLate,
     }
 
-    /// <param name="Latest">the person's latest urging; one whose work is still late comes before the others</param>
-    /// <param name="Promise">the latest urging that was answered with a day, if its work is still late</param>
+    /// <param name="Latest">the person's latest follow-up; one whose work is still late comes before the others</param>
+    /// <param name="Promise">the latest follow-up that was answered with a day, if its work is still late</param>
     private sealed record Result(UrgedWork Latest, Urging? Promise, State State);
 
     private readonly ILookup<string, UrgedWork> byPath = UnitPaths.RollUp(all, work => work.UnitPath);
@@ -103,11 +103,11 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
         return $"{words}: “{quoted}”";
     }
 
-    /// <summary>The lowest unit that has all the work of an urging. The head of a commune is urged about many cells at once.</summary>
-    private OrganisationId PlaceOf(UrgedWork urged, OrganisationId unit)
+    /// <summary>The lowest unit that contains all tasks of a follow-up, which may cover many cells.</summary>
+    private OrganisationId PlaceOf(UrgedWork followUp, OrganisationId unit)
     {
-        var path = urged.UnitPath;
-        foreach (var work in WorkIn(unit).Where(work => work.Urging == urged.Urging))
+        var path = followUp.UnitPath;
+        foreach (var work in WorkIn(unit).Where(work => work.Urging == followUp.Urging))
             while (!work.UnitPath.StartsWith(path, StringComparison.Ordinal))
                 path = path[..(path.LastIndexOf('/', path.Length - 2) + 1)];
         return UnitPaths.Last(path);
@@ -120,7 +120,7 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
         [
             .. WorkIn(unit)
                 .OrderByDescending(work => (work.IsLate, work.Urging.Day))
-                // each urging about figures has its own answer
+                // each follow-up about figures has its own answer
                 .GroupBy(work => (work.Urging.Person, work.Urging.Figures.Count > 0 ? work.Urging.Day : default))
                 .Select(ResultOf)
                 .OrderBy(result => (result.State, result.Promise?.PromisedDay, result.Latest.Urging.Person)),
@@ -135,7 +135,7 @@ internal sealed class UrgingResults(IEnumerable<UrgedWork> all, ViewContext cont
             { IsLate: false } => State.NoLongerLate,
             // only the leader can say whether a figure has improved enough
             { Urging.Figures.Count: > 0 } when promise?.PromisedDay < context.Today => State.PromiseToCheck,
-            // a second urging does not wipe out a missed promise; only a new promise does
+            // a second follow-up does not wipe out a missed promise; only a new promise does
             _ when promise?.PromisedDay < context.Today => State.Missed,
             _ when AwaitsAnswer(latest) => State.Waiting,
             _ when promise is not null => State.Promised,

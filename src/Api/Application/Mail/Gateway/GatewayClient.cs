@@ -60,14 +60,10 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresse
 
     private async Task<GatewayAnswer> SendAsync(HttpRequestMessage request)
     {
-        using var patience = new CancellationTokenSource(gateway.Timeout);
+        using var timeout = new CancellationTokenSource(gateway.Timeout);
         try
         {
-            using var response = await http.SendAsync(
-                request,
-                HttpCompletionOption.ResponseHeadersRead,
-                patience.Token
-            );
+            using var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, timeout.Token);
             return AnswerOf(response);
         }
         catch (HttpRequestException)
@@ -82,7 +78,7 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresse
 
     private HttpRequestMessage RequestOf(OutboxMail message, string phone)
     {
-        var says = (ShortMessage)MailJson.Read(message.Kind, message.Model!)!;
+        var model = (ShortMessage)MailJson.Read(message.Kind, message.Model!)!;
         var body = JsonSerializer.Serialize(
             new
             {
@@ -91,8 +87,8 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresse
                 data = new
                 {
                     to = phone,
-                    count = says.Count,
-                    due = says.Due,
+                    count = model.Count,
+                    due = model.Due,
                     link = addresses.OfWork,
                 },
             }
@@ -104,8 +100,8 @@ public sealed class GatewayClient(IOptions<GatewayOptions> options, MailAddresse
     {
         var status = (int)response.StatusCode;
         var words = $"HTTP {status}";
-        var asked = WebhookTarget.PauseAskedBy(response, time.GetUtcNow());
-        var pause = TimeSpan.FromTicks(Math.Clamp(asked.Ticks, SendingRound.Pause.Ticks, LongestPause.Ticks));
+        var retryAfter = WebhookTarget.PauseAskedBy(response, time.GetUtcNow());
+        var pause = TimeSpan.FromTicks(Math.Clamp(retryAfter.Ticks, SendingRound.Pause.Ticks, LongestPause.Ticks));
         return status switch
         {
             >= 200 and < 300 => new(MailVerdict.Accepted, words),

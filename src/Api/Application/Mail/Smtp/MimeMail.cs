@@ -5,8 +5,8 @@ using MimeKit;
 namespace Procedures.Api.Application.Mail.Smtp;
 
 /// <summary>
-/// Writes a mail as MIME. Its parts are always ASCII, so that no relay has to change a mail that another server has signed. The same mail
-/// gives the same octets on every try.
+/// Writes an email as MIME. Its parts are always ASCII, so that no relay has to change an email that another server has
+/// signed. The same email gives the same octets on every try.
 /// </summary>
 internal static class MimeMail
 {

@@ -2,7 +2,10 @@ using System.Runtime.CompilerServices;
 
 namespace Procedures.Api.Application.Mail.Smtp;
 
-/// <summary>The transport of an installation without a mail server: it takes nothing, so every mail stays in the outbox, where the administrator's page shows it.</summary>
+/// <summary>
+/// The transport of an installation without a mail server: it takes nothing, so every email stays in the outbox, where
+/// the administrator's page shows it.
+/// </summary>
 internal sealed class NoMailServer : IMailTransport
 {
     public bool IsConfigured => false;

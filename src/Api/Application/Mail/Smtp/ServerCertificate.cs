@@ -19,7 +19,11 @@ internal static class ServerCertificate
             && IsIssued(certificate, chain, authorities);
     }
 
-    private static bool IsIssued(X509Certificate certificate, X509Chain? sent, X509Certificate2Collection authorities)
+    private static bool IsIssued(
+        X509Certificate certificate,
+        X509Chain? presentedChain,
+        X509Certificate2Collection authorities
+    )
     {
         using var chain = new X509Chain
         {
@@ -30,9 +34,9 @@ internal static class ServerCertificate
             },
         };
         chain.ChainPolicy.CustomTrustStore.AddRange(authorities);
-        if (sent is not null)
-            chain.ChainPolicy.ExtraStore.AddRange(sent.ChainPolicy.ExtraStore);
-        using var own = new X509Certificate2(certificate);
-        return chain.Build(own);
+        if (presentedChain is not null)
+            chain.ChainPolicy.ExtraStore.AddRange(presentedChain.ChainPolicy.ExtraStore);
+        using var serverCertificate = new X509Certificate2(certificate);
+        return chain.Build(serverCertificate);
     }
 }

@@ -14,11 +14,11 @@ internal sealed record SmtpFault(MailVerdict Verdict, MailStage Stage, int Code,
     public static SmtpFault Of(MailStage stage, SmtpResponse reply) => Of(stage, reply.StatusCode, reply.Response);
 
     /// <summary>Returns null if the exception is our own fault, not one of the server or the network.</summary>
-    public static SmtpFault? Of(Exception fault, MailStage stage, TimeSpan patience) =>
+    public static SmtpFault? Of(Exception fault, MailStage stage, TimeSpan timeout) =>
         fault switch
         {
             SmtpCommandException refused => Of(stage, refused.StatusCode, refused.Message),
-            // the settings lack a sign-in that the server wants: no fault of this mail
+            // the settings lack a sign-in that the server wants: no fault of this email
             ServiceNotAuthenticatedException => new(
                 MailVerdict.Permanent,
                 MailStage.SignIn,
@@ -54,7 +54,7 @@ internal sealed record SmtpFault(MailVerdict Verdict, MailStage Stage, int Code,
                 MailVerdict.Temporary,
                 stage,
                 0,
-                $"The server did not answer within {patience.TotalSeconds:0.#} seconds."
+                $"The server did not answer within {timeout.TotalSeconds:0.#} seconds."
             ),
             ProtocolException or IOException or SocketException or HttpRequestException => new(
                 MailVerdict.Temporary,

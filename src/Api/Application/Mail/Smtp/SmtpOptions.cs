@@ -18,7 +18,7 @@ public enum SmtpSecurity
 public sealed record SmtpOptions
 {
     public const string Section = "Smtp";
-    private static readonly TimeSpan Longest = TimeSpan.FromDays(1);
+    private static readonly TimeSpan MaxTimeout = TimeSpan.FromDays(1);
 
     public string? Host { get; init; }
     public int Port { get; init; } = 587;
@@ -26,7 +26,7 @@ public sealed record SmtpOptions
     public string? UserName { get; init; }
     public string? Password { get; init; }
 
-    /// <summary>The sender of every mail.</summary>
+    /// <summary>The sender of every email.</summary>
     public string? From { get; init; }
     public string? FromName { get; init; }
 
@@ -36,10 +36,10 @@ public sealed record SmtpOptions
     /// <summary>For a mailbox that takes no password.</summary>
     public SmtpOAuth? OAuth { get; init; }
 
-    /// <summary>How long one reply may take. The reply to a complete mail may take ten minutes.</summary>
+    /// <summary>How long one reply may take. The reply to a complete email may take ten minutes.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>The outbox sends at most so many mails in a minute, from all hosts together. Null: as many as the server takes.</summary>
+    /// <summary>The outbox sends at most so many emails in a minute, from all hosts together. Null: as many as the server takes.</summary>
     public int? PerMinute { get; init; }
 
     public bool IsConfigured => !string.IsNullOrWhiteSpace(Host);
@@ -95,7 +95,7 @@ public sealed record SmtpOptions
                 "Smtp:PerMinute: đề nghị ghi số thư mỗi phút, từ 1 trở lên, hoặc bỏ trống.",
                 "Smtp:PerMinute: write the number of mails in a minute, 1 or more, or leave it out."
             );
-        if (Timeout <= TimeSpan.Zero || Timeout > Longest)
+        if (Timeout <= TimeSpan.Zero || Timeout > MaxTimeout)
             yield return Both(
                 "Smtp:Timeout: đề nghị ghi như 00:01:00 (một phút).",
                 "Smtp:Timeout: write it as 00:01:00 (a minute)."

@@ -8,23 +8,30 @@ using MimeKit;
 
 namespace Procedures.Api.Application.Mail.Smtp;
 
-/// <summary>One signed-in connection to the mail server, for one mail after the other. It remembers what the server says of each recipient.</summary>
+/// <summary>
+/// One signed-in connection to the mail server, for one email after the other. It remembers what the server says of
+/// each recipient.
+/// </summary>
 internal sealed class SmtpSession : SmtpClient, ITransferProgress
 {
-    /// <summary>RFC 5321 4.5.3.2.6: a server may take ten minutes to confirm a complete mail. Hanging up earlier would send it twice.</summary>
+    /// <summary>
+    /// RFC 5321 4.5.3.2.6: a server may take ten minutes to confirm a complete email. Hanging up earlier would send it
+    /// twice.
+    /// </summary>
     internal static readonly TimeSpan ForTheWholeMail = TimeSpan.FromMinutes(10);
-    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan QuitTimeout = TimeSpan.FromSeconds(2);
 
     private readonly SmtpOptions options;
     private readonly MailTokens? tokens;
-    private ImmutableArray<Mailbox> to = [];
-    private RecipientResult?[] settled = [];
+    private ImmutableArray<Mailbox> recipients = [];
+    private RecipientResult?[] results = [];
     private MailStage stage = MailStage.Connect;
 
     public SmtpSession(SmtpOptions options, MailTokens? tokens)
     {
-        (this.options, this.tokens) = (options, tokens);
-        Wait(options.Timeout);
+        this.options = options;
+        this.tokens = tokens;
+        SetTimeout(options.Timeout);
         // a closed network cannot reach the lists of revoked certificates
         CheckCertificateRevocation = false;
         ServerCertificateValidationCallback = ServerCertificate.TrustedBy(options.TrustedCertificate);
@@ -36,7 +43,7 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         try
         {
             await ConnectAsync(
-                await ReachAsync(cancellation),
+                await OpenSocketAsync(cancellation),
                 options.Host!,
                 options.Port,
                 options.Security switch
@@ -66,8 +73,8 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
         }
     }
 
-    /// <summary>Connects without Nagle's algorithm. A mail ends with a small packet, which would otherwise wait 40 ms.</summary>
-    private async Task<Socket> ReachAsync(CancellationToken cancellation)
+    /// <summary>Connects without Nagle's algorithm. An email ends with a small packet, which would otherwise wait 40 ms.</summary>
+    private async Task<Socket> OpenSocketAsync(CancellationToken cancellation)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(options.Timeout);
@@ -85,8 +92,8 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     }
 
     /// <summary>
-    /// Sends one mail. Server and network faults are returned as results. After a broken connection <see cref="MailService.IsConnected"/>
-    /// is false.
+    /// Sends one email. Server and network faults are returned as results. After a broken connection
+    /// <see cref="MailService.IsConnected"/> is false.
     /// </summary>
     public async Task<ImmutableArray<RecipientResult>> SendAsync(MailMessage mail, CancellationToken cancellation)
     {
@@ -105,8 +112,10 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
                     ).For
                 ),
             ];
-        (to, settled, stage) = (mail.To, new RecipientResult?[mail.To.Length], MailStage.Sender);
-        Wait(options.Timeout);
+        recipients = mail.To;
+        results = new RecipientResult?[mail.To.Length];
+        stage = MailStage.Sender;
+        SetTimeout(options.Timeout);
         try
         {
             var answer = await SendAsync(
@@ -117,23 +126,23 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
                 cancellation,
                 this
             );
-            Settle(new(MailVerdict.Accepted, MailStage.Content, (int)SmtpStatusCode.Ok, answer));
+            RecordResult(new(MailVerdict.Accepted, MailStage.Content, (int)SmtpStatusCode.Ok, answer));
         }
         catch (Exception e) when (FaultOf(e, cancellation) is { } fault)
         {
-            Settle(fault);
+            RecordResult(fault);
         }
-        return [.. settled.Select(result => result!)];
+        return [.. results.Select(result => result!)];
     }
 
     /// <summary>Sends QUIT, but waits only briefly for the server's reply.</summary>
     public async Task CloseAsync()
     {
-        Wait(Farewell);
+        SetTimeout(QuitTimeout);
         await DisconnectAsync(quit: true, CancellationToken.None);
     }
 
-    /// <summary>Announces no size. Measuring it would write the mail twice, and no server finds a reminder too large.</summary>
+    /// <summary>Announces no size. Measuring it would write the email twice, and no server finds a reminder too large.</summary>
     protected override Task<long> GetSizeAsync(
         FormatOptions options,
         MimeMessage message,
@@ -146,40 +155,40 @@ internal sealed class SmtpSession : SmtpClient, ITransferProgress
     protected override void OnSenderNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
     {
         // after the sender is refused, the replies about the recipients do not matter
-        Settle(SmtpFault.Of(MailStage.Sender, response));
+        RecordResult(SmtpFault.Of(MailStage.Sender, response));
         base.OnSenderNotAccepted(message, mailbox, response);
     }
 
-    /// <summary>Records the refusal. The other recipients still get the mail.</summary>
+    /// <summary>Records the refusal. The other recipients still get the email.</summary>
     protected override void OnRecipientNotAccepted(
         MimeMessage message,
         MailboxAddress mailbox,
         SmtpResponse response
-    ) => Settle(SmtpFault.Of(MailStage.Recipient, response), mailbox.Address);
+    ) => RecordResult(SmtpFault.Of(MailStage.Recipient, response), mailbox.Address);
 
-    void ITransferProgress.Report(long bytesTransferred) => Begun();
+    void ITransferProgress.Report(long bytesTransferred) => MarkContentStarted();
 
-    void ITransferProgress.Report(long bytesTransferred, long totalSize) => Begun();
+    void ITransferProgress.Report(long bytesTransferred, long totalSize) => MarkContentStarted();
 
-    /// <summary>Records that the content is being sent. From here on the server may have the mail, whatever happens.</summary>
-    private void Begun()
+    /// <summary>Records that the content is being sent. From here on the server may have the email, whatever happens.</summary>
+    private void MarkContentStarted()
     {
         if (stage == MailStage.Content)
             return;
         stage = MailStage.Content;
-        Wait(ForTheWholeMail);
+        SetTimeout(ForTheWholeMail);
     }
 
-    private void Wait(TimeSpan patience) => Timeout = (int)patience.TotalMilliseconds;
+    private void SetTimeout(TimeSpan timeout) => Timeout = (int)timeout.TotalMilliseconds;
 
     private SmtpFault? FaultOf(Exception fault, CancellationToken cancellation) =>
         cancellation.IsCancellationRequested ? null : SmtpFault.Of(fault, stage, TimeSpan.FromMilliseconds(Timeout));
 
     /// <summary>Records the result for a recipient. Only the first result counts.</summary>
-    private void Settle(SmtpFault fate, string? address = null)
+    private void RecordResult(SmtpFault outcome, string? address = null)
     {
-        for (var i = 0; i < to.Length; i++)
-            if (address is null || to[i].WireAddress == address)
-                settled[i] ??= fate.For(to[i]);
+        for (var i = 0; i < recipients.Length; i++)
+            if (address is null || recipients[i].WireAddress == address)
+                results[i] ??= outcome.For(recipients[i]);
     }
 }

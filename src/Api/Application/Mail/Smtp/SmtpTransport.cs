@@ -8,8 +8,8 @@ internal sealed class SmtpTransport(SmtpOptions options, TimeProvider time) : IM
     /// <summary>Microsoft 365 allows no more concurrent connections for one mailbox.</summary>
     public const int MostConnections = 3;
 
-    /// <summary>When the host stops, the current mail gets this long to finish. Otherwise it would be sent twice.</summary>
-    private static readonly TimeSpan LastMail = TimeSpan.FromSeconds(10);
+    /// <summary>When the host stops, the current email gets this long to finish. Otherwise it would be sent twice.</summary>
+    private static readonly TimeSpan ShutdownGrace = TimeSpan.FromSeconds(10);
 
     private readonly SemaphoreSlim connections = new(MostConnections);
     private readonly MailTokens? tokens = options.OAuth is { } settings ? new(settings, time) : null;
@@ -24,7 +24,7 @@ internal sealed class SmtpTransport(SmtpOptions options, TimeProvider time) : IM
         SmtpSession? session = null;
         SmtpFault? serverFault = null;
         using var end = new CancellationTokenSource();
-        await using var stop = cancellation.Register(() => end.CancelAfter(LastMail));
+        await using var stop = cancellation.Register(() => end.CancelAfter(ShutdownGrace));
         await connections.WaitAsync(end.Token);
         try
         {
@@ -38,7 +38,7 @@ internal sealed class SmtpTransport(SmtpOptions options, TimeProvider time) : IM
                     session = new SmtpSession(options, tokens);
                     serverFault = await session.OpenAsync(end.Token);
                 }
-                // a server that takes no mail is not asked again for each mail of the batch
+                // a server that takes no email is not asked again for each email of the batch
                 if (serverFault is not null)
                 {
                     yield return new(message.MessageId, [.. message.To.Select(serverFault.For)]);

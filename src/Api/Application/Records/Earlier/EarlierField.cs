@@ -61,15 +61,17 @@ public sealed record EarlierField(string Id, Text Label, EarlierFieldType Type, 
             EarlierFieldType.Year => JsonValue.Create(NumberIn(text, EarliestYear, today.Year)),
             EarlierFieldType.PastDay => JsonValue.Create(DayIn(text, today)),
             EarlierFieldType.Day => JsonValue.Create(DayIn(text, DateOnly.MaxValue)),
-            EarlierFieldType.Choice => JsonValue.Create(Options.FirstOrDefault(option => Names(text, option))?.Id),
+            EarlierFieldType.Choice => JsonValue.Create(
+                Options.FirstOrDefault(option => MatchesOption(text, option))?.Id
+            ),
         };
 
     private string Labels(Language language) => string.Join("; ", Options.Select(option => option.Label.In(language)));
 
-    private static int? NumberIn(string text, int least, int most)
+    private static int? NumberIn(string text, int min, int max)
     {
         var digits = text.Replace("năm", "", StringComparison.OrdinalIgnoreCase);
-        return int.TryParse(digits, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most
+        return int.TryParse(digits, CultureInfo.InvariantCulture, out var number) && number >= min && number <= max
             ? number
             : null;
     }
@@ -78,7 +80,7 @@ public sealed record EarlierField(string Id, Text Label, EarlierFieldType Type, 
         TypedDay.Read(text) is { } day && day <= latest ? Written.Iso(day) : null;
 
     /// <summary>Lists also write a grade without "nhiệm vụ", or by its initials: "HTTNV".</summary>
-    private static bool Names(string text, FieldOption option)
+    private static bool MatchesOption(string text, FieldOption option)
     {
         var label = CellText.Key(option.Label.Vi);
         string[] forms = [label, label.Replace(" nhiem vu", "", StringComparison.Ordinal)];

@@ -21,12 +21,12 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
     private const int MostCharacters = 1_000_000;
     private const int YearsAhead = 50;
 
-    private static readonly string[] OfMember = ["Họ và tên", "Ngày sinh", "Chi bộ"];
-    private static readonly string[] OfOrganisation = ["Tên tổ chức đảng", "Mã tổ chức đảng"];
+    private static readonly string[] MemberColumns = ["Họ và tên", "Ngày sinh", "Chi bộ"];
+    private static readonly string[] OrganisationColumns = ["Tên tổ chức đảng", "Mã tổ chức đảng"];
 
     /// <summary>The titles of the file's columns. The first ones say whom a row is about.</summary>
     public static string[] ColumnsOf(EarlierKind kind) =>
-        [.. kind.OfOrganisations ? OfOrganisation : OfMember, .. kind.Fields.Select(input => input.Label.Vi)];
+        [.. kind.OfOrganisations ? OrganisationColumns : MemberColumns, .. kind.Fields.Select(input => input.Label.Vi)];
 
     public async Task<(EarlierFilePreview? Preview, Refusal? Refusal)> PreviewAsync(
         Viewer viewer,
@@ -67,8 +67,8 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
                 column => TextOf(column.Second[index], column.First, viewer.Today)
             );
             var row = new EarlierRow(subjects[index].FirstOrDefault(), values);
-            if ((NoSingleMatch(subjects[index].Length, columns[0][index].Text) ?? plan.Enter(row)) is { } wrong)
-                errors.Add(Error(number, WordsOf(wrong, language)));
+            if ((NoSingleMatch(subjects[index].Length, columns[0][index].Text) ?? plan.Enter(row)) is { } rowRefusal)
+                errors.Add(Error(number, WordsOf(rowRefusal, language)));
             else
                 rows.Add(row);
         }
@@ -87,7 +87,7 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
         [
             .. columns[0]
                 .Zip(columns[1], (name, code) =>
-                    Find(name, code).Where(id => Keeps(viewer, id)).Select(id => id.Value).ToArray()
+                    Find(name, code).Where(id => CanEdit(viewer, id)).Select(id => id.Value).ToArray()
                 ),
         ];
 
@@ -103,24 +103,24 @@ public sealed class EarlierFiles(EarlierRecords records, IDatabase database, Ref
         var directory = referenceData.Current.Directory;
         var named = await PersonSummary.NamedAsync(database, columns[0].Select(name => name.Text));
         var byName = named
-            .Where(person => MemberStates.IsMember(person.State) && Keeps(viewer, person.Cell))
+            .Where(person => MemberStates.IsMember(person.State) && CanEdit(viewer, person.Cell))
             .ToLookup(person => Folded.Of(person.Name));
         return [.. columns[0].Select((name, row) => Find(name.Text, columns[1][row], columns[2][row].Text))];
 
         int[] Find(string name, Cell birth, string cell)
         {
             var born = DayCells.ReadKnown(birth, viewer.Today);
-            var same = byName[Folded.Of(name)]
+            var matches = byName[Folded.Of(name)]
                 .Where(person => MemberActs.IsSame(name, born, person.Name, person.Born))
                 .ToArray();
-            var inCell = Array.FindAll(same, person =>
+            var inCell = Array.FindAll(matches, person =>
                 OrganisationNames.Key(directory.NameOf(person.Cell)) == OrganisationNames.Key(cell)
             );
-            return Array.ConvertAll(inCell.Length > 0 ? inCell : same, person => person.Id.Value);
+            return Array.ConvertAll(inCell.Length > 0 ? inCell : matches, person => person.Id.Value);
         }
     }
 
-    private bool Keeps(Viewer viewer, OrganisationId place) =>
+    private bool CanEdit(Viewer viewer, OrganisationId place) =>
         RegisterRights.MayEditMembersOf(place, viewer.Person, referenceData.Current.Directory, viewer.Today);
 
     private static string? TextOf(Cell cell, EarlierField input, DateOnly today)

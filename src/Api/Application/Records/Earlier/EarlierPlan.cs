@@ -34,7 +34,7 @@ internal sealed class EarlierPlan(
         "A case has written this record. Reopen that case to change it."
     );
 
-    private static readonly Refusal Twice = new(
+    private static readonly Refusal Duplicate = new(
         "listed-twice",
         "Mục này đã có ở một dòng phía trên.",
         "An earlier row has the same record."
@@ -80,9 +80,9 @@ internal sealed class EarlierPlan(
             return refusal;
         var key = kind.KeyOf(record);
         if (!listed.Add((row.Subject, key)))
-            return Twice;
+            return Duplicate;
 
-        var former = stored[row.Subject].FirstOrDefault(known => kind.KeyOf(known.Record) == key);
+        var former = stored[row.Subject].FirstOrDefault(existing => kind.KeyOf(existing.Record) == key);
         if (
             former is not null
             && kind.Describe(former.Record, Language.Vietnamese) == kind.Describe(record, Language.Vietnamese)
@@ -99,7 +99,7 @@ internal sealed class EarlierPlan(
     {
         if (Subject(subjectId) is not { } subject)
             return NotAllowed;
-        var found = stored[subjectId].FirstOrDefault(known => known.Record.Id == id);
+        var found = stored[subjectId].FirstOrDefault(existing => existing.Record.Id == id);
         if (found is { IsOfCase: true })
             return DecidedByCase;
         if (found is not null)
