@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Procedures.Tests;
 
 [assembly: AssemblyFixture(typeof(CostReport))]
 

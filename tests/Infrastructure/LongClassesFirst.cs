@@ -1,4 +1,5 @@
 using System.Reflection;
+using Procedures.Tests;
 using Xunit.Sdk;
 using Xunit.v3;
 

@@ -21,16 +21,12 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
         await drawer.OpenAsync("admission");
         await drawer.Step("cell-vote").Locator("[aria-expanded]").ClickAsync();
         await LookAsync(drawer);
-        if (width == 1280)
-            await drawer.Page.PictureAsync("designer", 1440, 900);
         await drawer.Step("cell-vote").ClickAsync(new() { Button = MouseButton.Right });
         await LookAsync(drawer);
         await drawer.KeysAsync("Escape");
         await drawer.Page.Keyboard.PressAsync("Control+2");
         await drawer.Page.Locator("[data-row=cell-vote]").ClickAsync();
         await LookAsync(drawer);
-        if (width == 1280)
-            await drawer.Page.PictureAsync("designer-outline", 1440, 900);
         await drawer.Page.Locator("[data-row=cell-vote]").DblClickAsync();
         var closed = drawer.Inspector.Locator(".section:not([open]) > summary");
         while (await closed.CountAsync() > 0)
@@ -67,7 +63,6 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
             .Expect(mistakes.Filter(new() { HasText = "biểu quyết từng người một" }))
             .Not.ToHaveCountAsync(0);
         await LookAsync(drawer);
-        await page.PictureAsync("designer-checks", 1440, 900);
         await drawer.KeysAsync("Control+z");
         await Assertions.Expect(mistakes).ToHaveCountAsync(0);
         await drawer.SavedAsync();
@@ -84,7 +79,6 @@ public sealed class DesignerPagesJourney(Browser browser, DemoApp app)
             .Expect(page.Locator(".happened"))
             .ToContainTextAsync(new System.Text.RegularExpressions.Regex("Đã đi [1-9]"));
         await LookAsync(drawer);
-        await page.PictureAsync("designer-simulator", 1440, 900, at: ".given");
     }
 
     [Fact]

@@ -149,7 +149,6 @@ public sealed partial class FirstProcedureJourney(Browser browser, DemoApp app) 
         var main = page.GetByRole(AriaRole.Main);
         await Assertions.Expect(main.Locator("dd").GetByText(Asked)).ToBeVisibleAsync();
         await Assertions.Expect(main.GetByRole(AriaRole.Link, new() { Name = Attached }).First).ToBeVisibleAsync();
-        await page.PictureAsync("first-procedure-decision", 1280, 900);
         await hand.PressAsync(main.Locator(".folded > summary", new() { HasText = "Thêm ý kiến" }));
         await hand.FillAsync("Ý kiến (không bắt buộc)", "Đã đưa vào kế hoạch quý II");
         await page.LeaveAsync(() => hand.PressAsync(main.GetByRole(AriaRole.Button, new() { NameRegex = Agreed() })));

@@ -67,7 +67,7 @@ public sealed class PublishingJourney(Browser browser)
         await Assertions
             .Expect(drawer.Page.GetByRole(AriaRole.Checkbox, new() { NameRegex = new Regex("^Chuyển 1 hồ sơ ở bước") }))
             .ToHaveCountAsync(1);
-        await LookAsync(drawer, "designer-publish");
+        await LookAsync(drawer);
         await group.GetByRole(AriaRole.Checkbox).CheckAsync();
         await Assertions
             .Expect(drawer.Page.GetByText("2 hồ sơ đang chạy chuyển sang, trong đó 1 hồ sơ thành quá hạn"))
@@ -121,7 +121,6 @@ public sealed class PublishingJourney(Browser browser)
             .ToContainTextAsync(
                 "Hạn của “Giấy giới thiệu của đảng viên” nay là 10/01/2026 (5 ngày làm việc kể từ 05/01/2026"
             );
-        await page.PictureAsync("history", height: 900);
         await page.GotoAsync($"/cases/{stays}?tab=history");
         await Assertions.Expect(history).Not.ToContainTextAsync("Chuyển hồ sơ sang phiên bản");
 
@@ -129,7 +128,6 @@ public sealed class PublishingJourney(Browser browser)
         await official.SignInAsync(Accounts.Administrator);
         await ReadMailAsync(page, "Thông báo", early);
         await Assertions.Expect(page.Locator(".mailbody")).ToContainTextAsync("nay là 10/01/2026 thay vì 16/01/2026");
-        await page.PictureAsync("mail");
         await MoveClockAsync(official, "17/01/2026");
         await ReadMailAsync(page, "Nhắc việc", late);
         await Assertions.Expect(page.Locator(".mailbody")).ToContainTextAsync("20/01/2026");
@@ -139,7 +137,6 @@ public sealed class PublishingJourney(Browser browser)
         await page.GotoAsync("/administration/anchors");
         await official.PressAsync("Kiểm tra mọi dấu niêm");
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Nguyên vẹn");
-        await page.PictureAsync("anchors");
 
         // somebody acts under the new version: from then on it stays
         await official.SignInAsync(Accounts.CellSecretary);
@@ -158,7 +155,7 @@ public sealed class PublishingJourney(Browser browser)
         await Assertions
             .Expect(drawer.Page.GetByRole(AriaRole.Row).Filter(new() { HasText = "Thử rút ngắn" }))
             .ToContainTextAsync("Đã thu hồi");
-        await LookAsync(drawer, "designer-versions");
+        await LookAsync(drawer);
 
         // how long the steps of the version took, on the same drawing and in a table
         await drawer
@@ -171,7 +168,7 @@ public sealed class PublishingJourney(Browser browser)
         await Assertions.Expect(row.Locator("a.counted")).ToHaveTextAsync(["2", "1"]);
         await Assertions.Expect(drawer.Page.Locator(".chart .often").First).ToContainTextAsync("50 % trễ");
         await Assertions.Expect(drawer.Page.Locator(".chart .often .name").First).ToBeVisibleAsync();
-        await LookAsync(drawer, "statistics");
+        await LookAsync(drawer);
     }
 
     [Fact]
@@ -227,7 +224,7 @@ public sealed class PublishingJourney(Browser browser)
         await drawer.Page.GetByLabel("Tôi đã xem thay đổi").CheckAsync();
         var button = drawer.Page.Locator("form button[type=submit]");
         await Assertions.Expect(button).ToBeDisabledAsync();
-        await LookAsync(drawer, null);
+        await LookAsync(drawer);
         await drawer
             .Page.GetByLabel("Bước này không còn; chuyển đến")
             .SelectOptionAsync(new SelectOptionValue { Value = "enter" });
@@ -256,7 +253,7 @@ public sealed class PublishingJourney(Browser browser)
         await drawer.Page.Locator("form button[type=submit]").ClickAsync();
     }
 
-    private static async Task LookAsync(Drawer drawer, string? picture)
+    private static async Task LookAsync(Drawer drawer)
     {
         foreach (var width in (int[])[360, 1280])
         {
@@ -264,8 +261,6 @@ public sealed class PublishingJourney(Browser browser)
             await drawer.Page.ShouldBeAccessibleAsync();
             await drawer.Page.ShouldFitItsWidthAsync();
         }
-        if (picture is not null)
-            await drawer.Page.PictureAsync(picture, 1440, 900);
     }
 
     /// <summary>An admission of which the statements of the sponsors are asked for, among others.</summary>

@@ -56,7 +56,6 @@ public sealed class StudioJourney(Browser browser, DemoApp app) : IClassFixture<
         await engineer.FillAsync("Display text", "Xác minh thêm");
         await engineer.PublishAsync();
         await Assertions.Expect(engineer.Sentences.Filter(new() { HasText = "published" })).ToBeVisibleAsync();
-        await engineer.Page.PictureAsync("studio-editor");
         (await engineer.LinesOfAsync("verified")).ShouldBe(
             ["start:Done>request", $"request:pass-on>{step}", $"{step}:done>finished"],
             ignoreOrder: true

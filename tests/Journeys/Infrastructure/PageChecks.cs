@@ -98,31 +98,4 @@ internal static class PageChecks
         ).ShouldBe(0, $"{page.Url} at {page.ViewportSize?.Width} px");
         (await page.EvaluateAsync<string[]>(TooNarrow)).ShouldBeEmpty($"{page.Url} at {page.ViewportSize?.Width} px");
     }
-
-    /// <summary>With SCREENSHOTS=1: writes docs/screenshots/NAME.jpg for README, what a window of this size shows, scrolled to a place when one is named.</summary>
-    public static async Task PictureAsync(
-        this IPage page,
-        string name,
-        int width = 1280,
-        int height = 800,
-        string? at = null
-    )
-    {
-        if (Environment.GetEnvironmentVariable("SCREENSHOTS") != "1")
-            return;
-        var before = page.ViewportSize!;
-        await page.SetViewportSizeAsync(width, height);
-        if (at is not null)
-            await page.Locator(at).First.EvaluateAsync("place => place.scrollIntoView()");
-        await page.ScreenshotAsync(
-            new()
-            {
-                Path = Path.Combine(Repository.Root, "docs", "screenshots", name + ".jpg"),
-                Type = ScreenshotType.Jpeg,
-                Quality = 60,
-                Animations = ScreenshotAnimations.Disabled,
-            }
-        );
-        await page.SetViewportSizeAsync(before.Width, before.Height);
-    }
 }

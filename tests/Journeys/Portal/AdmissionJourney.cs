@@ -26,7 +26,6 @@ public sealed class AdmissionJourney(Browser browser)
             .GetByRole(AriaRole.Link)
             .ClickAsync();
         await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync("ĐẢNG CỘNG SẢN VIỆT NAM");
-        await page.PictureAsync("paper", height: 1000);
 
         await app.Services.SwitchOffAllButAsync("recognition");
         // across the change of law of 26-7-2026, to the day before the twelve months end
@@ -58,7 +57,6 @@ public sealed class AdmissionJourney(Browser browser)
         await official.PressAsync("Lọc");
         await page.Locator("main table a").First.ClickAsync();
         await Assertions.Expect(page.Locator("main .summary")).ToContainTextAsync("05/01/2027");
-        await page.PictureAsync("member", height: 1000);
 
         // the mails tell the same story
         foreach (var width in (int[])[1280, 360])

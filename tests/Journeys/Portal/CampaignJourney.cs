@@ -21,11 +21,11 @@ public sealed class CampaignJourney(Browser browser)
 
         await official.OpenAsync(await official.ItemAsync(id));
         await Assertions.Expect(page.GetByText("hồ sơ sẽ được mở")).ToBeVisibleAsync();
-        await CheckAsync(page, "campaign-launch", width);
+        await CheckAsync(page);
         await official.SendAsync();
 
         await page.GotoAsync("/campaigns");
-        await CheckAsync(page, null, width);
+        await CheckAsync(page);
         await page.Locator("main table a").First.ClickAsync();
         await Assertions
             .Expect(page.Locator(".headline"))
@@ -35,15 +35,15 @@ public sealed class CampaignJourney(Browser browser)
         await page.GetByLabel("Đến ngày").FillAsync("16/02/2026");
         await official.PressAsync("Chuyển đến ngày này");
         await page.GotoAsync($"/campaigns/{id}");
-        await CheckAsync(page, "campaign", width);
+        await CheckAsync(page);
 
         await page.Locator("main tbody a.clock.late").First.ClickAsync();
         await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToHaveTextAsync("Chưa có lịch");
-        await CheckAsync(page, null, width);
+        await CheckAsync(page);
         await page.GoBackAsync();
         await page.Locator("input.pick").First.CheckAsync();
         await official.PressAsync("Xem thư nhắc");
-        await CheckAsync(page, null, width);
+        await CheckAsync(page);
         await official.PressAsync("Gửi 1 thư");
         await Assertions.Expect(page.GetByText("Đã gửi 1 thư nhắc.")).ToBeVisibleAsync();
 
@@ -53,12 +53,12 @@ public sealed class CampaignJourney(Browser browser)
         await official.PressAsync("Dời mốc");
         await Assertions.Expect(page.GetByText("Đề nghị ghi rõ lý do").First).ToBeVisibleAsync();
         (await page.GetByLabel("Ngày mới").InputValueAsync()).ShouldBe("02/03/2026");
-        await CheckAsync(page, null, width);
+        await CheckAsync(page);
 
         // below a grassroots committee there are no units: its late cells are ticked one by one
         await official.BecomeAsync("tochuc.trungtam");
         await page.GotoAsync($"/campaigns/{id}");
-        await CheckAsync(page, null, width);
+        await CheckAsync(page);
         await page.Locator("input.pick").First.CheckAsync();
         await official.PressAsync("Xem thư nhắc");
         await official.PressAsync("Gửi 1 thư");
@@ -66,7 +66,7 @@ public sealed class CampaignJourney(Browser browser)
 
         await official.BecomeAsync(Accounts.CellSecretary);
         await page.GotoAsync($"/campaigns/{id}");
-        await CheckAsync(page, null, width);
+        await CheckAsync(page);
         await Assertions.Expect(page.Locator(".steps li").First).ToContainTextAsync("Có lịch");
         await Assertions.Expect(page.GetByRole(AriaRole.Link, new() { Name = "Làm tiếp" })).ToBeVisibleAsync();
     }
@@ -103,11 +103,9 @@ public sealed class CampaignJourney(Browser browser)
         return (officer, (await opened.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetString()!);
     }
 
-    private static async Task CheckAsync(IPage page, string? picture, int width)
+    private static async Task CheckAsync(IPage page)
     {
         await page.LoadedAsync();
         await page.ShouldSuitBothWidthsAsync();
-        if (picture is not null && width == 1280)
-            await page.PictureAsync(picture);
     }
 }

@@ -23,7 +23,7 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
         await official.OpenAsync(await official.ItemAsync(congress));
         await official.PressAsync("Điền mẫu");
         await Assertions.Expect(page.Locator(".watch")).ToContainTextAsync("Số dư 1/1");
-        await LookAsync(page, "election-list");
+        await LookAsync(page);
         await official.SendAsync();
 
         // a tie across the last seat, said while typing
@@ -37,7 +37,7 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
             await votes.Nth(at).FillAsync($"{count}");
         await Assertions.Expect(page.Locator(".watch")).ToContainTextAsync("Trúng cử 2/3");
         await Assertions.Expect(page.Locator(".typed .result").Last).ToContainTextAsync("bằng phiếu, bầu lại");
-        await LookAsync(page, "election-tie");
+        await LookAsync(page);
         await SendAndConfirmAsync(official, congress);
 
         // the second ballot is between the two
@@ -61,18 +61,16 @@ public sealed class CongressJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.Locator(".paper")).ToContainTextAsync($"({ballots / 2 + 1} phiếu) trúng cử.");
         await page.EmulateMediaAsync(new() { Media = Media.Print });
         await Assertions.Expect(page.Locator(".paper table").Last).ToBeVisibleAsync();
-        await page.PictureAsync("counting-minutes", height: 1200);
     }
 
     /// <summary>At a desk and on a telephone.</summary>
-    private static async Task LookAsync(IPage page, string name)
+    private static async Task LookAsync(IPage page)
     {
         foreach (var width in (int[])[360, 1280])
         {
             await page.SetViewportSizeAsync(width, 900);
             await page.ShouldFitItsWidthAsync();
             await page.ShouldBeAccessibleAsync();
-            await page.PictureAsync($"{name}-{width}", width, height: 1300);
         }
     }
 

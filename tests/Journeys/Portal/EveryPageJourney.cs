@@ -18,14 +18,13 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
 
         await VisitAsync(
             official.Page,
-            Widths.Phone,
-            ("/work", null),
-            ("/cases", null),
-            ("/cases/start/admission", null),
-            ($"/cases/{id}", null),
-            ($"/work-items/{item}", null),
-            ("/figures", null),
-            ("/nowhere", null)
+            "/work",
+            "/cases",
+            "/cases/start/admission",
+            $"/cases/{id}",
+            $"/work-items/{item}",
+            "/figures",
+            "/nowhere"
         );
 
         complaints.ShouldBeEmpty();
@@ -39,25 +38,24 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         var complaints = ComplaintsOf(page);
 
         await page.GotoAsync("/sign-in");
-        await CheckAsync(page, null, width);
+        await CheckAsync(page);
         await official.SignInAsync(Accounts.CellSecretary);
         var id = await official.StartAdmissionAsync($"Người xin vào Đảng 12{width % 7}");
         await VisitAsync(
             page,
-            width,
-            ("/my-cell", null),
-            ("/members/choose?situation=death", null),
-            ("/guide/transfers", null),
-            ("/procedures/transfer", null),
-            ("/cases/start", null),
-            ("/cases/start/admission", null),
-            ("/cases/start/recognition", null)
+            "/my-cell",
+            "/members/choose?situation=death",
+            "/guide/transfers",
+            "/procedures/transfer",
+            "/cases/start",
+            "/cases/start/admission",
+            "/cases/start/recognition"
         );
         await official.OpenAsync(await official.ItemAsync(id));
-        await CheckAsync(page, null, width);
+        await CheckAsync(page);
         await official.ToLastPartAsync();
         await page.Locator("main button[value=send]").ClickAsync();
-        await CheckAsync(page, "step", width);
+        await CheckAsync(page);
         // by hand on the phone; at the desk the same steps are only needed
         await (
             width == 360 ? official.CarryAsync(id, until: "cell-vote") : official.BringAsync(id, until: "cell-vote")
@@ -65,136 +63,132 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         var item = await official.ItemAsync(id);
         await VisitAsync(
             page,
-            width,
-            ("/work", null),
-            ("/work?box=queue", null),
-            ("/work?box=waiting", null),
-            ("/work?box=returned", null),
-            ("/work?box=done", null),
-            ("/cases", null),
-            ($"/cases/{id}", "case"),
-            ($"/cases/{id}?tab=dossier", null),
-            ($"/cases/{id}?tab=votes", null),
-            ($"/cases/{id}?tab=papers", null),
-            ($"/cases/{id}?tab=history", null),
-            ($"/cases/{id}/suspend", null),
-            ($"/cases/{id}/withdraw", null),
-            ($"/cases/{id}/discard", null),
-            ($"/cases/{id}/correct", null),
-            ($"/cases/{id}/move", null),
-            ($"/cases/{id}/comment", null),
-            ($"/cases/{id}/talk", null),
-            ($"/cases/{id}/reassign/{item}", null),
-            ($"/cases/{id}/interrupt/stale", null),
-            ($"/cases/{id}/dossier/1-KN%C4%90", null),
-            ($"/cases/{id}/scans/1-KN%C4%90", null),
-            ($"/work-items/{item}", null),
-            ($"/work-items/{item}/pick?field=chair", null),
-            ($"/work-items/{item}/delegate", null),
-            ("/organisations", null),
-            ("/organisations/4", null),
-            ("/organisations?q=thon", null),
-            ("/organisations/choose", null),
-            ("/search", null),
-            ("/cases?since=31/02/2026", null),
-            ("/campaigns?all=true", null),
-            ("/members", null),
-            ("/lists/members/excel", null),
-            ("/deadlines", null),
-            ("/statistics", null),
-            ("/statistics?procedure=recognition", null),
-            ("/papers", null),
-            ("/papers/note", null),
-            ("/papers/hold", null),
-            ("/papers/print", null),
-            ("/papers/issue", null),
-            ("/signing", null),
-            ("/figures", null),
-            ("/figures/list/admitted?period=2025", null),
-            ("/units/4/urge", null),
-            ("/digest", null),
-            ("/notices", null),
-            ("/account/contact", null),
-            ("/account/sessions", null),
-            ("/device", null),
-            ("/account/second-factor", null),
-            ("/guide", null),
-            ("/clock", null),
-            ("/no-right", null),
-            ("/nowhere", null),
-            ("/status/400", null),
-            ("/status/500", null),
-            ("/rules/vote.cell.admit", null)
+            "/work",
+            "/work?box=queue",
+            "/work?box=waiting",
+            "/work?box=returned",
+            "/work?box=done",
+            "/cases",
+            $"/cases/{id}",
+            $"/cases/{id}?tab=dossier",
+            $"/cases/{id}?tab=votes",
+            $"/cases/{id}?tab=papers",
+            $"/cases/{id}?tab=history",
+            $"/cases/{id}/suspend",
+            $"/cases/{id}/withdraw",
+            $"/cases/{id}/discard",
+            $"/cases/{id}/correct",
+            $"/cases/{id}/move",
+            $"/cases/{id}/comment",
+            $"/cases/{id}/talk",
+            $"/cases/{id}/reassign/{item}",
+            $"/cases/{id}/interrupt/stale",
+            $"/cases/{id}/dossier/1-KN%C4%90",
+            $"/cases/{id}/scans/1-KN%C4%90",
+            $"/work-items/{item}",
+            $"/work-items/{item}/pick?field=chair",
+            $"/work-items/{item}/delegate",
+            "/organisations",
+            "/organisations/4",
+            "/organisations?q=thon",
+            "/organisations/choose",
+            "/search",
+            "/cases?since=31/02/2026",
+            "/campaigns?all=true",
+            "/members",
+            "/lists/members/excel",
+            "/deadlines",
+            "/statistics",
+            "/statistics?procedure=recognition",
+            "/papers",
+            "/papers/note",
+            "/papers/hold",
+            "/papers/print",
+            "/papers/issue",
+            "/signing",
+            "/figures",
+            "/figures/list/admitted?period=2025",
+            "/units/4/urge",
+            "/digest",
+            "/notices",
+            "/account/contact",
+            "/account/sessions",
+            "/device",
+            "/account/second-factor",
+            "/guide",
+            "/clock",
+            "/no-right",
+            "/nowhere",
+            "/status/400",
+            "/status/500",
+            "/rules/vote.cell.admit"
         );
         await page.GotoAsync($"/cases/{id}");
         if (width != 360)
             await page.Locator(".drawn > summary").ClickAsync();
-        await page.PictureAsync(width == 360 ? "case-360" : "case-drawing", width, at: width == 360 ? null : ".drawn");
         await page.GotoAsync("/members");
         await page.Locator("main table a").First.ClickAsync();
-        await CheckAsync(page, null, width);
+        await CheckAsync(page);
 
         await official.OpenAsync(item);
         await official.PressAsync("Điền mẫu");
         await page.Locator("main button[value=send]").ClickAsync();
-        await CheckAsync(page, "check-answers", width);
+        await CheckAsync(page);
         await official.SignInAsync(Accounts.Administrator);
         await VisitAsync(
             page,
-            width,
-            ("/figures", null),
-            ("/units/1/records/regulation?figure=0", null),
-            ("/rules/rule/new?as=record", null),
-            ("/figures?period=2025&by=kind", null),
-            ("/figures/list/village-committees?missing=true", null),
-            ("/figures/forms?period=2025-H2", null),
-            ("/figures/forms?period=2025-H2&form=3&typing=true", null),
-            ("/figures/half-year?period=2025-H2", null),
-            ("/closings", null),
-            ("/administration/health", null),
-            ("/administration/trouble", null),
-            ("/administration/vacancies", null),
-            ("/administration/outbox", null),
-            ("/administration/gaps", null),
-            ("/organisations/2/bodies", null),
-            ("/organisations/2/bodies/add", null),
-            ("/seats/suggestions", null),
-            ("/administration/approvers", null),
-            ("/administration/contacts?organisation=12", null),
-            ("/administration/systems", null),
-            ("/administration/systems/new", null),
-            ("/administration/anchors", null),
-            ("/administration/rollout?unit=2", null),
-            ("/administration/rollout/units", null),
-            ("/administration/rollout/groups/cadres", null),
-            ("/administration/paper-books", null),
-            ("/administration/paper-books?organisation=2", null),
-            ("/administration/calendar?year=2026", null),
-            ("/administration/calendar/year?year=2028", null),
-            ("/administration/calendar/day?day=2026-01-02", null),
-            ("/administration/calendar/remove?day=2026-01-10", null)
+            "/figures",
+            "/units/1/records/regulation?figure=0",
+            "/rules/rule/new?as=record",
+            "/figures?period=2025&by=kind",
+            "/figures/list/village-committees?missing=true",
+            "/figures/forms?period=2025-H2",
+            "/figures/forms?period=2025-H2&form=3&typing=true",
+            "/figures/half-year?period=2025-H2",
+            "/closings",
+            "/administration/health",
+            "/administration/trouble",
+            "/administration/vacancies",
+            "/administration/outbox",
+            "/administration/gaps",
+            "/organisations/2/bodies",
+            "/organisations/2/bodies/add",
+            "/seats/suggestions",
+            "/administration/approvers",
+            "/administration/contacts?organisation=12",
+            "/administration/systems",
+            "/administration/systems/new",
+            "/administration/anchors",
+            "/administration/rollout?unit=2",
+            "/administration/rollout/units",
+            "/administration/rollout/groups/cadres",
+            "/administration/paper-books",
+            "/administration/paper-books?organisation=2",
+            "/administration/calendar?year=2026",
+            "/administration/calendar/year?year=2028",
+            "/administration/calendar/day?day=2026-01-02",
+            "/administration/calendar/remove?day=2026-01-10"
         );
         await VisitAsync(
             page,
-            width,
-            ("/rules", null),
-            ("/rules?kind=rule&q=k%E1%BA%BFt+n%E1%BA%A1p&state=reported", null),
-            ("/rules/rule/vote.cell.admit", null),
-            ("/rules/rule/vote.cell.admit/change", null),
-            ("/rules/rule/grades.member/change", null),
-            ("/rules/rule/meeting.criteria/change", null),
-            ("/rules/rule/ladder.meeting/change", null),
-            ("/rules/rule/new?as=duration", null),
-            ("/rules/template/admission-decision/change", null),
-            ("/rules/mail/morning/change", null),
-            ("/rules/file", null),
-            ("/rules/changed", null),
-            ("/rules/reviews", null),
-            ("/administration/calendar/remove?day=2026-01-10", null)
+            "/rules",
+            "/rules?kind=rule&q=k%E1%BA%BFt+n%E1%BA%A1p&state=reported",
+            "/rules/rule/vote.cell.admit",
+            "/rules/rule/vote.cell.admit/change",
+            "/rules/rule/grades.member/change",
+            "/rules/rule/meeting.criteria/change",
+            "/rules/rule/ladder.meeting/change",
+            "/rules/rule/new?as=duration",
+            "/rules/template/admission-decision/change",
+            "/rules/mail/morning/change",
+            "/rules/file",
+            "/rules/changed",
+            "/rules/reviews",
+            "/administration/calendar/remove?day=2026-01-10"
         );
         await page.GetByLabel("Lý do thay đổi").FillAsync("Thử xem trước");
         await official.PressAsync("Xem trước thời hạn bị dời");
-        await CheckAsync(page, "calendar", width);
+        await CheckAsync(page);
         complaints.ShouldBeEmpty();
     }
 
@@ -210,20 +204,18 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app) : IClassFixtu
         return complaints;
     }
 
-    private static async Task VisitAsync(IPage page, int width, params (string Path, string? Picture)[] stops)
+    private static async Task VisitAsync(IPage page, params string[] paths)
     {
-        foreach (var (path, picture) in stops)
+        foreach (var path in paths)
         {
             await page.GotoAsync(path);
-            await CheckAsync(page, picture, width);
+            await CheckAsync(page);
         }
     }
 
-    private static async Task CheckAsync(IPage page, string? picture, int width)
+    private static async Task CheckAsync(IPage page)
     {
         await page.LoadedAsync();
         await page.ShouldSuitBothWidthsAsync();
-        if (picture is not null && width == 1280)
-            await page.PictureAsync(picture);
     }
 }

@@ -29,7 +29,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
 
         await EnterAsync("quantri", once);
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/administration/begin$"));
-        await LookAsync("begin");
+        await page.ShouldSuitBothWidthsAsync();
         await ImportAsync("Tổ chức đảng", "organisations.xlsx", "Ghi 12 dòng vào sổ");
         await ImportAsync("Đảng viên", "members.xlsx", "Ghi 40 dòng vào sổ");
 
@@ -39,10 +39,10 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await NameAsync("Bí thư đảng ủy", "Võ Văn Mẫu 0013");
         await NameAsync("Cán bộ tổ chức", "le thi mau 0014");
         await page.GetByLabel("giữ chức danh từ ngày").FillAsync("1/7/2025");
-        await LookAsync("posts");
+        await page.ShouldSuitBothWidthsAsync();
         await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Giao chức danh, tài khoản" }));
         await page.GetByRole(AriaRole.Heading, new() { Name = "Đã giao tài khoản" }).WaitForAsync();
-        await LookAsync("slips");
+        await page.ShouldSuitBothWidthsAsync();
         var slips = await page.Locator(".slip")
             .EvaluateAllAsync<string[][]>(
                 "all => all.map(one => [one.querySelector('p').innerText, ...[...one.querySelectorAll('dd')].map(each => each.textContent)])"
@@ -68,7 +68,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await page.GetByLabel("Ngày sinh").FillAsync("10/3/1998");
         await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Lập hồ sơ" }));
         var id = await page.StartedCaseAsync();
-        await LookAsync("first-case");
+        await page.ShouldSuitBothWidthsAsync();
 
         await EnterAsync(officer.User, officer.Once);
         await EnterAsync(leader.User, leader.Once);
@@ -78,11 +78,11 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         await ClickAsync(page.GetByRole(AriaRole.Link, new() { Name = "Cấp ủy cơ sở chứng nhận lý lịch" }));
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Lý lịch rõ ràng, gia đình chấp hành tốt.");
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Nguyễn Văn Mẫu 9001");
-        await LookAsync("certify");
+        await page.ShouldSuitBothWidthsAsync();
         await ClickAsync(page.Locator(".lacking label"));
         await ClickAsync(page.Locator("main button[value=send]"));
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/cases/[^/]+\\?done="));
-        await LookAsync("certified");
+        await page.ShouldSuitBothWidthsAsync();
         output.WriteLine(
             $"{width} px: {clicks} clicks, {begun.Elapsed.TotalMinutes:0.0} minutes by a browser that does not read"
         );
@@ -92,13 +92,6 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
             clicks++;
             await what.ClickAsync();
             await page.LoadedAsync();
-        }
-
-        async Task LookAsync(string name)
-        {
-            await page.ShouldSuitBothWidthsAsync();
-            if (name is "begin" or "slips" or "certify")
-                await page.PictureAsync($"first-day-{name}-{width}", width);
         }
 
         // signs in with what stands on the slip and chooses an own password
@@ -128,7 +121,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
             // the page looks again by itself until the file is read
             var button = page.GetByRole(AriaRole.Button, new() { Name = write });
             await button.WaitForAsync();
-            await LookAsync("preview");
+            await page.ShouldSuitBothWidthsAsync();
             await ClickAsync(button);
             await Assertions
                 .Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1 }))
@@ -142,12 +135,12 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
             await ClickAsync(page.Locator("#group-transfers"));
             await ClickAsync(page.GetByLabel("Đảng bộ xã Mẫu 201"));
             await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Xem trước" }));
-            await LookAsync("first-set");
+            await page.ShouldSuitBothWidthsAsync();
             await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Bật ngay cho 1 đơn vị" }));
             await Assertions
                 .Expect(page.Locator(".switch.on"))
                 .ToHaveTextAsync(new Regex(@"Phát triển đảng viên, Đảng bộ xã Mẫu 201:\s+Đang bật\s*$"));
-            await LookAsync("rollout");
+            await page.ShouldSuitBothWidthsAsync();
         }
 
         // the commune's own posts come first

@@ -17,12 +17,10 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
         await TapAsync(page.Locator("[data-all]"));
         await Assertions.Expect(page.Locator("[data-sum]")).ToContainTextAsync("Có mặt");
         await CheckAsync(page);
-        await page.PictureAsync("meeting-roll", width: 360, height: 740);
         await TapAsync(page.Locator("a[href='#agenda']"));
         await TapAsync(page.Locator("[name='f.conclusion']"));
         await page.Locator("[name='f.conclusion']").FillAsync("Vận động 12 hộ góp đất làm đường thôn.");
         await CheckAsync(page);
-        await page.PictureAsync("meeting-agenda", width: 360, height: 740);
         await SendAsync(page, "Có mặt");
         log.WriteLine($"{taps} taps when all came");
         taps.ShouldBeLessThanOrEqualTo(8);
@@ -42,7 +40,6 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
         await TapAsync(Choice(rows.Nth(3), "Ốm"));
         await TapAsync(Choice(rows.Nth(5), "Vắng không lý do"));
         await Assertions.Expect(sum).ToContainTextAsync($"Có mặt {all - 2}/{all}");
-        await page.PictureAsync("meeting-absent", width: 360, height: 740);
         await TapAsync(page.Locator("a[href='#agenda']"));
         await SendAsync(page, $"Có mặt {all - 2}/{all}");
         log.WriteLine($"{taps} taps with two absent");
@@ -69,7 +66,6 @@ public sealed class MeetingJourney(Browser browser, DemoApp app, ITestOutputHelp
         await TapAsync(page.Locator("[name='f.conclusion']"));
         await page.Locator("[name='f.conclusion']").FillAsync("Vận động 12 hộ góp đất làm đường thôn.");
         await CheckAsync(page);
-        await page.PictureAsync("meeting-tasks", width: 360, height: 740);
         await SendAsync(page, "Có mặt");
         taps.ShouldBe(13);
     }

@@ -63,7 +63,6 @@ public sealed class MistakesJourney(Browser browser)
         await Expect(Page.Locator(".changes li"))
             .ToHaveTextAsync(new Regex($"{member.Name}\\s+Vắng không lý do.*Có mặt", RegexOptions.Singleline));
         await Expect(Page.Locator("main")).ToContainTextAsync("Rút lại gợi ý");
-        await Page.PictureAsync("correction", 360, 900);
         await PressAsync("Gửi đề nghị");
 
         await official.SignInAsync(Officer);

@@ -27,7 +27,7 @@ public sealed class OverviewJourney(Browser browser)
             await Assertions
                 .Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = "Bảng tình hình" }))
                 .ToBeVisibleAsync();
-            await CheckAsync(page, "overview", width);
+            await CheckAsync(page);
             await page.Locator(".heat tr", new() { HasText = "khu Trung tâm" })
                 .Locator("a.heat-cell[href^='/late']")
                 .ClickAsync();
@@ -37,9 +37,9 @@ public sealed class OverviewJourney(Browser browser)
             await Assertions.Expect(page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToContainTextAsync(cell);
 
             await page.GotoAsync("/figures");
-            await CheckAsync(page, "figures", width);
+            await CheckAsync(page);
             await page.GetByRole(AriaRole.Link, new() { Name = "Ghi chỉ tiêu, số liệu" }).ClickAsync();
-            await CheckAsync(page, null, width);
+            await CheckAsync(page);
             await page.GetByLabel("Kết nạp đảng viên").FillAsync("mười");
             await official.PressAsync("Lưu");
             await Assertions.Expect(page.Locator(".errors")).ToContainTextAsync("số nguyên");
@@ -64,12 +64,10 @@ public sealed class OverviewJourney(Browser browser)
             .GetString()!;
     }
 
-    private static async Task CheckAsync(IPage page, string? picture, int width)
+    private static async Task CheckAsync(IPage page)
     {
         await page.LoadedAsync();
         await page.ShouldFitItsWidthAsync();
         await page.ShouldBeAccessibleAsync();
-        if (picture is not null && width == 1280)
-            await page.PictureAsync(picture);
     }
 }

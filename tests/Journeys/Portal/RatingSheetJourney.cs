@@ -56,7 +56,6 @@ public sealed class RatingSheetJourney(Browser browser)
         await Assertions.Expect(Row(1).Locator("[data-result]")).ToHaveTextAsync("Cộng được 16, phải bằng 17");
         await Box(1, "votes.good").FillAsync("17");
         await CheckAsync(page);
-        await page.PictureAsync("rating-sheet", width: width);
         await SendAsync("Chờ xác nhận");
 
         await official.SignInAsync(Accounts.CellDeputy);

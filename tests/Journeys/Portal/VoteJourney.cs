@@ -30,7 +30,6 @@ public sealed class VoteJourney(Browser browser, DemoApp app)
         (await page.Locator("main").InnerTextAsync()).ShouldNotContain("NaN");
         await page.Locator("[name='f.for']").FillAsync("13");
         await page.ShouldBeAccessibleAsync();
-        await page.PictureAsync("vote", height: 1100);
     }
 
     [Fact]

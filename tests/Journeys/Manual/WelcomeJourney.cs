@@ -1,6 +1,7 @@
 using Microsoft.Playwright;
+using Procedures.Journeys.Portal;
 
-namespace Procedures.Journeys.Portal;
+namespace Procedures.Journeys.Manual;
 
 /// <summary>A newcomer with an English browser follows the tutorial "Carry a case". He types no user name.</summary>
 [Trait("needs", "browser")]
@@ -32,7 +33,7 @@ public sealed class WelcomeJourney(Browser browser)
         await PressAsync(page, tutorial["Demo"]);
         await OpenAsync("Quality rating", "Hold the cell's review and vote", picture: "rating");
         await PressAsync(page, tutorial["Demo"]);
-        await OpenAsync("Discipline review", "Hold the cell's disciplinary vote", picture: "discipline");
+        await OpenAsync("Discipline review", "Hold the cell's disciplinary vote");
         await CarryAsync(page, tutorial, film: () => Task.CompletedTask);
         await Assertions.Expect(page.Locator(".demo")).ToContainTextAsync("This case is over");
 

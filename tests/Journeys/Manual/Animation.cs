@@ -1,6 +1,6 @@
 using Microsoft.Playwright;
 
-namespace Procedures.Journeys;
+namespace Procedures.Journeys.Manual;
 
 /// <summary>With SCREENSHOTS=1: collects what a page shows, and writes it to docs/screenshots/NAME.gif.</summary>
 internal sealed class Animation(IPage page, string name) : IDisposable
@@ -10,19 +10,17 @@ internal sealed class Animation(IPage page, string name) : IDisposable
     private readonly TemporaryFolder folder = new();
     private int frames;
 
-    private static bool IsWanted => Environment.GetEnvironmentVariable("SCREENSHOTS") == "1";
-
     public async Task AddFrameAsync()
     {
-        if (IsWanted)
+        if (Screenshots.AreWanted)
             await page.ScreenshotAsync(new() { Path = folder.File($"{frames++:000}.png") });
     }
 
     public async Task SaveAsync()
     {
-        if (!IsWanted)
+        if (!Screenshots.AreWanted)
             return;
-        var target = Path.Combine(Repository.Root, "docs", "screenshots", $"{name}.gif");
+        var target = Screenshots.PathOf($"{name}.gif");
         var paths = new Dictionary<string, string?> { ["target"] = target, ["frames"] = folder.Path };
         await Bash.RunAsync("""node gif.mjs "$target" "$frames"/*.png""", Repository.Peers, paths);
         new FileInfo(target).Length.ShouldBeLessThan(MostBytes);

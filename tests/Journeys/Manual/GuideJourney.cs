@@ -2,12 +2,13 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using Procedures.Api.Host.Demo;
+using Procedures.Journeys.Portal;
 
-namespace Procedures.Journeys.Portal;
+namespace Procedures.Journeys.Manual;
 
 /// <summary>
-/// Does what each guide tells its reader, in a demo that is lived in, and takes the guides' pictures on the way (with SCREENSHOTS=1, into
-/// src/Api/Host/wwwroot/guide; README's of the same demo into docs/screenshots). Whatever a guide prints in bold must have stood on one of these pages.
+/// Follows each guide in the demo. Every label that a guide prints in bold must be on one of the visited pages.
+/// With SCREENSHOTS=1, it takes the guides' pictures, in src/Api/Host/wwwroot/guide.
 /// </summary>
 [Trait("needs", "browser")]
 [Trait("part", "journeys")]
@@ -24,16 +25,10 @@ public sealed partial class GuideJourney(Browser browser)
         var official = await Official.AtAsync(browser, app.Url, width: 1000);
         var page = official.Page;
 
-        await page.GotoAsync("/sign-in");
-        await page.PictureAsync("sign-in");
         await official.SignInAsync(Accounts.CellSecretary);
         await SeeAsync(page, "/work", "cell-work", to: ".tasks");
-        await page.PictureAsync("inbox");
-        await page.PictureAsync("inbox-360", 360);
         await SeeAsync(page, "/my-cell");
-        await page.PictureAsync("my-cell");
         await SeeAsync(page, "/cases/start");
-        await page.PictureAsync("start");
         await SeeAsync(page, "/work?box=returned");
         await PressAsync(page, "Bổ sung hồ sơ theo yêu cầu");
         await SeeAsync(page, "/work?box=queue");
@@ -46,7 +41,6 @@ public sealed partial class GuideJourney(Browser browser)
 
         await official.SignInAsync("tochuc.xa01");
         await SeeAsync(page, "/deadlines?state=late");
-        await page.PictureAsync("deadlines");
         await SeeAsync(page, "/work", "officer-work", to: ".tasks");
         await PressAsync(page, "Ban tổ chức thẩm định hồ sơ");
         await PictureAsync(page, "officer-appraisal", from: "main h1", to: "ul.key");
@@ -65,6 +59,9 @@ public sealed partial class GuideJourney(Browser browser)
         await SeeAsync(page, "/brief");
         await PressAsync(page, "Đôn đốc");
         await PressAsync(page, "Đôn đốc");
+        // only a leader with units that are behind gets headlines about them
+        await official.SignInAsync("bithu.tinh");
+        await SeeAsync(page, "/");
         await ReadAsync(page, "Lãnh đạo cấp ủy");
 
         await official.SignInAsync("vanthu.xa01");
@@ -132,7 +129,7 @@ public sealed partial class GuideJourney(Browser browser)
             seen.ShouldContain(name, customMessage: post);
         await page.ShouldBeAccessibleAsync();
         await page.ShouldFitItsWidthAsync();
-        if (Environment.GetEnvironmentVariable("SCREENSHOTS") != "1")
+        if (!Screenshots.AreWanted)
             (
                 await page.Locator(".guide img").EvaluateAllAsync<int[]>("all => all.map(one => one.naturalWidth)")
             ).ShouldAllBe(width => width > 0, post);
@@ -145,7 +142,7 @@ public sealed partial class GuideJourney(Browser browser)
     private static async Task PictureAsync(IPage page, string name, string from, string to)
     {
         await Assertions.Expect(page.Locator(to).First).ToBeVisibleAsync();
-        if (Environment.GetEnvironmentVariable("SCREENSHOTS") != "1")
+        if (!Screenshots.AreWanted)
             return;
         var main = (await page.Locator("main").BoundingBoxAsync())!;
         var first = (await page.Locator(from).First.BoundingBoxAsync())!;
