@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>Shows the limit that binds a work item, as <see cref="WorkLimits"/> finds it.</summary>
+/// <summary>Shows the earliest deadline that applies to a task, as <see cref="WorkLimits"/> finds it.</summary>
 internal static class BindingDeadlines
 {
     public static DeadlineView? Of(WorkItem item, CaseState @case, Definition definition, ViewContext context)
@@ -51,7 +51,7 @@ internal static class BindingDeadlines
         };
     }
 
-    /// <summary>No day binds while a case is suspended.</summary>
+    /// <summary>No deadline applies while a case is suspended.</summary>
     public static DeadlineView? Paused(DeadlineView? own, ViewContext context) =>
         own is null ? null : own with { State = DeadlineViews.Paused, Words = context.Say("Tạm dừng", "Paused") };
 

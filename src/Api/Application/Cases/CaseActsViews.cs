@@ -28,27 +28,29 @@ internal static class CaseActsViews
     {
         var open = !@case.IsClosed;
         var running = @case.Status == CaseStatus.Running;
-        var steers = Steers(@case, definition, context);
-        var mine = HasWork(@case, context);
-        var concerned = @case.Subject.Person == context.Viewer.Person;
+        var mayManage = Steers(@case, definition, context);
+        var hasTask = HasWork(@case, context);
+        var isSubject = @case.Subject.Person == context.Viewer.Person;
         var isAttended = @case.WorkItems.Values.Any(item => !definition.Step(item.Step).IsUnattended);
         var interrupts =
-            running && steers
+            running && mayManage
                 ? definition
-                    .Interrupts.Where(each => each.Command == "event" && Fits(each, @case))
-                    .GroupBy(each => each.Id)
+                    .Interrupts.Where(interrupt => interrupt.Command == "event" && IsAvailable(interrupt, @case))
+                    .GroupBy(interrupt => interrupt.Id)
                     .Select(group => group.First())
                 : [];
         return new CaseActsView(
             Withdraw: open
-                && steers
-                && definition.Interrupts.Any(each => each.Command == "withdraw" && Fits(each, @case)),
-            Suspend: running && steers,
-            Resume: @case.Status == CaseStatus.Suspended && steers,
-            Reassign: open && !concerned && (context.Viewer.Administrator || mine) && isAttended,
-            Comment: !concerned,
-            Move: open && steers,
-            TickDossier: open && !concerned && (steers || mine),
+                && mayManage
+                && definition.Interrupts.Any(interrupt =>
+                    interrupt.Command == "withdraw" && IsAvailable(interrupt, @case)
+                ),
+            Suspend: running && mayManage,
+            Resume: @case.Status == CaseStatus.Suspended && mayManage,
+            Reassign: open && !isSubject && (context.Viewer.Administrator || hasTask) && isAttended,
+            Comment: !isSubject,
+            Move: open && mayManage,
+            TickDossier: open && !isSubject && (mayManage || hasTask),
             ExtendDeadline: running
                 && @case.Deadlines.Values.Any(deadline =>
                     DeadlineViews.Of(deadline, @case, definition, context).MayExtend
@@ -57,25 +59,29 @@ internal static class CaseActsViews
             TakeBack: running && @case.Last is { } last && last.By == context.Viewer.Person
                 ? new WorkItemKey(@case.Id, last.WorkItem).ToString()
                 : null,
-            Interrupts: [.. interrupts.Select(each => Interrupt(each, None, context))]
+            Interrupts: [.. interrupts.Select(interrupt => Interrupt(interrupt, NoOptions, context))]
         )
         {
             Withdrawal =
-                running && steers && Fitting("withdraw").FirstOrDefault() is { } withdrawal
-                    ? Interrupt(withdrawal, None, context)
+                running && mayManage && AvailableFor("withdraw").FirstOrDefault() is { } withdrawal
+                    ? Interrupt(withdrawal, NoOptions, context)
                     : null,
-            Reopen = @case.Missed is not null && steers,
+            Reopen = @case.Missed is not null && mayManage,
             Scan =
-                !concerned && (steers || mine || @case.Visits.Values.Any(visit => visit.By == context.Viewer.Person)),
+                !isSubject
+                && (mayManage || hasTask || @case.Visits.Values.Any(visit => visit.By == context.Viewer.Person)),
             AskRepair = JointRepairs.MayAsk(@case, context.Viewer) && @case.Faults.Any(),
-            Moves = running && steers ? [.. Fitting("move").Select(each => Interrupt(each, None, context))] : [],
+            Moves =
+                running && mayManage
+                    ? [.. AvailableFor("move").Select(interrupt => Interrupt(interrupt, NoOptions, context))]
+                    : [],
         };
 
-        IEnumerable<Interrupt> Fitting(string command) =>
-            definition.Interrupts.Where(each => each.Command == command && Fits(each, @case));
+        IEnumerable<Interrupt> AvailableFor(string command) =>
+            definition.Interrupts.Where(interrupt => interrupt.Command == command && IsAvailable(interrupt, @case));
     }
 
-    private static readonly ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> None =
+    private static readonly ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> NoOptions =
         ImmutableSortedDictionary<string, ImmutableArray<FieldOption>>.Empty;
 
     /// <param name="options">choices of fields whose options come from the register</param>
@@ -101,11 +107,11 @@ internal static class CaseActsViews
             )
         );
 
-    private static bool Fits(Interrupt interrupt, CaseState @case) =>
+    private static bool IsAvailable(Interrupt interrupt, CaseState @case) =>
         (interrupt.At.IsEmpty || @case.Tokens.Values.Any(token => interrupt.At.Contains(token.Node)))
-        && (interrupt.After is not { } after || Done(after, @case))
-        && (interrupt.Before is not { } before || !Done(before, @case));
+        && (interrupt.After is not { } after || IsDone(after, @case))
+        && (interrupt.Before is not { } before || !IsDone(before, @case));
 
-    private static bool Done(string step, CaseState @case) =>
+    private static bool IsDone(string step, CaseState @case) =>
         @case.Visits.TryGetValue(step, out var visit) && !visit.Lapsed;
 }

@@ -77,9 +77,9 @@ public sealed class CaseCommands(
                     new("Đồng chí không mở được hồ sơ tại tổ chức này.", "You cannot open a case at this organisation.")
                 )
             );
-        var (subject, wrong) = SubjectOf(definition.SubjectKind, request.Subject, new OrganisationId(organisation));
-        if (wrong is not null)
-            return ActResult.No(wrong);
+        var (subject, refusal) = SubjectOf(definition.SubjectKind, request.Subject, new OrganisationId(organisation));
+        if (refusal is not null)
+            return ActResult.No(refusal);
         var data = request.Data is { ValueKind: JsonValueKind.Object } given ? given : CaseJson.Empty;
         var command = new OpenCase(CaseIds.New(), new OrganisationId(organisation), subject!, data)
         {
@@ -90,7 +90,7 @@ public sealed class CaseCommands(
     }
 
     /// <summary>
-    /// Sends a command to a case that the viewer can see. <paramref name="may"/> checks the viewer's right. The engine checks whether the
+    /// Sends a command to a case that the viewer can see. <paramref name="may"/> checks the viewer's permission. The engine checks whether the
     /// command is possible.
     /// </summary>
     public async Task<ActResult> DoAsync(
@@ -100,20 +100,22 @@ public sealed class CaseCommands(
         Func<CaseActsView, bool> may,
         Idempotency? idempotency = null
     ) =>
-        await AllowedAsync(viewer, id, may) is var (found, by, refusal) && refusal is null
+        await AuthoriseAsync(viewer, id, may) is var (found, by, refusal) && refusal is null
             ? Result(await runner.HandleAsync(found!.State.Id, command(by!), idempotency))
             : ActResult.No(refusal!);
 
     /// <summary>Ticks the lines of the dossier that can be ticked, in one entry.</summary>
-    /// <returns>the lines that were not ticked: those with a wrong date, or all of them if the viewer has no right</returns>
+    /// <returns>the lines that were not ticked: those with a wrong date, or all of them if the viewer has no permission</returns>
     public async Task<IReadOnlySet<string>> TickAsync(
         Viewer viewer,
         CaseId id,
         IReadOnlyDictionary<string, DossierTickRequest> lines
     )
     {
-        var left = new HashSet<string>(lines.Where(line => line.Value.Wrong() is not null).Select(line => line.Key));
-        while (lines.Keys.Except(left).ToArray() is { Length: > 0 } codes)
+        var unticked = new HashSet<string>(
+            lines.Where(line => line.Value.Wrong() is not null).Select(line => line.Key)
+        );
+        while (lines.Keys.Except(unticked).ToArray() is { Length: > 0 } codes)
         {
             var ticks = codes.ToImmutableSortedDictionary(code => code, code => lines[code].ToTick());
             if (
@@ -121,10 +123,10 @@ public sealed class CaseCommands(
                 is not { } refusal
             )
                 break;
-            var wrong = codes.Where(code => refusal.Errors.ContainsKey($"dossier.{code}")).ToArray();
-            left.UnionWith(wrong.Length > 0 ? wrong : codes);
+            var invalidCodes = codes.Where(code => refusal.Errors.ContainsKey($"dossier.{code}")).ToArray();
+            unticked.UnionWith(invalidCodes.Length > 0 ? invalidCodes : codes);
         }
-        return left;
+        return unticked;
     }
 
     /// <summary>Returns why the command would be refused now, or null if it would be accepted. Changes nothing.</summary>
@@ -134,7 +136,7 @@ public sealed class CaseCommands(
         Func<Actor, Command> command,
         Func<CaseActsView, bool> may
     ) =>
-        await AllowedAsync(viewer, id, may) is var (found, by, refusal) && refusal is null
+        await AuthoriseAsync(viewer, id, may) is var (found, by, refusal) && refusal is null
             ? await dryRuns.RefusalOfAsync(found!.State, command(by!))
             : refusal;
 
@@ -146,7 +148,7 @@ public sealed class CaseCommands(
         Func<CaseActsView, bool> may,
         Language language
     ) =>
-        await AllowedAsync(viewer, id, may) is var (found, by, refusal) && refusal is null
+        await AuthoriseAsync(viewer, id, may) is var (found, by, refusal) && refusal is null
             ? EndedWorkView.Of(
                 await dryRuns.TryAsync(found!.State, command(by!)),
                 found.State,
@@ -177,7 +179,7 @@ public sealed class CaseCommands(
         return offered.Interrupt is { } interrupt ? CaseActsViews.Interrupt(interrupt, offered.Options, context) : null;
     }
 
-    private async Task<(FoundCase? Found, Actor? By, Refusal? Refusal)> AllowedAsync(
+    private async Task<(FoundCase? Found, Actor? By, Refusal? Refusal)> AuthoriseAsync(
         Viewer viewer,
         CaseId id,
         Func<CaseActsView, bool> may
@@ -189,7 +191,7 @@ public sealed class CaseCommands(
         var definition = found.Drawing;
         if (found.State.Subject.Person == viewer.Person)
             return (null, null, Refusal.PersonConcerned);
-        // the right is checked only for a running case; in other states the engine says why it refuses the action
+        // permission is checked only for a running case; in other states the engine says why it refuses the action
         if (
             found.State.Status == CaseStatus.Running
             && !may(CaseActsViews.Of(found.State, definition, context))
@@ -207,7 +209,7 @@ public sealed class CaseCommands(
             _ => ActResult.No(Refusals.NotFound),
         };
 
-    private static (Subject? Subject, Refusal? Wrong) SubjectOf(
+    private static (Subject? Subject, Refusal? Refusal) SubjectOf(
         string kind,
         SubjectRequest? request,
         OrganisationId organisation
@@ -228,45 +230,7 @@ public sealed class CaseCommands(
         switch (kind)
         {
             case Subject.Applicant:
-                if (string.IsNullOrWhiteSpace(request?.Name))
-                    return (
-                        null,
-                        Refusal.At(
-                            "subject.name",
-                            "invalid",
-                            new("Đề nghị nhập họ và tên người xin vào Đảng.", "Enter the applicant's full name.")
-                        )
-                    );
-                if (request.Name.Length > 200)
-                    return (
-                        null,
-                        Refusal.At("subject.name", "invalid", new("Họ và tên quá dài.", "The name is too long."))
-                    );
-                var born = TypedDay.Read(request.BirthDate);
-                if (born is null && !string.IsNullOrWhiteSpace(request.BirthDate))
-                    return (
-                        null,
-                        Refusal.At(
-                            "subject.birthDate",
-                            "invalid",
-                            new(
-                                $"Ngày sinh: {TypedDay.Wrong(request.BirthDate).Vi}",
-                                $"Date of birth: {TypedDay.Wrong(request.BirthDate).En}"
-                            )
-                        )
-                    );
-                return (
-                    new Subject(
-                        kind,
-                        request.Id is { } known ? new PersonId(known) : null,
-                        null,
-                        MemberActs.Tidy(request.Name)
-                    )
-                    {
-                        Facts = new SubjectFacts { BirthDate = born, Cell = organisation },
-                    },
-                    null
-                );
+                return ApplicantOf(request, organisation);
             case Subject.Member:
                 if (request?.Id is not { } id)
                     return (
@@ -275,15 +239,42 @@ public sealed class CaseCommands(
                     );
                 return (new Subject(kind, new PersonId(id), null, request.Name ?? ""), null);
             default:
-                return (
-                    new Subject(
-                        kind,
-                        null,
-                        request?.Id is { } about ? new OrganisationId(about) : organisation,
-                        request?.Name ?? ""
-                    ),
-                    null
-                );
+                var about = request?.Id is { } chosen ? new OrganisationId(chosen) : organisation;
+                return (new Subject(kind, null, about, request?.Name ?? ""), null);
         }
+    }
+
+    private static (Subject? Subject, Refusal? Refusal) ApplicantOf(
+        SubjectRequest? request,
+        OrganisationId organisation
+    )
+    {
+        if (string.IsNullOrWhiteSpace(request?.Name))
+            return (
+                null,
+                Refusal.At(
+                    "subject.name",
+                    "invalid",
+                    new("Đề nghị nhập họ và tên người xin vào Đảng.", "Enter the applicant's full name.")
+                )
+            );
+        if (request.Name.Length > 200)
+            return (null, Refusal.At("subject.name", "invalid", new("Họ và tên quá dài.", "The name is too long.")));
+        var born = TypedDay.Read(request.BirthDate);
+        if (born is null && !string.IsNullOrWhiteSpace(request.BirthDate))
+            return (
+                null,
+                Refusal.At(
+                    "subject.birthDate",
+                    "invalid",
+                    new(
+                        $"Ngày sinh: {TypedDay.Wrong(request.BirthDate).Vi}",
+                        $"Date of birth: {TypedDay.Wrong(request.BirthDate).En}"
+                    )
+                )
+            );
+        PersonId? person = request.Id is { } id ? new PersonId(id) : null;
+        var facts = new SubjectFacts { BirthDate = born, Cell = organisation };
+        return (new Subject(Subject.Applicant, person, null, MemberActs.Tidy(request.Name)) { Facts = facts }, null);
     }
 }

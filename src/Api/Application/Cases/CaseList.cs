@@ -123,8 +123,8 @@ internal sealed class CaseList(
     private async Task<Page<Line>?> PageAsync(Viewer viewer, CaseQuery query, CancellationToken cancel)
     {
         var page = await cases.ListAsync(viewer.ForReads(), CaseQueries.FilterOf(query), cancel);
-        // the assignees of a secret step are secret too
-        var holders = await inbox.AssigneesAsync(
+        // the assignees of a restricted step are restricted too
+        var assignees = await inbox.AssigneesAsync(
             page.Items.Where(row => row.Waits is { IsSecret: false }).Select(row => (row.Id, row.Waits!.Item)),
             cancel
         );
@@ -132,7 +132,7 @@ internal sealed class CaseList(
             [
                 .. page.Items.Select(row => new Line(
                     row,
-                    row.Waits is { IsSecret: false } waits ? holders[(row.Id, waits.Item)] : []
+                    row.Waits is { IsSecret: false } waits ? assignees[(row.Id, waits.Item)] : []
                 )),
             ],
             page.Next

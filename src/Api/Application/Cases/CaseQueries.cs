@@ -41,7 +41,7 @@ public sealed record DeadlineQuery(int? Organisation = null, string? State = nul
     public bool Itself { get; init; }
 }
 
-/// <summary>An accepted act as the API lists it: the raw history.</summary>
+/// <summary>An accepted action as the API lists it: the raw history.</summary>
 public sealed record CaseEntryView(
     int Number,
     DateTimeOffset At,
@@ -71,7 +71,12 @@ public sealed class CaseQueries(
         var context = await views.ContextAsync(viewer, language, found.State);
         var view = CaseViews.Of(found, context with { Members = ActorsOf(found) });
         view = view with { May = await acts.NarrowAsync(view.May, found, context) };
-        return view.Votes.Count == 0 ? view : view with { Votes = await ComparedAsync(view.Votes, found.State) };
+        return view.Votes.Count == 0
+            ? view
+            : view with
+            {
+                Votes = await MarkChangedBasesAsync(view.Votes, found.State),
+            };
     }
 
     /// <summary>Returns the names of everybody who has acted in the case. A helper holds no post, so is not in the directory.</summary>
@@ -82,7 +87,7 @@ public sealed class CaseQueries(
             .ToDictionary(entry => entry.Person!.Value, entry => entry.PersonName);
 
     /// <summary>Marks each vote of a cell whose base has changed in the register since the vote.</summary>
-    private async Task<IReadOnlyList<VoteResultView>> ComparedAsync(
+    private async Task<IReadOnlyList<VoteResultView>> MarkChangedBasesAsync(
         IReadOnlyList<VoteResultView> votes,
         CaseState @case
     )
@@ -110,13 +115,13 @@ public sealed class CaseQueries(
             found.Entries,
             found.Drawing,
             found.Drawings.Find,
-            await NamingAsync(found, views.Context(viewer, language)),
+            await WithMemberNamesAsync(found, views.Context(viewer, language)),
             await deliveries.OfCaseAsync(id)
         );
     }
 
     /// <summary>Adds to the context the names of members who appear in the history and hold no post.</summary>
-    private async Task<ViewContext> NamingAsync(FoundCase found, ViewContext context)
+    private async Task<ViewContext> WithMemberNamesAsync(FoundCase found, ViewContext context)
     {
         var events = found.Entries.SelectMany(entry => entry.Events).ToArray();
         var changed = events
@@ -134,7 +139,7 @@ public sealed class CaseQueries(
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
-        var context = await NamingAsync(found, views.Context(viewer, language));
+        var context = await WithMemberNamesAsync(found, views.Context(viewer, language));
         var sentences = new HistorySentences(
             found.Drawing,
             found.Drawings.Find,
@@ -236,7 +241,7 @@ public sealed class CaseQueries(
         return end?.Label ?? PeriodEnds.NameOf(result) ?? new Text(result);
     }
 
-    /// <summary>A list shows a secret step by its neutral name.</summary>
+    /// <summary>A list shows a restricted step by its neutral name.</summary>
     private static string? NameOfWaitingStep(CaseListRow row, Definition definition, ViewContext context)
     {
         if (row.Waits is not { } waits)

@@ -20,6 +20,6 @@ public sealed record CaseRowView(
     int Faults
 )
 {
-    /// <summary>The earliest of all limits over the work: the step's own, those over several steps, and that of a written vote.</summary>
+    /// <summary>The earliest deadline of the task: the step's own, those over several steps, and that of a written vote.</summary>
     public DeadlineView? BindingDeadline { get; init; }
 }

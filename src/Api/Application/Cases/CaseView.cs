@@ -45,7 +45,7 @@ public sealed record CaseView
     public required IReadOnlyList<PaperView> Papers { get; init; }
     public required IReadOnlyList<DeadlineView> Deadlines { get; init; }
 
-    /// <summary>The deadline that the header's clock shows: the first late one, else the statutory one, else the next.</summary>
+    /// <summary>The deadline that the header's clock shows: the first overdue one, else the statutory one, else the next.</summary>
     public required DeadlineView? Clock { get; init; }
     public required SuspensionView? Suspension { get; init; }
     public required IReadOnlyList<ProgressView> Progress { get; init; }
@@ -59,7 +59,7 @@ public sealed record CaseView
     [JsonIgnore]
     public bool HasSentData { get; init; }
 
-    /// <summary>The case is need-to-know. GET /api/cases/{id}/circle lists who may know it.</summary>
+    /// <summary>The case is restricted. GET /api/cases/{id}/circle lists who may know it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasCircle { get; init; }
 
@@ -71,7 +71,7 @@ public sealed record CaseView
     public required CaseActsView May { get; init; }
 }
 
-/// <summary>A work item that waits. <c>Mine</c>: the viewer is among its assignees.</summary>
+/// <summary>A task that waits. <c>Mine</c>: the viewer is among its assignees.</summary>
 public sealed record OpenWorkItemView(
     string Id,
     StepReference Step,
@@ -84,13 +84,13 @@ public sealed record OpenWorkItemView(
     bool AwaitsSecondPerson
 )
 {
-    /// <summary>The earliest of all limits over the work: the step's own, those over several steps, and that of a written vote.</summary>
+    /// <summary>The earliest deadline of the task: the step's own, those over several steps, and that of a written vote.</summary>
     public DeadlineView? BindingDeadline { get; init; }
 
     /// <summary>Says that a statutory deadline over several steps is at risk or has passed.</summary>
     public string? DeadlineWarning { get; init; }
 
-    /// <summary>The part that is due, if the step is done in parts (a meeting is convened, then held). Null: the whole step.</summary>
+    /// <summary>The part that is due, if the step has parts (a meeting is convened, then held). Null: the whole step.</summary>
     public string? Part { get; init; }
 
     /// <summary>False for a step that runs by itself, and while the members are asked in writing.</summary>
@@ -153,7 +153,7 @@ public sealed record VoteResultView(
 }
 
 /// <summary>
-/// The actions that a page offers and the API accepts from this viewer. <c>TakeBack</c> is the work item that the viewer may take back.
+/// The actions that a page offers and the API accepts from this viewer. <c>TakeBack</c> is the task that the viewer may take back.
 /// </summary>
 public sealed record CaseActsView(
     bool Withdraw,
@@ -193,10 +193,10 @@ public sealed record CaseActsView(
     /// <summary>The viewer may attach photos and scans to a paper's line, even after the case has ended.</summary>
     public bool Scan { get; init; }
 
-    /// <summary>The viewer may propose a repair for a fault in a need-to-know case. An administrator then approves it.</summary>
+    /// <summary>The viewer may propose a repair for a fault in a restricted case. An administrator then approves it.</summary>
     [JsonIgnore]
     public bool AskRepair { get; init; }
 }
 
-/// <summary>A drawn interrupt that may be raised now, with the fields it asks for beside reason and date.</summary>
+/// <summary>An interrupt that may be raised now, with the fields that it needs besides a reason and a date.</summary>
 public sealed record InterruptView(string Id, string Name, string? Consequence, IReadOnlyList<FieldView> Fields);

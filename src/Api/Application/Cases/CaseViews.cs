@@ -11,7 +11,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>Builds the view of a case for a viewer. Pure: the inputs are the data that storage allowed, the drawing and the day.</summary>
+/// <summary>Builds the view of a case for a viewer. Pure: the inputs are the data that storage allowed, the workflow and the day.</summary>
 internal static class CaseViews
 {
     public static CaseView Of(FoundCase found, ViewContext context)
@@ -21,8 +21,8 @@ internal static class CaseViews
         var definition = found.Drawing;
         var dossier = DossierViews.Of(@case, definition, context);
         var scans = ScannedPapers.In(entries);
-        var undoing = UndoCommands.RightsOf(found, context);
-        var correcting = CorrectionAccess.RightsOf(found, context);
+        var undoRights = UndoCommands.RightsOf(found, context);
+        var correctionRights = CorrectionAccess.RightsOf(found, context);
         var deadlines = @case
             .Deadlines.Values.Where(deadline => deadline.Reminder is null)
             .Select(deadline => DeadlineViews.Of(deadline, @case, definition, context))
@@ -54,66 +54,67 @@ internal static class CaseViews
             OpenedOn = @case.OpenedAt.Day,
             ClosedOn = @case.ClosedAt?.Day,
             OpenWorkItems = [.. @case.WorkItems.Values.Select(item => OpenItem(item, @case, definition, context))],
-            Meanwhile = found.Meanwhile is { } going ? context.Say(going) : null,
-            Dossier =
-            [
-                .. dossier.Lines.Select(line =>
-                    line with
-                    {
-                        Scans = Some([.. line.Scans ?? [], .. scans.OnDossier(line.Code)]),
-                    }
-                ),
-            ],
+            Meanwhile = found.Meanwhile is { } activity ? context.Say(activity) : null,
+            Dossier = [.. dossier.Lines.Select(line => WithScans(line, scans))],
             DossierChecked = dossier.Checked,
             DossierRequired = dossier.Required,
             Dates = Dates(@case, definition),
-            Data = @case.Written.ToImmutableSortedDictionary(
-                visit => visit.Key,
-                visit =>
-                    PrivateFields.Visible(
-                        visit.Value.Data,
-                        PrivateFields.FieldsOf(visit.Key, definition),
-                        PrivateFields.MaySee(context.Viewer.Person, visit.Value.By, @case)
-                    )
-            ),
+            Data = VisibleData(@case, definition, context),
             RulesUsed = RulesUsed(@case, context),
-            Papers =
-            [
-                .. CasePapers
-                    .Of(entries, definition, context)
-                    .Select(paper =>
-                        Paper(paper, context) with
-                        {
-                            Scans = Some([.. scans.On(new(paper.Drawn.Code, paper.Id))]),
-                        }
-                    ),
-            ],
+            Papers = [.. CasePapers.Of(entries, definition, context).Select(paper => WithScans(paper, scans, context))],
             Deadlines = deadlines,
             Clock = DeadlineViews.Leading(deadlines),
-            Suspension = @case.Suspension is { } rest
-                ? new SuspensionView(
-                    rest.On,
-                    rest.Reason,
-                    rest.By == default ? context.Say("Hệ thống", "System") : context.NameOf(rest.By)
-                )
-                : null,
+            Suspension = @case.Suspension is { } suspension ? ViewOf(suspension, context) : null,
             Progress = ProgressViews.Of(@case, entries, definition, context),
             Votes = Votes(@case, entries, definition, context),
             HasAgenda = @case.Agenda is not null,
             HasSentData = found.Messages().Any(),
-            WaitingCorrections = correcting.Waiting.Count(),
+            WaitingCorrections = correctionRights.Waiting.Count(),
             HasCircle = @case.Circle is not null && found.Drawings.Only is null,
             May = CaseActsViews.Of(@case, definition, context) with
             {
-                Discard = undoing.MayDiscard,
-                UndoClosing = undoing.MayUndoClosing ? undoing.Closing : null,
-                Correct = [.. correcting.Correctable.Select(step => Words.Step(step, definition, context))],
-                ReopenFrom = [.. undoing.Reopenable.Select(step => Words.Step(step, definition, context))],
+                Discard = undoRights.MayDiscard,
+                UndoClosing = undoRights.MayUndoClosing ? undoRights.Closing : null,
+                Correct = [.. correctionRights.Correctable.Select(step => Words.Step(step, definition, context))],
+                ReopenFrom = [.. undoRights.Reopenable.Select(step => Words.Step(step, definition, context))],
             },
         };
     }
 
-    private static ScanView[]? Some(ScanView[] scans) => scans.Length == 0 ? null : scans;
+    private static ImmutableSortedDictionary<string, JsonElement> VisibleData(
+        CaseState @case,
+        Definition definition,
+        ViewContext context
+    ) =>
+        @case.Written.ToImmutableSortedDictionary(
+            visit => visit.Key,
+            visit =>
+                PrivateFields.Visible(
+                    visit.Value.Data,
+                    PrivateFields.FieldsOf(visit.Key, definition),
+                    PrivateFields.MaySee(context.Viewer.Person, visit.Value.By, @case)
+                )
+        );
+
+    private static SuspensionView ViewOf(Suspension suspension, ViewContext context)
+    {
+        var by = suspension.By == default ? context.Say("Hệ thống", "System") : context.NameOf(suspension.By);
+        return new(suspension.On, suspension.Reason, by);
+    }
+
+    private static DossierLineView WithScans(DossierLineView line, ScannedPapers scans) =>
+        line with
+        {
+            Scans = NullIfEmpty([.. line.Scans ?? [], .. scans.OnDossier(line.Code)]),
+        };
+
+    private static PaperView WithScans(CasePaper paper, ScannedPapers scans, ViewContext context) =>
+        Paper(paper, context) with
+        {
+            Scans = NullIfEmpty([.. scans.On(new(paper.Drawn.Code, paper.Id))]),
+        };
+
+    private static ScanView[]? NullIfEmpty(ScanView[] scans) => scans.Length == 0 ? null : scans;
 
     public static string Title(CaseState @case, Definition definition, ViewContext context) =>
         $"{context.Say(definition.Name)} · {NameOf(@case, context)}";
@@ -177,8 +178,8 @@ internal static class CaseViews
         };
 
     public static AssigneeView? Claimed(WorkItem item, ViewContext context) =>
-        item.ClaimedBy is { } by && item.Assignees.FirstOrDefault(assignee => assignee.Person == by) is { } who
-            ? context.Assignee(who)
+        item.ClaimedBy is { } by && item.Assignees.FirstOrDefault(assignee => assignee.Person == by) is { } claimant
+            ? context.Assignee(claimant)
             : null;
 
     public static ReturnedView? Returned(WorkItem item, Definition definition, ViewContext context) =>
@@ -209,8 +210,8 @@ internal static class CaseViews
         var dates = new SortedDictionary<string, DateOnly>(StringComparer.Ordinal);
         void Add(string name, DateOnly? day)
         {
-            if (day is { } d)
-                dates[name] = d;
+            if (day is { } date)
+                dates[name] = date;
         }
         var facts = @case.Subject.Facts;
         Add("openedOn", @case.OpenedAt.Day);
@@ -222,11 +223,11 @@ internal static class CaseViews
         {
             Add(step, visit.EventDate);
             if (
-                definition.Nodes.GetValueOrDefault(step) is not HumanStep drawn
+                definition.Nodes.GetValueOrDefault(step) is not HumanStep humanStep
                 || visit.Data.ValueKind != JsonValueKind.Object
             )
                 continue;
-            foreach (var field in drawn.Fields.Where(field => field.Type == FieldType.Date && !field.Private))
+            foreach (var field in humanStep.Fields.Where(field => field.Type == FieldType.Date && !field.Private))
                 if (visit.Data.TryGetProperty(field.Id, out var value))
                     Add($"{step}.{field.Id}", Value.From(value).Day);
         }
@@ -277,41 +278,35 @@ internal static class CaseViews
             .SelectMany(entry =>
                 entry.Events.OfType<WorkItemCompleted>().Select(done => AsCorrected(done, entry, @case))
             )
-            .Select(done => (Done: done, Found: CountsOf(done)))
-            .Where(entry => entry.Found is not null)
+            .Select(done => (Done: done, Counts: CountsOf(done)))
+            .Where(entry => entry.Counts is not null)
             .ToArray();
-        return
-        [
-            .. counted.Select(
-                (entry, index) =>
-                {
-                    var done = entry.Done;
-                    var (all, present, needed, @for) = entry.Found!.Value;
-                    var replaced =
-                        counted.Skip(index + 1).Any(later => later.Done.Step == done.Step)
-                        || @case.Visits.GetValueOrDefault(done.Step) is { Lapsed: true };
-                    var label = (definition.Nodes.GetValueOrDefault(done.Step) as HumanStep)
-                        ?.Outcome(done.Outcome)
-                        ?.Label
-                        ?? new Text(done.Outcome);
-                    return new VoteResultView(
-                        done.Step,
-                        Words.Step(done.Step, definition, context).Name,
-                        done.On,
-                        context.Say(label),
-                        done.Explanation is { } words ? context.Say(words) : "",
-                        all,
-                        present,
-                        needed,
-                        @for,
-                        replaced
-                    )
-                    {
-                        Sitting = SittingOf(done, context),
-                    };
-                }
-            ),
-        ];
+        return [.. counted.Select((vote, index) => ViewOf(vote.Done, index))];
+
+        VoteResultView ViewOf(WorkItemCompleted done, int index)
+        {
+            var (all, present, needed, @for) = counted[index].Counts!.Value;
+            var replaced =
+                counted.Skip(index + 1).Any(later => later.Done.Step == done.Step)
+                || @case.Visits.GetValueOrDefault(done.Step) is { Lapsed: true };
+            var label = (definition.Nodes.GetValueOrDefault(done.Step) as HumanStep)?.Outcome(done.Outcome)?.Label
+                ?? new Text(done.Outcome);
+            return new VoteResultView(
+                done.Step,
+                Words.Step(done.Step, definition, context).Name,
+                done.On,
+                context.Say(label),
+                done.Explanation is { } words ? context.Say(words) : "",
+                all,
+                present,
+                needed,
+                @for,
+                replaced
+            )
+            {
+                Sitting = SittingOf(done, context),
+            };
+        }
     }
 
     /// <summary>Takes the counts from the visit, because the step may have been corrected after it was completed.</summary>
@@ -332,9 +327,9 @@ internal static class CaseViews
         if (done.Vote is { } vote)
             return (vote.Base, vote.PresentNeeded, vote.Needed, vote.For);
         // a ballot with several grades
-        int? Found(string number) => done.Record is { } record ? Value.At(record, number).Whole : null;
+        int? RecordedCount(string number) => done.Record is { } record ? Value.At(record, number).Whole : null;
         return
-            (Found("base"), Found("presentNeeded"), Found("needed"), Found("sum"))
+            (RecordedCount("base"), RecordedCount("presentNeeded"), RecordedCount("needed"), RecordedCount("sum"))
                 is ({ } all, { } present, { } needed, { } sum)
             ? (all, present, needed, sum)
             : null;

@@ -9,8 +9,9 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>
-/// Shows the circle of a case to its members and to the head of the body that handles the case. The head also reads the access log and may
-/// ask to join the circle. A person who can take the case over may ask too. For everybody else the case does not exist.
+/// Lists the people with access to a restricted case (its circle). They can read the list, and so can the head of the
+/// handling body, who also reads the access log. That head, or a person who can take the case over, may request access.
+/// For everybody else the case does not exist.
 /// </summary>
 public sealed class CircleQueries(
     CaseStore cases,
@@ -26,29 +27,36 @@ public sealed class CircleQueries(
         var found = await cases.FindAsync(scope, id);
         if (found is { State.Circle: null })
             return null;
-        var heads = await circles.IsHeadedByAsync(id, Posts(viewer), RolesOf(viewer), scope.Now);
-        if (found is { Drawings.Only: not null } && !heads)
+        var isHead = await circles.IsHeadedByAsync(id, PostKeysOf(viewer), RolesOf(viewer), scope.Now);
+        if (found is { Drawings.Only: not null } && !isHead)
             return null;
-        if (found is null && !heads && !await MayStepInAsync(viewer, id))
+        if (found is null && !isHead && !await MayTakeOverAsync(viewer, id))
             return null;
         var state = found?.State ?? (await cases.FindAsync(ReadScope.ForSystem, id))!.State;
         var context = views.Context(viewer, language);
         var mayAsk =
             found is null
-            && (await dryRuns.RefusalOfAsync(state, Asking(viewer, state, null, context)))?.Code
+            && (await dryRuns.RefusalOfAsync(state, AccessRequest(viewer, state, null, context)))?.Code
                 == Refusal.ReasonMissing.Code;
         var isInvolved = state.Circle?.Values.Any(row => row.As == Knower.Involved && row.Person == viewer.Person);
-        var headedAtItsEnd = heads && state.IsClosed && isInvolved == false;
+        var headedAtItsEnd = isHead && state.IsClosed && isInvolved == false;
         if (found is null && !mayAsk && !headedAtItsEnd)
             return null;
-        if (found is null && !heads)
+        if (found is null && !isHead)
             return new(id.ToString(), state.Number, false, [], [], [], null, true);
         var rows = await circles.PeopleAsync(id);
         var now = viewer.ForReads().Now;
         var names = rows.Where(row => row.Person is not null)
             .GroupBy(row => row.Person!.Value)
             .ToDictionary(same => same.Key, same => same.First().Name);
-        var seen = heads ? await circles.LooksAsync(id, cursor) : null;
+        var accessLog = isHead ? await circles.LooksAsync(id, cursor) : null;
+        var logEntries = accessLog?.Items.Select(visit => new AccessLogEntryView(
+            names.GetValueOrDefault(visit.Person) ?? context.NameOf(visit.Person),
+            visit.First.InVietnam,
+            visit.Last.InVietnam,
+            visit.Times
+        ))
+            ?? [];
         return new(
             id.ToString(),
             state.Number,
@@ -62,19 +70,7 @@ public sealed class CircleQueries(
                     .Select(row => Of(row, state, context)),
             ],
             [.. rows.Where(row => row.As == Knower.Involved && row.Until is null).Select(row => row.Name)],
-            seen is null
-                ? null
-                : new(
-                    [
-                        .. seen.Items.Select(look => new AccessLogEntryView(
-                            names.GetValueOrDefault(look.Person) ?? context.NameOf(look.Person),
-                            look.First.InVietnam,
-                            look.Last.InVietnam,
-                            look.Times
-                        )),
-                    ],
-                    seen.Next
-                ),
+            accessLog is null ? null : new([.. logEntries], accessLog.Next),
             mayAsk
         );
     }
@@ -83,7 +79,7 @@ public sealed class CircleQueries(
     public async Task<IReadOnlyList<HeadedCase>> HeadedAsync(Viewer viewer)
     {
         var headed = new HashSet<HeadedCase>();
-        foreach (var (role, organisation) in Posts(viewer))
+        foreach (var (role, organisation) in PostKeysOf(viewer))
             headed.UnionWith(
                 await circles.HeadedByAsync(viewer.Person, role, organisation, RolesOf(viewer), viewer.ForReads().Now)
             );
@@ -96,39 +92,39 @@ public sealed class CircleQueries(
     }
 
     /// <summary>
-    /// Adds the head of the handling body, or an inspection head above it, to the circle for a limited time. Anybody else gets the same
-    /// answer as for a case that does not exist.
+    /// Gives temporary access to the head of the handling body, or to an inspection head above it. Anybody else gets
+    /// the same answer as for a case that does not exist.
     /// </summary>
     public async Task<ActResult> AskAsync(Viewer viewer, CaseId id, string? reason, Idempotency? idempotency = null)
     {
         if (
             (
-                !await circles.IsHeadedByAsync(id, Posts(viewer), RolesOf(viewer), viewer.ForReads().Now)
-                && !await MayStepInAsync(viewer, id)
+                !await circles.IsHeadedByAsync(id, PostKeysOf(viewer), RolesOf(viewer), viewer.ForReads().Now)
+                && !await MayTakeOverAsync(viewer, id)
             ) || await cases.FindAsync(ReadScope.ForSystem, id) is not { } found
         )
             return ActResult.No(Refusal.NoSuchCase);
         return CaseCommands.Result(
             await runner.HandleAsync(
                 id,
-                Asking(viewer, found.State, reason, views.Context(viewer, Language.Vietnamese)),
+                AccessRequest(viewer, found.State, reason, views.Context(viewer, Language.Vietnamese)),
                 idempotency
             )
         );
     }
 
-    private Task<bool> MayStepInAsync(Viewer viewer, CaseId id) =>
+    private Task<bool> MayTakeOverAsync(Viewer viewer, CaseId id) =>
         circles.IsBelowAsync(
             id,
             [.. PostsOf(viewer).Where(post => post.Role == Roles.InspectionHead).Select(post => post.Path)]
         );
 
-    private static AskToKnow Asking(Viewer viewer, CaseState @case, string? reason, ViewContext context) =>
+    private static AskToKnow AccessRequest(Viewer viewer, CaseState @case, string? reason, ViewContext context) =>
         new(reason) { By = Actors.At(viewer, @case.Organisation, context) };
 
     private Roles RolesOf(Viewer viewer) => views.Context(viewer, Language.Vietnamese).Organisations.Roles;
 
-    private static (string Role, OrganisationId Organisation)[] Posts(Viewer viewer) =>
+    private static (string Role, OrganisationId Organisation)[] PostKeysOf(Viewer viewer) =>
         [.. PostsOf(viewer).Select(post => (post.Role, post.Organisation))];
 
     private static ImmutableArray<ViewerPost> PostsOf(Viewer viewer) => viewer.IsUnconfirmed ? [] : viewer.Posts;
@@ -146,14 +142,14 @@ public sealed class CircleQueries(
                 : row.Person is null ? context.OrganisationName(row.Organisation)
                 : null,
             row.As,
-            Words(row, @case, context),
+            DescribePart(row, @case, context),
             row.Since.InVietnam,
             row.Until?.InVietnam,
             row.Why,
             row.By
         );
 
-    private string Words(Knower row, CaseState @case, ViewContext context)
+    private string DescribePart(Knower row, CaseState @case, ViewContext context)
     {
         var step = row.Step is { } id
             ? Procedures.Api.Application.Cases.Words.Step(id, views.Definition(@case), context).Name

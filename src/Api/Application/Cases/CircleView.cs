@@ -2,10 +2,10 @@ using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>The people who may know a need-to-know case, and the people who have opened it.</summary>
+/// <summary>The people with access to a restricted case, and those who have opened it.</summary>
 /// <param name="Inside">the viewer may open the case itself</param>
 /// <param name="Looks">the access log, for the head of the body that handles the case; null for everybody else</param>
-/// <param name="MayAsk">the viewer can join the circle by giving a reason</param>
+/// <param name="MayAsk">the viewer can get access by giving a reason</param>
 public sealed record CircleView(
     string Case,
     string Number,
@@ -17,10 +17,11 @@ public sealed record CircleView(
     bool MayAsk
 );
 
+/// <summary>A person or a body with access to a restricted case.</summary>
 /// <param name="Part">handles, named, asked, inspects or keeps</param>
 /// <param name="For">the person's part in the case, in words</param>
-/// <param name="Until">null: as long as the person has the work</param>
-/// <param name="By">whose action added the person to the circle</param>
+/// <param name="Until">null: as long as the person has the task</param>
+/// <param name="By">whose action gave the person access</param>
 public sealed record KnowerView(
     string Name,
     string? Post,

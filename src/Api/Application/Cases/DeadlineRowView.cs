@@ -2,7 +2,7 @@ using Procedures.Api.Application.Viewing;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>A deadline in the list of deadlines: whose case, what, who has it.</summary>
+/// <summary>A row in the list of deadlines, with its case, step and assignees.</summary>
 public sealed record DeadlineRowView(
     CaseReference Case,
     DeadlineView Deadline,

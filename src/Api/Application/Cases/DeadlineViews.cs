@@ -15,33 +15,32 @@ internal static class DeadlineViews
         Reached = "reached";
 
     /// <summary>A deadline is near when this many working days, or fewer, are left.</summary>
-    private const int NearFrom = 2;
+    private const int DueSoonDays = 2;
 
     public static DeadlineView Of(Deadline deadline, CaseState @case, Definition definition, ViewContext context)
     {
-        var span = deadline.IsSpan ? definition.Spans.FirstOrDefault(each => each.Id == deadline.Of) : null;
+        var span = deadline.IsSpan ? definition.Spans.FirstOrDefault(candidate => candidate.Id == deadline.Of) : null;
         var name = span?.Name ?? definition.Nodes.GetValueOrDefault(deadline.Of)?.Label ?? new Text(deadline.Of);
         var calendar = context.CalendarOf(@case.Organisation);
         var paused = !deadline.IsWait && (deadline.RestingWith is not null || @case.Status == CaseStatus.Suspended);
-        var left =
+        var daysLeft =
             paused && deadline.Length is not null
                 ? deadline.RestingWith
                     ?? calendar.WorkingDaysBetween(@case.Suspension?.On ?? context.Today, deadline.Due)
                 : calendar.WorkingDaysBetween(context.Today, deadline.Due);
         var length = calendar.WorkingDaysBetween(deadline.Start, deadline.Due) - deadline.RestedFor;
         var allowed = Math.Max(0, length);
-        var used = Math.Max(0, length - left);
-        var state =
-            deadline.IsWait ? Waiting
-            : paused ? Paused
-            : context.Today > deadline.Due
-                ? span is { ComesByItself: true } ? Reached
-                    : Late
-            : left <= NearFrom ? Soon
-            : Running;
-        // the day after the due day is late, even if only days off have passed since
-        if (state == Late && left >= 0)
-            left = -1;
+        var used = Math.Max(0, length - daysLeft);
+        var state = StateOf(deadline.Due, daysLeft, context.Today) switch
+        {
+            _ when deadline.IsWait => Waiting,
+            _ when paused => Paused,
+            Late when span is { ComesByItself: true } => Reached,
+            var byDate => byDate,
+        };
+        // the day after the due date is late, even if only days off have passed since
+        if (state == Late && daysLeft >= 0)
+            daysLeft = -1;
         var mayExtend =
             span is { Extension: not null }
             && deadline.Extensions == 0
@@ -57,8 +56,8 @@ internal static class DeadlineViews
                     $"Tạm dừng, vẫn là ngày {deadline.Due.Print()}",
                     $"Paused, still on {deadline.Due.Print()}"
                 )
-                : Words(state, left, deadline.Due, context);
-        // the legal due day still applies, but the text says that it passed before the case or the work existed
+                : Words(state, daysLeft, deadline.Due, context);
+        // the legal due date still applies, but the text says that it passed before the case or the work existed
         if (state == Late && definition.Start.OpensByItself && deadline.Due < @case.OpenedAt.Day)
             words = context.Say(
                 $"Hạn {deadline.Due.Print()} đã qua trước khi mở hồ sơ",
@@ -83,7 +82,7 @@ internal static class DeadlineViews
             context.Say(deadline.Explanation),
             deadline.Statutory,
             state,
-            left,
+            daysLeft,
             used,
             allowed,
             deadline.Extensions,
@@ -92,7 +91,7 @@ internal static class DeadlineViews
         );
     }
 
-    /// <summary>Returns a deadline for a row of a list: the due day and the time left, without the explanation.</summary>
+    /// <summary>Returns a deadline for a row of a list: the due date and the time left, without the explanation.</summary>
     public static DeadlineView? OfRow(
         DateOnly? due,
         bool statutory,
@@ -104,13 +103,10 @@ internal static class DeadlineViews
     {
         if (due is not { } day)
             return null;
-        var left = context.CalendarOf(organisation).WorkingDaysBetween(context.Today, day);
-        var state =
-            context.Today > day ? Late
-            : left <= NearFrom ? Soon
-            : Running;
-        if (state == Late && left >= 0)
-            left = -1;
+        var daysLeft = context.CalendarOf(organisation).WorkingDaysBetween(context.Today, day);
+        var state = StateOf(day, daysLeft, context.Today);
+        if (state == Late && daysLeft >= 0)
+            daysLeft = -1;
         return new DeadlineView(
             0,
             step,
@@ -120,43 +116,50 @@ internal static class DeadlineViews
             "",
             statutory,
             state,
-            left,
+            daysLeft,
             0,
             0,
             0,
             false,
-            Briefly(state, left, context)
+            ShortText(state, daysLeft, context)
         );
     }
 
-    private static string Briefly(string state, int left, ViewContext context) =>
+    private static string StateOf(DateOnly due, int daysLeft, DateOnly today)
+    {
+        if (today > due)
+            return Late;
+        return daysLeft <= DueSoonDays ? Soon : Running;
+    }
+
+    private static string ShortText(string state, int daysLeft, ViewContext context) =>
         state switch
         {
-            Late => context.Say($"Quá hạn {-left} ngày", $"{Days(-left, "day")} late"),
-            _ when left == 0 => context.Say("Hôm nay", "Today"),
-            _ => context.Say($"Còn {left} ngày", $"{Days(left, "day")} left"),
+            Late => context.Say($"Quá hạn {-daysLeft} ngày", $"{Days(-daysLeft, "day")} late"),
+            _ when daysLeft == 0 => context.Say("Hôm nay", "Today"),
+            _ => context.Say($"Còn {daysLeft} ngày", $"{Days(daysLeft, "day")} left"),
         };
 
-    /// <summary>The deadline that a case's clock shows: a late one first, then the statutory one, then the nearest.</summary>
+    /// <summary>The deadline that a case's clock shows: an overdue one first, then the statutory one, then the nearest.</summary>
     public static DeadlineView? Leading(IEnumerable<DeadlineView> deadlines) =>
         deadlines
-            .Where(each => each.State is not (Waiting or Reached))
-            .OrderBy(each => each.State == Late ? 0 : 1)
-            .ThenBy(each => each.Statutory ? 0 : 1)
-            .ThenBy(each => each.Due)
+            .Where(deadline => deadline.State is not (Waiting or Reached))
+            .OrderBy(deadline => deadline.State == Late ? 0 : 1)
+            .ThenBy(deadline => deadline.Statutory ? 0 : 1)
+            .ThenBy(deadline => deadline.Due)
             .FirstOrDefault();
 
-    public static string Words(string state, int left, DateOnly due, ViewContext context) =>
+    public static string Words(string state, int daysLeft, DateOnly due, ViewContext context) =>
         state switch
         {
             Waiting => context.Say($"Chờ đến {due.Print()}", $"Waits until {due.Print()}"),
             Reached => context.Say("Đã đến ngày", "The day has come"),
-            Paused when left < 0 => context.Say(
-                $"Tạm dừng, đã quá hạn {-left} ngày làm việc",
-                $"Paused, {Days(-left)} late"
+            Paused when daysLeft < 0 => context.Say(
+                $"Tạm dừng, đã quá hạn {-daysLeft} ngày làm việc",
+                $"Paused, {Days(-daysLeft)} late"
             ),
-            Paused => context.Say($"Tạm dừng, còn {left} ngày làm việc", $"Paused, {Days(left)} left"),
-            _ => context.Say(LimitWords.Left(left)),
+            Paused => context.Say($"Tạm dừng, còn {daysLeft} ngày làm việc", $"Paused, {Days(daysLeft)} left"),
+            _ => context.Say(LimitWords.Left(daysLeft)),
         };
 
     private static string Days(int days, string unit = "working day") => days == 1 ? $"1 {unit}" : $"{days} {unit}s";

@@ -17,7 +17,7 @@ internal static class DeliveryViews
         NotSent = "not-sent",
         Unknown = "unknown";
 
-    /// <summary>Returns null for an event that is no reminder or notice.</summary>
+    /// <summary>Returns null for an event that is not a reminder or notice.</summary>
     public static IReadOnlyList<DeliveryView>? Of(
         CaseEntry entry,
         CaseEvent @event,

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Cases;
 public sealed record EndedWorkView(string Step, IReadOnlyList<AssigneeView> Assignees)
 {
     /// <param name="before">the case as the viewer sees it, so hidden work is not listed</param>
-    /// <param name="done">the work item that is completed; null when the act is one on the whole case</param>
+    /// <param name="done">the task that is completed; null when the act is one on the whole case</param>
     internal static IReadOnlyList<EndedWorkView> Of(
         Decision decision,
         CaseState before,

@@ -18,8 +18,8 @@ internal sealed class HistorySentences(
     CaseDeliveries? deliveries
 )
 {
-    private readonly Dictionary<int, string> stepOf = [];
-    private readonly Dictionary<int, DateOnly> dueOf = [];
+    private readonly Dictionary<int, string> stepByTask = [];
+    private readonly Dictionary<int, DateOnly> dueByDeadline = [];
 
     // step names come from the version on which the case ran at that time
     private Definition definition = latest;
@@ -36,7 +36,7 @@ internal sealed class HistorySentences(
             )
             {
                 if (together[0] == tick)
-                    yield return Ticked(together);
+                    yield return DescribeTicks(together);
             }
             else if (Describe(@event, entry) is { } line)
             {
@@ -53,22 +53,29 @@ internal sealed class HistorySentences(
     private HistoryLineView? Describe(CaseEvent @event, CaseEntry entry)
     {
         if (@event is WorkItemOpened { Item: var item })
-            stepOf[item.Id] = item.Step;
-        if (@event is WorkItemRedrawn { Item: var again })
-            stepOf[again.Id] = again.Step;
+            stepByTask[item.Id] = item.Step;
+        if (@event is WorkItemRedrawn { Item: var migratedItem })
+            stepByTask[migratedItem.Id] = migratedItem.Step;
         if (@event is MigrationUndone or TakenBack or CaseRewound)
-            dueOf.Clear();
+            dueByDeadline.Clear();
         if (VersionIn(@event) is { } version)
             definition = versions(version) ?? definition;
-        return @event switch
+        return DescribeTaskEvent(@event, entry)
+            ?? DescribeVoteEvent(@event)
+            ?? DescribePaperEvent(@event)
+            ?? DescribeCorrectionEvent(@event)
+            ?? DescribeMessageEvent(@event)
+            ?? DescribeRegisterEvent(@event)
+            ?? DescribeStatusEvent(@event)
+            ?? DescribeAdministrationEvent(@event)
+            ?? DescribeCampaignEvent(@event);
+    }
+
+    private HistoryLineView? DescribeTaskEvent(CaseEvent @event, CaseEntry entry) =>
+        @event switch
         {
-            CaseOpened opened => Line(
-                "case-opened",
-                $"Mở hồ sơ {opened.Number}: {definition.Name.Vi}, {opened.Subject.Name}.",
-                $"Opened case {opened.Number}: {definition.Name.En}, {context.CaseName(opened.Subject.Name, opened.Organisation)}."
-            ),
-            WorkItemOpened opened => Opened(opened.Item),
-            WorkItemCompleted done => Completed(done),
+            WorkItemOpened opened => DescribeNewTask(opened.Item),
+            WorkItemCompleted done => DescribeCompletion(done),
             WorkItemClosed closed => Line(
                 "work-item-closed",
                 $"Việc “{Step(closed.Step)}” được đóng lại.",
@@ -76,7 +83,7 @@ internal sealed class HistorySentences(
                 closed.Reason,
                 closed.Step
             ),
-            WorkItemAssigned assigned => Assigned(assigned, entry),
+            WorkItemAssigned assigned => DescribeAssignment(assigned, entry),
             PartVoided voided => Line(
                 "part-voided",
                 $"Hủy phần đã xong của “{Step(voided.Step)}” để làm lại: {PartName(voided).Vi}.",
@@ -84,33 +91,60 @@ internal sealed class HistorySentences(
                 voided.Reason,
                 voided.Step
             ),
-            SheetEntered entered => Line(
-                "vote-entered",
-                $"Đã nhập phiếu kiểm, chờ {People(entered.Second)} xác nhận.",
-                $"Entered the count; {People(entered.Second)} has to confirm it.",
-                null,
-                stepOf.GetValueOrDefault(entered.WorkItem)
-            ),
-            SheetDisputed { Unconfirmed: not null } unconfirmed => Line(
-                "vote-disputed",
-                $"Phiếu kiểm chưa được xác nhận, chuyển lại {People(unconfirmed.First)}.",
-                $"The count was not confirmed; it went back to {People(unconfirmed.First)}.",
-                unconfirmed.Reason,
-                stepOf.GetValueOrDefault(unconfirmed.WorkItem)
-            ),
-            SheetDisputed disputed => Line(
-                "vote-disputed",
-                $"Người thứ hai không xác nhận phiếu kiểm, chuyển lại {People(disputed.First)}.",
-                $"The second person disputed the count; it went back to {People(disputed.First)}.",
-                disputed.Reason,
-                stepOf.GetValueOrDefault(disputed.WorkItem)
-            ),
             SheetRowMoved { Row.PutOff: { } day, Reason: { } why } moved => Line(
                 "work-item-put-off",
                 $"Hoãn “{Step(moved.Step)}” đến ngày {day.Print()}.",
                 $"Put “{Step(moved.Step)}” off to {day.Print()}.",
                 why,
                 moved.Step
+            ),
+            Rerouted rerouted => Line(
+                "rerouted",
+                $"Việc “{Step(rerouted.Step)}” chuyển sang “{Step(rerouted.To)}”.",
+                $"“{Step(rerouted.Step)}” was routed to “{Step(rerouted.To)}”.",
+                context.Say(rerouted.Reason),
+                rerouted.Step
+            ),
+            WorkItemRedrawn redrawn when redrawn.From != redrawn.Item.Step => Line(
+                "work-item-redrawn",
+                $"Việc đang làm nay thuộc bước “{Step(redrawn.Item.Step)}”, do {People(redrawn.Item.Assignees)} xử lý.",
+                $"The work is now at “{Step(redrawn.Item.Step)}”, with {People(redrawn.Item.Assignees)}.",
+                null,
+                redrawn.Item.Step
+            ),
+            TakenBack takenBack => Line(
+                "taken-back",
+                $"Lấy lại việc “{Step(takenBack.Step)}” vừa làm.",
+                $"Took back “{Step(takenBack.Step)}”.",
+                null,
+                takenBack.Step
+            ),
+            _ => null,
+        };
+
+    private HistoryLineView? DescribeVoteEvent(CaseEvent @event) =>
+        @event switch
+        {
+            SheetEntered entered => Line(
+                "vote-entered",
+                $"Đã nhập phiếu kiểm, chờ {People(entered.Second)} xác nhận.",
+                $"Entered the count; {People(entered.Second)} has to confirm it.",
+                null,
+                stepByTask.GetValueOrDefault(entered.WorkItem)
+            ),
+            SheetDisputed { Unconfirmed: not null } unconfirmed => Line(
+                "vote-disputed",
+                $"Phiếu kiểm chưa được xác nhận, chuyển lại {People(unconfirmed.First)}.",
+                $"The count was not confirmed; it went back to {People(unconfirmed.First)}.",
+                unconfirmed.Reason,
+                stepByTask.GetValueOrDefault(unconfirmed.WorkItem)
+            ),
+            SheetDisputed disputed => Line(
+                "vote-disputed",
+                $"Người thứ hai không xác nhận phiếu kiểm, chuyển lại {People(disputed.First)}.",
+                $"The second person disputed the count; it went back to {People(disputed.First)}.",
+                disputed.Reason,
+                stepByTask.GetValueOrDefault(disputed.WorkItem)
             ),
             AgendaChanged { Added: > 0 } agenda => Line(
                 "agenda-changed",
@@ -139,7 +173,13 @@ internal sealed class HistorySentences(
                 round.Reason,
                 round.Item.Step
             ),
-            DossierTicked ticked => Ticked(ticked),
+            _ => null,
+        };
+
+    private HistoryLineView? DescribePaperEvent(CaseEvent @event) =>
+        @event switch
+        {
+            DossierTicked ticked => DescribeTicks(ticked),
             Lapsed { Codes.IsEmpty: false } lapsed => Line(
                 "lapsed",
                 $"Hết hiệu lực: {string.Join(", ", lapsed.Codes)}. Số đã cấp được giữ, không dùng lại.",
@@ -153,21 +193,41 @@ internal sealed class HistorySentences(
                 amendment.Reason,
                 issued.Paper.Step
             ),
-            PaperIssued issued => Issued(issued.Paper),
-            StepCorrected corrected => Corrected(corrected),
-            CorrectionProposed { Reopens: true, Correction: var wanted } => Line(
-                "correction-proposed",
-                $"Đề nghị mở lại bước “{Step(wanted.Step)}” để sửa.",
-                $"Proposed to reopen “{Step(wanted.Step)}” and correct it.",
-                wanted.Reason,
-                wanted.Step
+            PaperIssued issued => DescribeIssue(issued.Paper),
+            PaperScanned scanned => Line(
+                "paper-scanned",
+                $"Thêm {scanned.Files.Length} ảnh, bản quét của {NameOf(scanned.Line).Vi}.",
+                $"Added {scanned.Files.Length} photos or scans of {NameOf(scanned.Line).En}.",
+                null,
+                scanned.Line.Step
             ),
-            CorrectionProposed { Correction: var wanted } => Line(
+            ScanTakenOff removal => Line(
+                "scan-taken-off",
+                $"Bỏ một ảnh, bản quét của {NameOf(removal.Line).Vi}.",
+                $"Took a photo or scan of {NameOf(removal.Line).En} off.",
+                removal.Reason,
+                removal.Line.Step
+            ),
+            _ => null,
+        };
+
+    private HistoryLineView? DescribeCorrectionEvent(CaseEvent @event) =>
+        @event switch
+        {
+            StepCorrected corrected => DescribeCorrection(corrected),
+            CorrectionProposed { Reopens: true, Correction: var proposal } => Line(
                 "correction-proposed",
-                $"Đề nghị đính chính “{Step(wanted.Step)}”.",
-                $"Proposed to correct “{Step(wanted.Step)}”.",
-                wanted.Reason,
-                wanted.Step
+                $"Đề nghị mở lại bước “{Step(proposal.Step)}” để sửa.",
+                $"Proposed to reopen “{Step(proposal.Step)}” and correct it.",
+                proposal.Reason,
+                proposal.Step
+            ),
+            CorrectionProposed { Correction: var proposal } => Line(
+                "correction-proposed",
+                $"Đề nghị đính chính “{Step(proposal.Step)}”.",
+                $"Proposed to correct “{Step(proposal.Step)}”.",
+                proposal.Reason,
+                proposal.Step
             ),
             CorrectionDeclined declined => Line(
                 "correction-declined",
@@ -176,33 +236,30 @@ internal sealed class HistorySentences(
                 declined.Reason,
                 declined.Step
             ),
-            PaperScanned scanned => Line(
-                "paper-scanned",
-                $"Thêm {scanned.Files.Length} ảnh, bản quét của {NameOf(scanned.Line).Vi}.",
-                $"Added {scanned.Files.Length} photos or scans of {NameOf(scanned.Line).En}.",
+            CaseRewound { Step: { } step } rewound => Line(
+                "case-rewound",
+                $"Mở lại hồ sơ từ bước “{Step(step)}”. Bước này và các việc sau đó không còn giá trị.",
+                $"Reopened the case from “{Step(step)}”. That step and all after it are void.",
+                rewound.Reason,
+                step
+            ),
+            _ => null,
+        };
+
+    private HistoryLineView? DescribeMessageEvent(CaseEvent @event) =>
+        @event switch
+        {
+            DeadlineChanged changed => DescribeDeadlineChange(changed),
+            DeadlineEnded ended => DescribeDeadlineEnd(ended),
+            Reminded reminded => DescribeReminder(reminded),
+            DataSent sent => DescribeSentData(sent),
+            NoticeSent { To.IsEmpty: false } sent => Line(
+                "notice-sent",
+                $"Gửi thông báo “{sent.Subject.Vi}” tới {Names(sent.To)}.",
+                $"Sent the notice “{sent.Subject.En}” to {Names(sent.To)}.",
                 null,
-                scanned.Line.Step
+                sent.Step
             ),
-            ScanTakenOff taken => Line(
-                "scan-taken-off",
-                $"Bỏ một ảnh, bản quét của {NameOf(taken.Line).Vi}.",
-                $"Took a photo or scan of {NameOf(taken.Line).En} off.",
-                taken.Reason,
-                taken.Line.Step
-            ),
-            DeadlineChanged changed => Changed(changed),
-            DeadlineEnded ended => Ended(ended),
-            Reminded reminded => Reminded(reminded),
-            DataSent sent => Sent(sent),
-            NoticeSent sent => sent.To.IsEmpty
-                ? null
-                : Line(
-                    "notice-sent",
-                    $"Gửi thông báo “{sent.Subject.Vi}” tới {Names(sent.To)}.",
-                    $"Sent the notice “{sent.Subject.En}” to {Names(sent.To)}.",
-                    null,
-                    sent.Step
-                ),
             MeetingCalled called => Line(
                 "meeting-called",
                 $"{called.Words.Vi}: báo {called.To.Length} đồng chí qua thư{(called.Changed is { } changed ? $" ({changed.Vi})" : "")}.",
@@ -210,47 +267,72 @@ internal sealed class HistorySentences(
                 called.Reason,
                 called.Step
             ),
+            CommentAdded comment => Line("comment-added", "Ghi ý kiến vào hồ sơ.", "Left a remark.", comment.Text),
+            QuestionAsked { Question.ColleagueName: var colleague } question => Line(
+                "question-asked",
+                $"Hỏi riêng đồng chí {colleague}.",
+                $"Asked {colleague} in private.",
+                question.Text
+            ),
+            QuestionAnswered { Question.AskerName: var asker } answer => Line(
+                "question-answered",
+                $"Trả lời riêng đồng chí {asker}.",
+                $"Answered {asker} in private.",
+                answer.Text
+            ),
+            QuestionWithdrawn { Question.ColleagueName: var colleague } => Line(
+                "question-withdrawn",
+                $"Rút câu hỏi đã gửi đồng chí {colleague}.",
+                $"Withdrew the question to {colleague}."
+            ),
+            _ => null,
+        };
+
+    private HistoryLineView? DescribeRegisterEvent(CaseEvent @event) =>
+        @event switch
+        {
+            RegisterChanged { Effects.IsEmpty: false } register => Line(
+                "register-changed",
+                string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, context).Vi)),
+                string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, context).En)),
+                null,
+                register.Step
+            ),
+            RegisterUndone => Line(
+                "register-undone",
+                "Sổ đảng viên bỏ những gì các bước đó đã ghi.",
+                "The register took back what those steps had written."
+            ),
+            DeathNoted { IsUndone: false } => Line(
+                DeathNoted.Name,
+                "Sổ đảng viên ghi đồng chí đã từ trần.",
+                "The register notes that the person has died."
+            ),
+            DeathNoted => Line(
+                DeathNoted.Name,
+                "Việc từ trần đã ghi nhầm và được hủy.",
+                "The death was noted by mistake and is undone."
+            ),
+            SubjectJoined joined => Line(
+                "subject-joined",
+                $"Hồ sơ chuyển sang mục {joined.Name} của cùng người trong sổ.",
+                $"The case is about {joined.Name}, the other entry of the same person."
+            ),
+            _ => null,
+        };
+
+    private HistoryLineView? DescribeStatusEvent(CaseEvent @event) =>
+        @event switch
+        {
+            CaseOpened opened => Line(
+                "case-opened",
+                $"Mở hồ sơ {opened.Number}: {definition.Name.Vi}, {opened.Subject.Name}.",
+                $"Opened case {opened.Number}: {definition.Name.En}, {context.CaseName(opened.Subject.Name, opened.Organisation)}."
+            ),
             CaseNamed named => Line(
                 "case-named",
                 $"Hồ sơ được gọi là “{named.Title}”.",
                 $"The case is called “{named.Title}”."
-            ),
-            RegisterChanged register => register.Effects.IsEmpty
-                ? null
-                : Line(
-                    "register-changed",
-                    string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, context).Vi)),
-                    string.Join(" ", register.Effects.Select(effect => RegisterSentences.Of(effect, context).En)),
-                    null,
-                    register.Step
-                ),
-            TokenFaulted => Line(
-                "token-faulted",
-                "Hồ sơ gặp trục trặc ở một bước, đã chuyển quản trị xem xét. Các bước khác vẫn chạy.",
-                "A step got into trouble and waits for an administrator; the others go on."
-            ),
-            TokenRepaired repaired => Line(
-                "token-repaired",
-                repaired.Act switch
-                {
-                    RepairAct.Retry => "Quản trị cho chạy lại bước gặp trục trặc.",
-                    RepairAct.Skip => "Quản trị cho bỏ qua bước gặp trục trặc.",
-                    RepairAct.Move => $"Quản trị chuyển hồ sơ sang bước “{Step(repaired.To)}”.",
-                },
-                repaired.Act switch
-                {
-                    RepairAct.Retry => "An administrator ran the step in trouble again.",
-                    RepairAct.Skip => "An administrator skipped the step in trouble.",
-                    RepairAct.Move => $"An administrator moved the case to “{Step(repaired.To)}”.",
-                },
-                repaired.Reason
-            ),
-            Rerouted rerouted => Line(
-                "rerouted",
-                $"Việc “{Step(rerouted.Step)}” chuyển sang “{Step(rerouted.To)}”.",
-                $"“{Step(rerouted.Step)}” was routed to “{Step(rerouted.To)}”.",
-                context.Say(rerouted.Reason),
-                rerouted.Step
             ),
             InterruptRaised raised => Line(
                 "interrupt-raised",
@@ -276,7 +358,7 @@ internal sealed class HistorySentences(
                 $"Resumed the case from {resumed.On.Print()}.",
                 resumed.Reason
             ),
-            CaseFinished finished => Finished(finished),
+            CaseFinished finished => DescribeFinish(finished),
             CaseDiscarded discarded => Line(
                 "case-discarded",
                 "Hủy hồ sơ. Hồ sơ không được tính vào số liệu nào.",
@@ -294,45 +376,45 @@ internal sealed class HistorySentences(
                 "Hoàn tác việc đóng hồ sơ. Hồ sơ trở lại như trước.",
                 "Undid the closing. The case is as it was before."
             ),
-            CaseRewound { Step: { } step } rewound => Line(
-                "case-rewound",
-                $"Mở lại hồ sơ từ bước “{Step(step)}”. Bước này và các việc sau đó không còn giá trị.",
-                $"Reopened the case from “{Step(step)}”. That step and all after it are void.",
-                rewound.Reason,
-                step
-            ),
-            RegisterUndone => Line(
-                "register-undone",
-                "Sổ đảng viên bỏ những gì các bước đó đã ghi.",
-                "The register took back what those steps had written."
-            ),
-            DeathNoted { IsUndone: false } => Line(
-                DeathNoted.Name,
-                "Sổ đảng viên ghi đồng chí đã từ trần.",
-                "The register notes that the person has died."
-            ),
-            DeathNoted => Line(
-                DeathNoted.Name,
-                "Việc từ trần đã ghi nhầm và được hủy.",
-                "The death was noted by mistake and is undone."
-            ),
-            SubjectJoined joined => Line(
-                "subject-joined",
-                $"Hồ sơ chuyển sang mục {joined.Name} của cùng người trong sổ.",
-                $"The case is about {joined.Name}, the other entry of the same person."
-            ),
             CaseReopened => Line(
                 "case-reopened",
                 "Mở lại hồ sơ để nhập sau thời hạn của kỳ.",
                 "Opened the case again to enter it after its time."
             ),
+            _ => null,
+        };
+
+    private HistoryLineView? DescribeAdministrationEvent(CaseEvent @event) =>
+        @event switch
+        {
+            TokenFaulted => Line(
+                "token-faulted",
+                "Hồ sơ gặp trục trặc ở một bước, đã chuyển quản trị xem xét. Các bước khác vẫn chạy.",
+                "A step got into trouble and waits for an administrator; the others go on."
+            ),
+            TokenRepaired repaired => Line(
+                "token-repaired",
+                repaired.Act switch
+                {
+                    RepairAct.Retry => "Quản trị cho chạy lại bước gặp trục trặc.",
+                    RepairAct.Skip => "Quản trị cho bỏ qua bước gặp trục trặc.",
+                    RepairAct.Move => $"Quản trị chuyển hồ sơ sang bước “{Step(repaired.To)}”.",
+                },
+                repaired.Act switch
+                {
+                    RepairAct.Retry => "An administrator ran the step in trouble again.",
+                    RepairAct.Skip => "An administrator skipped the step in trouble.",
+                    RepairAct.Move => $"An administrator moved the case to “{Step(repaired.To)}”.",
+                },
+                repaired.Reason
+            ),
             CircleChanged changed => changed.In.FirstOrDefault(row => row.As == Knower.Asked)
-                is { Until: { } until } asked
+                is { Until: { } until } access
                 ? Line(
                     "circle-changed",
-                    $"{asked.Name} được biết hồ sơ đến {LastDay(until).Print()}.",
-                    $"{asked.Name} may know the case until {LastDay(until).Print()}.",
-                    asked.Why
+                    $"{access.Name} được biết hồ sơ đến {LastDay(until).Print()}.",
+                    $"{access.Name} may know the case until {LastDay(until).Print()}.",
+                    access.Why
                 )
                 : null,
             ClassEased => Line(
@@ -340,28 +422,10 @@ internal sealed class HistorySentences(
                 "Hồ sơ không còn hạn chế người biết.",
                 "The case is no longer need-to-know."
             ),
-            CommentAdded comment => Line("comment-added", "Ghi ý kiến vào hồ sơ.", "Left a remark.", comment.Text),
-            QuestionAsked { Question.ColleagueName: var colleague } question => Line(
-                "question-asked",
-                $"Hỏi riêng đồng chí {colleague}.",
-                $"Asked {colleague} in private.",
-                question.Text
-            ),
-            QuestionAnswered { Question.AskerName: var asker } answer => Line(
-                "question-answered",
-                $"Trả lời riêng đồng chí {asker}.",
-                $"Answered {asker} in private.",
-                answer.Text
-            ),
-            QuestionWithdrawn { Question.ColleagueName: var colleague } => Line(
-                "question-withdrawn",
-                $"Rút câu hỏi đã gửi đồng chí {colleague}.",
-                $"Withdrew the question to {colleague}."
-            ),
             CaseMigrated migrated => Line(
                 "case-migrated",
-                $"Chuyển hồ sơ sang phiên bản {migrated.ToVersion} của quy trình.{Replaced(migrated)}",
-                $"Carried the case over to version {migrated.ToVersion} of the procedure.{Replaced(migrated)}",
+                $"Chuyển hồ sơ sang phiên bản {migrated.ToVersion} của quy trình.{ReplacedSteps(migrated)}",
+                $"Carried the case over to version {migrated.ToVersion} of the procedure.{ReplacedSteps(migrated)}",
                 migrated.Reason
             ),
             MigrationUndone undone => Line(
@@ -370,26 +434,16 @@ internal sealed class HistorySentences(
                 $"Took the case back to version {undone.ToVersion} of the procedure, as it was before.",
                 undone.Reason
             ),
-            WorkItemRedrawn redrawn => redrawn.From == redrawn.Item.Step
-                ? null
-                : Line(
-                    "work-item-redrawn",
-                    $"Việc đang làm nay thuộc bước “{Step(redrawn.Item.Step)}”, do {People(redrawn.Item.Assignees)} xử lý.",
-                    $"The work is now at “{Step(redrawn.Item.Step)}”, with {People(redrawn.Item.Assignees)}.",
-                    null,
-                    redrawn.Item.Step
-                ),
-            TakenBack taken => Line(
-                "taken-back",
-                $"Lấy lại việc “{Step(taken.Step)}” vừa làm.",
-                $"Took back “{Step(taken.Step)}”.",
-                null,
-                taken.Step
-            ),
+            _ => null,
+        };
+
+    private HistoryLineView? DescribeCampaignEvent(CaseEvent @event) =>
+        @event switch
+        {
             ScopeAdjusted adjusted => Line(
                 "scope-adjusted",
-                $"Phạm vi: {string.Join("; ", adjusted.Changes.Select(change => Of(change).Vi))}.",
-                $"Scope: {string.Join("; ", adjusted.Changes.Select(change => Of(change).En))}.",
+                $"Phạm vi: {string.Join("; ", adjusted.Changes.Select(change => DescribeScope(change).Vi))}.",
+                $"Scope: {string.Join("; ", adjusted.Changes.Select(change => DescribeScope(change).En))}.",
                 null,
                 adjusted.Step
             ),
@@ -420,13 +474,12 @@ internal sealed class HistorySentences(
             ),
             _ => null,
         };
-    }
 
     /// <summary>Returns the last day of access. If access ends at midnight, that is the day before.</summary>
     private static DateOnly LastDay(Instant until) => new Instant(until.Milliseconds - 1).Day;
 
     /// <summary>Describes a change of scope: who was added or removed, why, from which day and by which paper.</summary>
-    private Text Of(ScopeChange change)
+    private Text DescribeScope(ScopeChange change)
     {
         var ground = ScopeGrounds.NameOf(change.Ground);
         var paper = change.DocumentNo is { } number ? $", {number}" : "";
@@ -446,7 +499,7 @@ internal sealed class HistorySentences(
             _ => null,
         };
 
-    private string Replaced(CaseMigrated migrated)
+    private string ReplacedSteps(CaseMigrated migrated)
     {
         if (migrated.Mapping.IsEmpty)
             return "";
@@ -464,7 +517,7 @@ internal sealed class HistorySentences(
     private HistoryLineView Line(string kind, string vi, string en, string? note = null, string? step = null) =>
         new(kind, context.Say(vi, en), string.IsNullOrWhiteSpace(note) ? null : note, step);
 
-    private HistoryLineView? Opened(WorkItem item) =>
+    private HistoryLineView? DescribeNewTask(WorkItem item) =>
         item.Assignees.IsEmpty
             ? null
             : Line(
@@ -475,7 +528,7 @@ internal sealed class HistorySentences(
                 item.Step
             );
 
-    private HistoryLineView Completed(WorkItemCompleted done)
+    private HistoryLineView DescribeCompletion(WorkItemCompleted done)
     {
         var outcome = (definition.Nodes.GetValueOrDefault(done.Step) as HumanStep)?.Outcome(done.Outcome)?.Label
             ?? new Text(done.Outcome);
@@ -497,7 +550,7 @@ internal sealed class HistorySentences(
         return Line("work-item-completed", vi + ".", en + ".", done.Comment, done.Step);
     }
 
-    private HistoryLineView Sent(DataSent sent)
+    private HistoryLineView DescribeSentData(DataSent sent)
     {
         var fields = string.Concat(sent.Fields.Select(field => $", {context.Say(field.Label)}"));
         return Line(
@@ -509,18 +562,18 @@ internal sealed class HistorySentences(
         );
     }
 
-    private HistoryLineView Corrected(StepCorrected corrected)
+    private HistoryLineView DescribeCorrection(StepCorrected corrected)
     {
         var changes = FormChanges.Of(corrected, definition, seesPrivate: false, context);
         var what = string.Concat(changes.Select(change => $" {change.Label}: {change.Was} → {change.Now}."));
-        var asked = corrected.ProposedBy is { } name
+        var proposer = corrected.ProposedBy is { } name
             ? context.Say($" theo đề nghị của {name}", $" as {name} proposed")
             : "";
         var step = Step(corrected.Step);
         return Line(
             "step-corrected",
-            $"Đính chính “{step}”{asked}.{what}",
-            $"Corrected “{step}”{asked}.{what}",
+            $"Đính chính “{step}”{proposer}.{what}",
+            $"Corrected “{step}”{proposer}.{what}",
             corrected.Reason,
             corrected.Step
         );
@@ -530,13 +583,13 @@ internal sealed class HistorySentences(
         (definition.Nodes.GetValueOrDefault(voided.Step) as HumanStep)?.Outcome(voided.Part)?.Label
         ?? new Text(voided.Part);
 
-    private HistoryLineView Assigned(WorkItemAssigned assigned, CaseEntry entry)
+    private HistoryLineView DescribeAssignment(WorkItemAssigned assigned, CaseEntry entry)
     {
-        var step = Step(stepOf.GetValueOrDefault(assigned.WorkItem));
+        var step = Step(stepByTask.GetValueOrDefault(assigned.WorkItem));
         var (vi, en) = assigned.Act switch
         {
             "claimed" => ($"{entry.PersonName} nhận việc “{step}”.", $"{entry.PersonName} claimed “{step}”."),
-            "released" => Released(assigned, step, entry),
+            "released" => DescribeRelease(assigned, step, entry),
             "delegated" => (
                 $"Giao việc “{step}” cho {People(assigned.Assignees)} làm giúp.",
                 $"“{step}” was delegated to {People(assigned.Assignees)}."
@@ -550,29 +603,26 @@ internal sealed class HistorySentences(
                 $"“{step}” is now with {People(assigned.Assignees)}."
             ),
         };
-        return Line("work-item-assigned", vi, en, assigned.Reason, stepOf.GetValueOrDefault(assigned.WorkItem));
+        return Line("work-item-assigned", vi, en, assigned.Reason, stepByTask.GetValueOrDefault(assigned.WorkItem));
     }
 
     /// <summary>
     /// Describes a release. Claimed work goes back to the queue. Delegated work goes back to the person who delegated it, who may also take
     /// it back.
     /// </summary>
-    private static (string, string) Released(WorkItemAssigned released, string step, CaseEntry entry) =>
-        released.ClaimedBy is not { } holder
-            ? (
-                $"{entry.PersonName} trả việc “{step}” về hàng đợi.",
-                $"{entry.PersonName} gave “{step}” back to the queue."
-            )
-        : holder == entry.Person
-            ? ($"{entry.PersonName} lấy lại việc “{step}”.", $"{entry.PersonName} took “{step}” back.")
-        : released.Assignees.FirstOrDefault(assignee => assignee.Person == holder) is { Name: var name }
-            ? (
-                $"{entry.PersonName} trả lại việc “{step}” cho {name}.",
-                $"{entry.PersonName} gave “{step}” back to {name}."
-            )
-        : ($"{entry.PersonName} trả lại việc “{step}”.", $"{entry.PersonName} gave “{step}” back.");
+    private static (string, string) DescribeRelease(WorkItemAssigned released, string step, CaseEntry entry)
+    {
+        var actor = entry.PersonName;
+        if (released.ClaimedBy is not { } holder)
+            return ($"{actor} trả việc “{step}” về hàng đợi.", $"{actor} gave “{step}” back to the queue.");
+        if (holder == entry.Person)
+            return ($"{actor} lấy lại việc “{step}”.", $"{actor} took “{step}” back.");
+        return released.Assignees.FirstOrDefault(assignee => assignee.Person == holder) is { Name: var name }
+            ? ($"{actor} trả lại việc “{step}” cho {name}.", $"{actor} gave “{step}” back to {name}.")
+            : ($"{actor} trả lại việc “{step}”.", $"{actor} gave “{step}” back.");
+    }
 
-    private HistoryLineView Ticked(params DossierTicked[] ticked)
+    private HistoryLineView DescribeTicks(params DossierTicked[] ticked)
     {
         var codes = string.Join(", ", ticked.Select(tick => tick.Code));
         var name =
@@ -591,7 +641,7 @@ internal sealed class HistorySentences(
         ?? definition.Papers.FirstOrDefault(paper => paper.Code == line.Code)?.Name
         ?? new Text(line.Code);
 
-    private HistoryLineView Issued(IssuedPaper paper)
+    private HistoryLineView DescribeIssue(IssuedPaper paper)
     {
         var name = (definition.Nodes.GetValueOrDefault(paper.Step) as HumanStep)?.Issues?.Name ?? new Text(paper.Code);
         return Line(
@@ -603,75 +653,65 @@ internal sealed class HistorySentences(
         );
     }
 
-    private HistoryLineView? Changed(DeadlineChanged changed)
+    private HistoryLineView? DescribeDeadlineChange(DeadlineChanged changed)
     {
         var deadline = changed.Deadline;
-        var keepsDay = dueOf.GetValueOrDefault(deadline.Id) == deadline.Due;
-        dueOf[deadline.Id] = deadline.Due;
+        var keepsDay = dueByDeadline.GetValueOrDefault(deadline.Id) == deadline.Due;
+        dueByDeadline[deadline.Id] = deadline.Due;
         // a step that returned to itself, or continued with its next part, keeps its deadline
         if (changed.Change == "kept")
             return null;
         // a step's internal deadline starts with the step, so its start needs no line
         if (changed.Change == "started" && !deadline.IsSpan && !deadline.Statutory)
-            return deadline.IsWait ? Wait(deadline) : null;
+            return deadline.IsWait ? DescribeWait(deadline) : null;
+        var name = Name(deadline);
+        var due = deadline.Due.Print();
         var (vi, en) = changed.Change switch
         {
             "started" => (
-                $"Bắt đầu tính thời hạn “{Name(deadline)}”: hạn {deadline.Due.Print()} ({deadline.Explanation.Vi})",
-                $"The deadline “{Name(deadline)}” began: due {deadline.Due.Print()} ({deadline.Explanation.En})"
+                $"Bắt đầu tính thời hạn “{name}”: hạn {due} ({deadline.Explanation.Vi})",
+                $"The deadline “{name}” began: due {due} ({deadline.Explanation.En})"
             ),
             "restarted" => (
-                $"Tính lại thời hạn “{Name(deadline)}” từ đầu: hạn {deadline.Due.Print()} ({deadline.Explanation.Vi})",
-                $"The deadline “{Name(deadline)}” began anew: due {deadline.Due.Print()} ({deadline.Explanation.En})"
+                $"Tính lại thời hạn “{name}” từ đầu: hạn {due} ({deadline.Explanation.Vi})",
+                $"The deadline “{name}” began anew: due {due} ({deadline.Explanation.En})"
             ),
             "rested" when deadline.Length is null => (
-                $"Thời hạn “{Name(deadline)}” tạm dừng, vẫn là ngày {deadline.Due.Print()}",
-                $"The deadline “{Name(deadline)}” rests and stays {deadline.Due.Print()}"
+                $"Thời hạn “{name}” tạm dừng, vẫn là ngày {due}",
+                $"The deadline “{name}” rests and stays {due}"
             ),
             "rested" when deadline.RestingWith < 0 => (
-                $"Thời hạn “{Name(deadline)}” tạm dừng, đã quá hạn {-deadline.RestingWith} ngày làm việc",
-                $"The deadline “{Name(deadline)}” rests, {-deadline.RestingWith} working days late"
+                $"Thời hạn “{name}” tạm dừng, đã quá hạn {-deadline.RestingWith} ngày làm việc",
+                $"The deadline “{name}” rests, {-deadline.RestingWith} working days late"
             ),
             "rested" => (
-                $"Thời hạn “{Name(deadline)}” tạm dừng, còn {deadline.RestingWith} ngày làm việc",
-                $"The deadline “{Name(deadline)}” rests with {deadline.RestingWith} working days left"
+                $"Thời hạn “{name}” tạm dừng, còn {deadline.RestingWith} ngày làm việc",
+                $"The deadline “{name}” rests with {deadline.RestingWith} working days left"
             ),
-            "resumed" => (
-                $"Thời hạn “{Name(deadline)}” chạy tiếp: hạn {deadline.Due.Print()}",
-                $"The deadline “{Name(deadline)}” goes on: due {deadline.Due.Print()}"
-            ),
+            "resumed" => ($"Thời hạn “{name}” chạy tiếp: hạn {due}", $"The deadline “{name}” goes on: due {due}"),
             "migrated" when keepsDay => (
-                $"“{Name(deadline)}” theo thời hạn và lịch nhắc của phiên bản mới: hạn {deadline.Due.Print()}",
-                $"“{Name(deadline)}” follows the new version's deadline and reminders: due {deadline.Due.Print()}"
+                $"“{name}” theo thời hạn và lịch nhắc của phiên bản mới: hạn {due}",
+                $"“{name}” follows the new version's deadline and reminders: due {due}"
             ),
-            "passed" => (
-                $"“{Name(deadline)}” đã quá hạn {deadline.Due.Print()}",
-                $"“{Name(deadline)}” is overdue: it was due on {deadline.Due.Print()}"
-            ),
-            "reached" => (
-                $"“{Name(deadline)}”: đã qua ngày {deadline.Due.Print()}",
-                $"“{Name(deadline)}”: {deadline.Due.Print()} has passed"
-            ),
-            "extended" => (
-                $"Gia hạn “{Name(deadline)}” đến {deadline.Due.Print()}",
-                $"“{Name(deadline)}” was extended to {deadline.Due.Print()}"
-            ),
+            "passed" => ($"“{name}” đã quá hạn {due}", $"“{name}” is overdue: it was due on {due}"),
+            "reached" => ($"“{name}”: đã qua ngày {due}", $"“{name}”: {due} has passed"),
+            "extended" => ($"Gia hạn “{name}” đến {due}", $"“{name}” was extended to {due}"),
             _ => (
-                $"Hạn của “{Name(deadline)}” nay là {deadline.Due.Print()} ({deadline.Explanation.Vi})",
-                $"“{Name(deadline)}” is now due {deadline.Due.Print()} ({deadline.Explanation.En})"
+                $"Hạn của “{name}” nay là {due} ({deadline.Explanation.Vi})",
+                $"“{name}” is now due {due} ({deadline.Explanation.En})"
             ),
         };
         return Line("deadline-changed", vi + ".", en + ".", changed.Reason);
     }
 
-    private HistoryLineView Wait(Deadline deadline) =>
+    private HistoryLineView DescribeWait(Deadline deadline) =>
         Line(
             "deadline-changed",
             $"{Name(deadline)}: chờ đến {deadline.Due.Print()}.",
             $"{Name(deadline)}: waits until {deadline.Due.Print()}."
         );
 
-    private HistoryLineView? Ended(DeadlineEnded ended)
+    private HistoryLineView? DescribeDeadlineEnd(DeadlineEnded ended)
     {
         var name = Name(ended.Of);
         if (ended.LateDays > 0)
@@ -690,7 +730,7 @@ internal sealed class HistorySentences(
             : null;
     }
 
-    private HistoryLineView? Reminded(Reminded reminded)
+    private HistoryLineView? DescribeReminder(Reminded reminded)
     {
         var name = Name(reminded.Of);
         if (reminded.To.IsEmpty)
@@ -715,7 +755,7 @@ internal sealed class HistorySentences(
             );
     }
 
-    private HistoryLineView Finished(CaseFinished finished)
+    private HistoryLineView DescribeFinish(CaseFinished finished)
     {
         var label = definition
             .Nodes.Values.OfType<FinishNode>()

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>A case's history as sentences, oldest first; one entry is one accepted act.</summary>
+/// <summary>A case's history as sentences, oldest first; one entry is one accepted action.</summary>
 public sealed record HistoryView(IReadOnlyList<HistoryEntryView> Entries);
 
 /// <param name="On">the day it happened on paper; <paramref name="EnteredLater"/> is true if it was entered on a later day</param>

@@ -8,13 +8,13 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>A need-to-know case that has a fault, as an administrator sees it.</summary>
+/// <summary>A restricted case that has a fault, as an administrator sees it.</summary>
 /// <param name="Mark">a stable identifier that does not reveal the case</param>
 /// <param name="IsAsked">the head of the handling body has proposed a repair</param>
 public sealed record RestrictedFault(string Mark, bool IsAsked);
 
 /// <summary>
-/// Repairs a fault in a need-to-know case, which takes two people. The head of the handling body proposes a repair on the case page. An
+/// Repairs a fault in a restricted case, which takes two people. The head of the handling body proposes a repair on the case page. An
 /// administrator, who sees only a mark, approves it.
 /// </summary>
 public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, CaseRunner runner, Views views)
@@ -73,20 +73,20 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
     {
         if (!administrator.Administrator)
             return Refusal.NotAllowed;
-        if (await faults.AskedAsync(mark) is not { } asked)
+        if (await faults.AskedAsync(mark) is not { } request)
             return Refusals.NotFound;
-        if (asked.By.Person == administrator.Person)
+        if (request.By.Person == administrator.Person)
             return SamePerson;
         var repair = new Repair(
-            asked.Token,
-            asked.Act,
-            asked.To,
-            $"{asked.Reason} (cùng người quản trị {administrator.Name})"
+            request.Token,
+            request.Act,
+            request.To,
+            $"{request.Reason} (cùng người quản trị {administrator.Name})"
         )
         {
-            By = asked.By with { Administrator = true },
+            By = request.By with { Administrator = true },
         };
-        var result = await runner.HandleAsync(asked.Case, repair);
+        var result = await runner.HandleAsync(request.Case, repair);
         await faults.ForgetAsync(mark);
         return result is RunResult.Done ? null : NotRepaired;
     }

@@ -6,7 +6,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>Builds the progress list: finished steps, waiting steps, and the steps still ahead on the normal path.</summary>
+/// <summary>Builds the progress list: finished steps, waiting steps, and the steps still ahead on the main path.</summary>
 internal static class ProgressViews
 {
     public static IReadOnlyList<ProgressView> Of(
@@ -16,7 +16,7 @@ internal static class ProgressViews
         ViewContext context
     )
     {
-        var times = Times(entries, context.CalendarOf(@case.Organisation));
+        var times = DaysByStep(entries, context.CalendarOf(@case.Organisation));
         var waiting = @case.WorkItems.Values.ToLookup(item => item.Step);
         var rows = new List<ProgressView>();
         foreach (
@@ -54,66 +54,63 @@ internal static class ProgressViews
                     item.Step,
                     Name(item.Step),
                     "waiting",
-                    null,
-                    string.Join(", ", item.Assignees.Select(assignee => context.Role(assignee.Role)).Distinct()),
-                    null,
-                    @case.Visits.GetValueOrDefault(item.Step)?.Count ?? 0,
+                    On: null,
+                    By: string.Join(", ", item.Assignees.Select(assignee => context.Role(assignee.Role)).Distinct()),
+                    Outcome: null,
+                    Times: @case.Visits.GetValueOrDefault(item.Step)?.Count ?? 0,
                     deadline?.DaysUsed,
                     deadline?.DaysAllowed,
-                    false,
-                    false
+                    Lapsed: false,
+                    EnteredLater: false
                 )
             );
         }
         if (!@case.IsClosed)
-            foreach (var step in Ahead(@case, definition))
-                rows.Add(
-                    new ProgressView(
-                        step.Id,
-                        Name(step.Id),
-                        "ahead",
-                        null,
-                        string.Join(
-                            ", ",
-                            step.Who.Select(who => who.Role).OfType<string>().Distinct().Take(1).Select(context.Role)
-                        ),
-                        null,
-                        0,
-                        null,
-                        null,
-                        false,
-                        false
-                    )
-                );
+            rows.AddRange(StepsAhead(@case, definition).Select(step => RowAhead(step, context)));
         return definition.Layout.HasPhases ? [.. InPhases(rows, definition.Layout, context)] : rows;
 
         string Name(string step) => Words.Step(step, definition, context).Name;
         string? Outcome(string step, string outcome) =>
-            (definition.Nodes.GetValueOrDefault(step) as HumanStep)?.Outcome(outcome) is { } drawn
-                ? context.Say(drawn.Label)
+            (definition.Nodes.GetValueOrDefault(step) as HumanStep)?.Outcome(outcome) is { } chosen
+                ? context.Say(chosen.Label)
                 : null;
-        string? By(string step) =>
-            entries.LastOrDefault(entry => entry.Events.Any(e => e is WorkItemCompleted done && done.Step == step))
-                is { } entry
-                ? entry.Role is { } role
-                    ? context.Role(role)
-                    : entry.PersonName
-                : null;
+        string? By(string step)
+        {
+            var completion = entries.LastOrDefault(entry =>
+                entry.Events.OfType<WorkItemCompleted>().Any(done => done.Step == step)
+            );
+            return completion?.Role is { } role ? context.Role(role) : completion?.PersonName;
+        }
     }
+
+    private static ProgressView RowAhead(HumanStep step, ViewContext context) =>
+        new(
+            step.Id,
+            context.Say(step.Label),
+            "ahead",
+            On: null,
+            By: step.Who.Select(who => who.Role).OfType<string>().Select(context.Role).FirstOrDefault(""),
+            Outcome: null,
+            Times: 0,
+            Used: null,
+            Allowed: null,
+            Lapsed: false,
+            EnteredLater: false
+        );
 
     /// <summary>
     /// Assigns the rows to phases. Several phases may lead to one lettered step, so it belongs to the phase that the case came from.
     /// </summary>
     private static IEnumerable<ProgressView> InPhases(List<ProgressView> rows, Layout layout, ViewContext context)
     {
-        var drawn = layout
+        var placeByStep = layout
             .Phases.SelectMany(phase => phase.Steps.Select(step => (Phase: phase, Step: step)))
             .ToDictionary(entry => entry.Step.Id);
         var current = layout.Phases[0];
         foreach (var row in rows)
         {
             if (
-                drawn.TryGetValue(row.Step, out var own)
+                placeByStep.TryGetValue(row.Step, out var own)
                 && (own.Step.IsMain || row.State == "ahead" || own.Phase.Number > current.Number)
             )
                 current = own.Phase;
@@ -125,7 +122,7 @@ internal static class ProgressViews
     }
 
     /// <summary>Working days used and allowed for each finished step that had a deadline.</summary>
-    private static Dictionary<string, (int? Used, int? Allowed)> Times(
+    private static Dictionary<string, (int? Used, int? Allowed)> DaysByStep(
         IEnumerable<CaseEntry> entries,
         WorkingCalendar calendar
     )
@@ -154,7 +151,7 @@ internal static class ProgressViews
     /// Returns, in order, the steps ahead if every step takes its first outcome. All paths of a decision are followed, because its result
     /// is not known yet.
     /// </summary>
-    private static List<HumanStep> Ahead(CaseState @case, Definition definition)
+    private static List<HumanStep> StepsAhead(CaseState @case, Definition definition)
     {
         var seen = new HashSet<string>(@case.Tokens.Values.Select(token => token.Node));
         var open = new Queue<string>(
@@ -162,7 +159,7 @@ internal static class ProgressViews
         );
         var ahead = new List<HumanStep>();
         while (open.TryDequeue(out var node))
-            foreach (var line in Straight(definition, node))
+            foreach (var line in MainExits(definition, node))
             {
                 if (!seen.Add(line.To))
                     continue;
@@ -174,22 +171,22 @@ internal static class ProgressViews
                 open.Enqueue(line.To);
             }
         // a branch that skips steps must not bring its target before them
-        var stepsBefore = ahead.SelectMany(step => Reached(definition, step.Id)).CountBy(id => id).ToDictionary();
+        var stepsBefore = ahead.SelectMany(step => ReachableFrom(definition, step.Id)).CountBy(id => id).ToDictionary();
         return [.. ahead.OrderBy(step => stepsBefore[step.Id])];
     }
 
-    /// <summary>A step, and all that follow it on the normal path.</summary>
-    private static HashSet<string> Reached(Definition definition, string first)
+    /// <summary>A step, and all that follow it on the main path.</summary>
+    private static HashSet<string> ReachableFrom(Definition definition, string first)
     {
         HashSet<string> reached = [first];
         var open = new Queue<string>(reached);
         while (open.TryDequeue(out var node))
-            foreach (var next in Straight(definition, node).Select(line => line.To).Where(reached.Add))
+            foreach (var next in MainExits(definition, node).Select(line => line.To).Where(reached.Add))
                 open.Enqueue(next);
         return reached;
     }
 
-    private static IEnumerable<Line> Straight(Definition definition, string node) =>
+    private static IEnumerable<Line> MainExits(Definition definition, string node) =>
         definition[node] switch
         {
             HumanStep { Outcomes: [var first, ..] } => definition.Map.From(node, first.Id),

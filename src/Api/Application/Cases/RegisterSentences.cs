@@ -24,7 +24,7 @@ internal static class RegisterSentences
     private static Text Of(TreeEffect effect, ViewContext context)
     {
         // a preview can mention an organisation that is not founded yet
-        var at = context.Organisations.Find(effect.Organisation ?? default)?.Name
+        var unit = context.Organisations.Find(effect.Organisation ?? default)?.Name
             ?? context.Say("tổ chức mới", "the new organisation");
         var from = effect.From.Print();
         string Post(string? role, string? body) =>
@@ -36,49 +36,49 @@ internal static class RegisterSentences
         return effect switch
         {
             PostGiven e => new(
-                $"{e.PersonName} giữ {Post(e.Role, e.Body)} của {at} từ {from}.",
-                $"{e.PersonName}: {Post(e.Role, e.Body)} of {at} from {from}."
+                $"{e.PersonName} giữ {Post(e.Role, e.Body)} của {unit} từ {from}.",
+                $"{e.PersonName}: {Post(e.Role, e.Body)} of {unit} from {from}."
             ),
             PostEnded { Everywhere: true } e => new(
                 $"{(e.Of is { } person ? context.NameOf(person) : "")} thôi {Post(e.Role, e.Body)} trong Đảng từ {from}.",
                 $"{(e.Of is { } who ? context.NameOf(who) : "")} leaves {Post(e.Role, e.Body)} in the Party on {from}."
             ),
             PostEnded e => new(
-                $"{(e.Of is { } person ? context.NameOf(person) : "Người đang giữ")} thôi {Post(e.Role, e.Body)} của {at} từ {from}.",
-                $"{(e.Of is { } who ? context.NameOf(who) : "The holder")} leaves {Post(e.Role, e.Body)} of {at} on {from}."
+                $"{(e.Of is { } person ? context.NameOf(person) : "Người đang giữ")} thôi {Post(e.Role, e.Body)} của {unit} từ {from}.",
+                $"{(e.Of is { } who ? context.NameOf(who) : "The holder")} leaves {Post(e.Role, e.Body)} of {unit} on {from}."
             ),
             SeatsSet e => new(
-                $"{context.Organisations.Bodies.NameOf(e.Body)} {at} từ {from}: {Names(e, "không còn ai")}.",
-                $"{context.Organisations.Bodies.LabelOf(e.Body).En} of {at} from {from}: {Names(e, "nobody any more")}."
+                $"{context.Organisations.Bodies.NameOf(e.Body)} {unit} từ {from}: {Names(e, "không còn ai")}.",
+                $"{context.Organisations.Bodies.LabelOf(e.Body).En} of {unit} from {from}: {Names(e, "nobody any more")}."
             ),
             OrganisationFounded e => new($"Thành lập {e.Name} từ {from}.", $"{e.Name} is founded on {from}."),
-            OrganisationDissolved => new($"{at} kết thúc hoạt động từ {from}.", $"{at} ends on {from}."),
-            _ => new($"{at} thay đổi từ {from}.", $"{at} changes on {from}."),
+            OrganisationDissolved => new($"{unit} kết thúc hoạt động từ {from}.", $"{unit} ends on {from}."),
+            _ => new($"{unit} thay đổi từ {from}.", $"{unit} changes on {from}."),
         };
     }
 
     private static Text Of(RecordEffect effect, ViewContext context)
     {
         var name = context.Rules.AnyKind(effect.Row.Kind, context.Today)?.Name ?? new Text(effect.Row.Kind);
-        var of =
-            effect.Organisation is { } at ? context.Organisations.NameOf(at)
+        var owner =
+            effect.Organisation is { } unit ? context.Organisations.NameOf(unit)
             : effect.Of is { } person ? context.NameOf(person)
             : "";
         return effect.Row.State == RegisterRecord.Annulled
-            ? new($"Hủy ghi nhận “{name.Vi}” của {of}.", $"“{name.En}” of {of} is annulled.")
+            ? new($"Hủy ghi nhận “{name.Vi}” của {owner}.", $"“{name.En}” of {owner} is annulled.")
             : new(
-                $"Ghi “{name.Vi}” của {of} từ {effect.From.Print()}.",
-                $"“{name.En}” of {of} is noted from {effect.From.Print()}."
+                $"Ghi “{name.Vi}” của {owner} từ {effect.From.Print()}.",
+                $"“{name.En}” of {owner} is noted from {effect.From.Print()}."
             );
     }
 
-    private static Text Of(RegisterEffect effect, ViewContext context, string who)
+    private static Text Of(RegisterEffect effect, ViewContext context, string prefix)
     {
-        var said = Said(effect, context);
-        return who.Length == 0 ? said : new(who + said.Vi, who + said.En);
+        var sentence = DescribeMemberEffect(effect, context);
+        return prefix.Length == 0 ? sentence : new(prefix + sentence.Vi, prefix + sentence.En);
     }
 
-    private static Text Said(RegisterEffect effect, ViewContext context)
+    private static Text DescribeMemberEffect(RegisterEffect effect, ViewContext context)
     {
         string Day(DateOnly day) => day.Print();
         string Cell(OrganisationId cell) => context.OrganisationName(cell);

@@ -10,27 +10,27 @@ internal sealed class ScannedPapers
 
     public static ScannedPapers In(IEnumerable<CaseEntry> entries)
     {
-        var read = new ScannedPapers();
+        var papers = new ScannedPapers();
         foreach (var entry in entries)
         foreach (var @event in entry.Events)
             switch (@event)
             {
                 case PaperScanned scanned:
-                    read.scans.AddRange(
+                    papers.scans.AddRange(
                         scanned.Files.Select(file =>
                             (scanned.Line, entry.Number, new ScanView(file, entry.On, entry.PersonName))
                         )
                     );
                     break;
-                case ScanTakenOff taken:
-                    read.scans.RemoveAll(scan => scan.Line == taken.Line && scan.Scan.Id == taken.File);
+                case ScanTakenOff removal:
+                    papers.scans.RemoveAll(scan => scan.Line == removal.Line && scan.Scan.Id == removal.File);
                     break;
                 // the paper of a step that was taken back does not exist; the next paper gets its id, so the scans are removed
                 case TakenBack back:
-                    read.scans.RemoveAll(scan => scan.Line.Step == back.Step && scan.Entry > back.Before.Version);
+                    papers.scans.RemoveAll(scan => scan.Line.Step == back.Step && scan.Entry > back.Before.Version);
                     break;
             }
-        return read;
+        return papers;
     }
 
     public ImmutableArray<ScanView> On(PaperLine line) =>

@@ -22,20 +22,19 @@ internal static class Starters
     private static readonly DirectoryCache<
         (RoutedPost Post, OrganisationId Unit),
         ILookup<PersonId, OrganisationId>
-    > Routed = new(
-        (directory, day, asked) =>
+    > RoutedPlaces = new(
+        (directory, day, key) =>
             directory
-                .WithinAt(asked.Unit, day)
-                .SelectMany(id => asked.Post.HoldersAt(id, directory, day), (id, holder) => (holder.Person, At: id))
+                .WithinAt(key.Unit, day)
+                .SelectMany(id => key.Post.HoldersAt(id, directory, day), (id, holder) => (holder.Person, At: id))
                 .ToLookup(held => held.Person, held => held.At)
     );
 
     /// <summary>
     /// Caches a person's first two places. Finding that a person has no place, or only one, needs a walk of the whole tree below.
     /// </summary>
-    private static readonly DirectoryCache<PersonId, ConcurrentDictionary<Grounds, OrganisationId[]>> FirstPlaces = new(
-        (_, _, _) => []
-    );
+    private static readonly DirectoryCache<PersonId, ConcurrentDictionary<PlacesKey, OrganisationId[]>> FirstPlaces =
+        new((_, _, _) => []);
 
     /// <summary>
     /// Returns the cells where the viewer may open a case (organisations, for a case about an organisation). The result is computed lazily.
@@ -50,10 +49,10 @@ internal static class Starters
         var places = Find(definition, context, only);
         if (only is not null || !context.Viewer.Sees(OrganisationDirectory.Everywhere))
             return places;
-        var grounds = new Grounds(definition.VersionId, context.Competence, context.Rules, context.InUse.Board);
+        var cacheKey = new PlacesKey(definition.VersionId, context.Competence, context.Rules, context.InUse.Board);
         var first = FirstPlaces
             .Get(context.Organisations, context.Today, context.Viewer.Person)
-            .GetOrAdd(grounds, _ => [.. places.Take(2)]);
+            .GetOrAdd(cacheKey, _ => [.. places.Take(2)]);
         return first.Length < 2 ? first : first.Concat(places.Skip(2));
     }
 
@@ -68,10 +67,10 @@ internal static class Starters
             where who.Role is not null
             let place = who.Of ?? Places.Cell
             from unit in units
-            let seats = Routed.Get(directory, today, (new RoutedPost(who.Role!, definition.HasCircle), unit))
+            let seats = RoutedPlaces.Get(directory, today, (new RoutedPost(who.Role!, definition.HasCircle), unit))
             from seat in seats[context.Viewer.Person]
             from id in Served(seat, place)
-            where Fits(definition, directory.TypeAt(id, today))
+            where IsOfferedAt(definition, directory.TypeAt(id, today))
             where context.InUse.At(definition.Id, id, today)
             where Applies(who, id)
             select id
@@ -80,10 +79,10 @@ internal static class Starters
         IEnumerable<OrganisationId> Served(OrganisationId seat, string place)
         {
             var matter = IsByTable(place) ? definition.Matter : "";
-            var asked = new Seat(seat, place, context.Competence, matter, definition.SubjectKind == Subject.Member);
+            var key = new Seat(seat, place, context.Competence, matter, definition.SubjectKind == Subject.Member);
             if (only is not { } organisation)
-                return ServedBy.Get(directory, today, asked);
-            return directory.IsWithin(organisation, seat, today) && asked.Serves(organisation, directory, today)
+                return ServedBy.Get(directory, today, key);
+            return directory.IsWithin(organisation, seat, today) && key.Serves(organisation, directory, today)
                 ? [organisation]
                 : [];
         }
@@ -96,7 +95,7 @@ internal static class Starters
     }
 
     /// <summary>Whether cases of the procedure are offered at organisations of this type.</summary>
-    private static bool Fits(Definition definition, string type) =>
+    private static bool IsOfferedAt(Definition definition, string type) =>
         definition.SubjectKind == Subject.OrganisationKind
             ? definition.Start.For.IsEmpty || definition.Start.For.Contains(type)
             : OrganisationTypes.IsCell(type);
@@ -107,7 +106,7 @@ internal static class Starters
         {
             var place = who.Of ?? Places.Cell;
             var seat = IsByTable(place)
-                ? Competent(place, @case, definition, context)
+                ? CompetentOrganisation(place, @case, definition, context)
                 : context.Organisations.Place(place, @case.Organisation, context.Today);
             if (who.Role is not { } role || seat is not { } at)
                 return false;
@@ -123,7 +122,7 @@ internal static class Starters
     /// Returns the organisation that last handled the case as decider or proposer. If none has yet, returns the one that is competent for
     /// most people.
     /// </summary>
-    private static OrganisationId? Competent(
+    private static OrganisationId? CompetentOrganisation(
         string place,
         CaseState @case,
         Definition definition,
@@ -134,18 +133,23 @@ internal static class Starters
             .Select(visit => visit.Value)
             .MaxBy(visit => visit.Number)
             ?.Handler
-        ?? Named(
+        ?? OrganisationIn(
             context.Competence.Find(definition.Matter, @case.Organisation, context.Today, context.Organisations),
             place
         );
 
     private static bool IsByTable(string place) => place is Places.Decider or Places.Proposer;
 
-    private static OrganisationId? Named(Competence? row, string place) =>
+    private static OrganisationId? OrganisationIn(Competence? row, string place) =>
         place == Places.Decider ? row?.Decider : row?.Proposer;
 
     /// <summary>What the places of a person depend on, beside the tree and the day.</summary>
-    private sealed record Grounds(string Version, CompetenceTable Competence, RuleBook Rules, Switchboard Switchboard);
+    private sealed record PlacesKey(
+        string Version,
+        CompetenceTable Competence,
+        RuleBook Rules,
+        Switchboard Switchboard
+    );
 
     /// <param name="InCircle">a restricted case is opened by the next post, not by a substitute</param>
     private sealed record RoutedPost(string Role, bool InCircle)
@@ -154,7 +158,7 @@ internal static class Starters
             InCircle ? directory.HoldersWithin(Role, id, day, Nobody) : directory.Holders(Role, id, day);
     }
 
-    /// <summary>An organisation in the role that a drawing gives it, such as "grassroots" or "decider".</summary>
+    /// <summary>An organisation in the role that a workflow gives it, such as "grassroots" or "decider".</summary>
     private sealed record Seat(
         OrganisationId At,
         string Place,
@@ -169,11 +173,11 @@ internal static class Starters
             if (!IsByTable(Place))
                 return directory.Place(Place, id, day) == At;
             if (!IsAboutMember)
-                return Named(Table.Find(Matter, id, day, directory), Place) == At;
+                return OrganisationIn(Table.Find(Matter, id, day, directory), Place) == At;
             // the subject is not known yet and the competent body depends on the subject, so try every competence target
             return OrganisationTypes.IsCell(directory.TypeAt(id, day))
                 && CompetenceTargets.All.Any(target =>
-                    Named(Table.Find(Matter, id, day, directory, target.Equals), Place) == At
+                    OrganisationIn(Table.Find(Matter, id, day, directory, target.Equals), Place) == At
                 );
         }
     }

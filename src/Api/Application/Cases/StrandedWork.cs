@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Cases;
 /// <param name="Post">"Trưởng ban tổ chức, Đảng bộ xã A"</param>
 public sealed record StrandedHolderView(int Person, string Name, string Post, int Items);
 
-/// <summary>Shows the administrator the work whose holders cannot sign in.</summary>
+/// <summary>Shows the administrator the tasks whose assignees cannot sign in.</summary>
 public sealed class StrandedWork(StrandedWorkStore store, Views views)
 {
     public const int Most = 200;

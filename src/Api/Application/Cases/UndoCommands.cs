@@ -24,7 +24,7 @@ public sealed record UndoPreview(
     IReadOnlyList<EndedWorkView> Ends
 );
 
-/// <summary>Discards cases and reopens them from a step, for pages and the API. The engine checks the rights.</summary>
+/// <summary>Discards cases and reopens them from a step, for pages and the API. The engine checks permissions.</summary>
 public sealed class UndoCommands(
     CaseRunner runner,
     CaseDryRun dryRuns,
@@ -74,9 +74,9 @@ public sealed class UndoCommands(
     internal async Task<UndoPreview> DescribeAsync(FoundCase found, string? step, ViewContext context)
     {
         var first = step is null ? 1 : found.State.Visits[step].Number;
-        var kept = new KeptCorrections(found.Entries, first);
+        var keptCorrections = new KeptCorrections(found.Entries, first);
         var voided = found
-            .Entries.Where(entry => entry.Number >= first && !kept.Include(entry.Number))
+            .Entries.Where(entry => entry.Number >= first && !keptCorrections.Include(entry.Number))
             .SelectMany(entry => entry.Events)
             .ToArray();
         var effects = voided.OfType<RegisterChanged>().SelectMany(change => change.Effects).ToArray();
@@ -98,7 +98,7 @@ public sealed class UndoCommands(
                     .Where(effect => effect is not TreeEffect)
                     .Select(effect => context.Say(RegisterSentences.Of(effect, context))),
             ],
-            Stays: [.. Staying(voided, context), .. kept.Steps.Select(CorrectionOf)],
+            Stays: [.. DescribeUnchanged(voided, context), .. keptCorrections.Steps.Select(CorrectionOf)],
             Ends: []
         );
 
@@ -129,7 +129,7 @@ public sealed class UndoCommands(
             : name;
     }
 
-    private static IEnumerable<string> Staying(CaseEvent[] voided, ViewContext context)
+    private static IEnumerable<string> DescribeUnchanged(CaseEvent[] voided, ViewContext context)
     {
         foreach (
             var effect in voided.OfType<RegisterChanged>().SelectMany(change => change.Effects).OfType<TreeEffect>()

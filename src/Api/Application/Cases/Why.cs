@@ -4,19 +4,19 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases;
 
-/// <summary>Says why a work item is the viewer's: "vì đồng chí là bí thư chi bộ".</summary>
+/// <summary>Says why a task is the viewer's: "vì đồng chí là bí thư chi bộ".</summary>
 internal static class Why
 {
-    /// <summary>The engine's value for an assignee who has the work by name, not by post.</summary>
+    /// <summary>The engine's value for an assignee who has the task by name, not by post.</summary>
     private const string AsPerson = "person";
 
     public static string Of(ImmutableArray<Assignee> assignees, bool confirms, ViewContext context)
     {
-        if (assignees.FirstOrDefault(assignee => assignee.Person == context.Viewer.Person) is not { } mine)
+        if (assignees.FirstOrDefault(assignee => assignee.Person == context.Viewer.Person) is not { } assignment)
             return Waiting(assignees.Select(assignee => assignee.Role), context);
         return confirms
             ? context.Say("vì đồng chí được chọn làm người xác nhận", "because you were named to confirm it")
-            : Of(mine.Role, mine.How, context);
+            : Of(assignment.Role, assignment.How, context);
     }
 
     public static string Of(string role, string how, ViewContext context)

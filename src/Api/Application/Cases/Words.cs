@@ -29,12 +29,15 @@ internal static class Words
     public static string Dossier(string state, ViewContext context) => context.Say(DossierState.NameOf(state));
 
     /// <summary>The name of the case's end: the label of the finish node that gave it.</summary>
-    public static string? Outcome(CaseState @case, Definition definition, ViewContext context) =>
-        @case.Outcome is not { } outcome ? null
-        : definition.Nodes.Values.OfType<FinishNode>().FirstOrDefault(node => node.Result == outcome) is { } finish
-            ? context.Say(finish.Label) + (@case.EnteredLater ? context.Say(" (nhập sau)", " (entered later)") : "")
-        : PeriodEnds.NameOf(outcome) is { } ended ? context.Say(ended)
-        : State(@case.Status, context);
+    public static string? Outcome(CaseState @case, Definition definition, ViewContext context)
+    {
+        if (@case.Outcome is not { } outcome)
+            return null;
+        if (definition.Nodes.Values.OfType<FinishNode>().FirstOrDefault(node => node.Result == outcome) is { } finish)
+            return context.Say(finish.Label)
+                + (@case.EnteredLater ? context.Say(" (nhập sau)", " (entered later)") : "");
+        return PeriodEnds.NameOf(outcome) is { } ended ? context.Say(ended) : State(@case.Status, context);
+    }
 
     public static StepReference Step(string id, Definition definition, ViewContext context) =>
         definition.Nodes.GetValueOrDefault(id) is { } node
@@ -42,7 +45,7 @@ internal static class Words
             {
                 Question = node is HumanStep { Question: { } question } ? context.Say(question) : null,
             }
-        : definition.Interrupts.FirstOrDefault(each => each.Id == id) is { } interrupt
+        : definition.Interrupts.FirstOrDefault(candidate => candidate.Id == id) is { } interrupt
             ? new StepReference(id, "interrupt", context.Say(interrupt.Name))
         : new StepReference(id, "unknown", id);
 

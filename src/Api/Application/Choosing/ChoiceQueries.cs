@@ -70,9 +70,9 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
     public async Task<Choices> PeopleAsync(Viewer viewer, MemberFilter filter, Language language)
     {
         var context = views.Context(viewer, language);
-        foreach (var reading in Readings(filter with { Size = MostShownWhole }, context))
+        foreach (var candidate in FiltersToTry(filter with { Size = MostShownWhole }, context))
         {
-            var found = await members.ListAsync(viewer.ForReads(), reading);
+            var found = await members.ListAsync(viewer.ForReads(), candidate);
             if (found.Items.IsEmpty)
                 continue;
             var isWhole = found.Next is null;
@@ -84,7 +84,7 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
     }
 
     /// <summary>Returns the filters to try: first all words as a name, then with as many of the last words as possible as the cell.</summary>
-    private static IEnumerable<MemberFilter> Readings(MemberFilter filter, ViewContext context)
+    private static IEnumerable<MemberFilter> FiltersToTry(MemberFilter filter, ViewContext context)
     {
         yield return filter;
         string[] words =
@@ -92,16 +92,19 @@ public sealed class ChoiceQueries(MemberStore members, MemberReads reads, Views 
             .. Folded.Of(filter.Query).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(SearchWords.MostWords),
         ];
         var among = filter.Cells ?? OrganisationSearch.InReach(context);
-        for (var ofName = 0; ofName < words.Length; ofName++)
+        for (var nameLength = 0; nameLength < words.Length; nameLength++)
         {
-            if (!char.IsLetter(words[ofName][0]))
+            if (!char.IsLetter(words[nameLength][0]))
                 continue;
-            OrganisationId[] cells = [.. OrganisationSearch.Find(among, string.Join(' ', words[ofName..]), context)];
+            OrganisationId[] cells =
+            [
+                .. OrganisationSearch.Find(among, string.Join(' ', words[nameLength..]), context),
+            ];
             if (cells.Length is 0 or > MostCellsNamed)
                 continue;
             yield return filter with
             {
-                Query = string.Join(' ', words[..ofName]),
+                Query = string.Join(' ', words[..nameLength]),
                 Cells = cells,
             };
             yield break;

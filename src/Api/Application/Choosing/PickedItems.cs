@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Choosing;
 
-/// <summary>Encodes ticked work items for a URL, 24 characters each. The selection then survives a reload, Back and a second tab.</summary>
+/// <summary>Encodes ticked tasks for a URL, 24 characters each. The selection then survives a reload, Back and a second tab.</summary>
 public static class PickedItems
 {
     /// <summary>The most items that fit into a URL and into one sitting.</summary>

@@ -12,7 +12,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Corrections;
 
-/// <summary>Corrects finished steps and issued papers, for pages and the API. The engine checks the rights.</summary>
+/// <summary>Corrects finished steps and issued papers, for pages and the API. The engine checks permissions.</summary>
 public sealed class CorrectionCommands(
     CaseRunner runner,
     CaseDryRun dryRuns,
@@ -211,15 +211,15 @@ public sealed class CorrectionCommands(
 
         // a proposal that already waits is not written again
         var waiting = CorrectionAccess.RightsOf(found, views.Context(viewer, Language.Vietnamese)).Waiting;
-        var proposals = events.OfType<CorrectionProposed>().Concat(waiting.Select(asked => asked.Proposal));
+        var proposals = events.OfType<CorrectionProposed>().Concat(waiting.Select(pending => pending.Proposal));
         return (proposals.First(proposal => proposal.Correction.Step == correct.Step), null);
     }
 
     /// <summary>A command without new values gives a correction that changes nothing.</summary>
     private async Task<StepCorrected> WantedAsync(FoundCase found, CorrectStep correct)
     {
-        var read = await dryRuns.TryAsync(found.State, correct with { Reopens = false, IsPreview = true });
-        if (read is Accepted accepted)
+        var decision = await dryRuns.TryAsync(found.State, correct with { Reopens = false, IsPreview = true });
+        if (decision is Accepted accepted)
             return accepted.Events.OfType<StepCorrected>().First();
         var visit = found.State.Visits[correct.Step];
         return new(correct.Step, visit.Number, visit.Data, visit.Data, "");
@@ -228,10 +228,10 @@ public sealed class CorrectionCommands(
     /// <summary>Refuses while a numbered paper states the wrong value. A reopening voids such papers instead.</summary>
     private async Task<Refusal?> RefusalOfPapersAsync(CorrectionProposed? proposal, FoundCase found, Viewer viewer) =>
         proposal is { Reopens: false } && await followUps.StatingAsync(proposal, found, viewer) is [var first, ..]
-            ? SaidIn(first.Paper)
+            ? StatedInPaper(first.Paper)
             : null;
 
-    private static Refusal SaidIn(CasePaper paper) =>
+    private static Refusal StatedInPaper(CasePaper paper) =>
         new(
             ChangesPaper,
             $"Nội dung này đã ghi trong {paper.Drawn.Name.Vi} số {paper.Number}. "

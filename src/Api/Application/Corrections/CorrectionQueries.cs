@@ -41,7 +41,7 @@ public sealed class CorrectionQueries(
     CaseDryRun dryRuns,
     MemberStore members,
     Suggesting suggesting,
-    UndoCommands undoing,
+    UndoCommands undoCommands,
     Views views
 )
 {
@@ -99,10 +99,10 @@ public sealed class CorrectionQueries(
     /// <summary>The proposals that the viewer is asked to answer.</summary>
     public async Task<IReadOnlyList<WaitingCorrectionView>> AskedOfAsync(Viewer viewer, Language language)
     {
-        var asked = new List<WaitingCorrectionView>();
+        var proposals = new List<WaitingCorrectionView>();
         foreach (var id in await waiting.CasesOfAsync(viewer.Person))
-            asked.AddRange((await WaitingInAsync(viewer, id, language)).Where(proposal => proposal.MayAnswer));
-        return asked;
+            proposals.AddRange((await WaitingInAsync(viewer, id, language)).Where(proposal => proposal.MayAnswer));
+        return proposals;
     }
 
     public async Task<IReadOnlyList<WaitingCorrectionView>> WaitingInAsync(Viewer viewer, CaseId id, Language language)
@@ -138,8 +138,8 @@ public sealed class CorrectionQueries(
     {
         var correction = proposal.Correction;
         var follows = proposal.Reopens
-            ? await VoidedAsync(correction.Step, found, context)
-            : await FollowingAsync(proposal, found, context);
+            ? await DescribeReopeningAsync(correction.Step, found, context)
+            : await DescribeEffectsAsync(proposal, found, context);
         return new(
             await ChangesAsync(correction, found, context),
             follows,
@@ -171,11 +171,11 @@ public sealed class CorrectionQueries(
     }
 
     /// <summary>Says what a reopening from the step voids, and what it leaves.</summary>
-    private async Task<List<string>> VoidedAsync(string step, FoundCase found, ViewContext context)
+    private async Task<List<string>> DescribeReopeningAsync(string step, FoundCase found, ViewContext context)
     {
         if (!found.State.Visits.ContainsKey(step))
             return [];
-        var voided = await undoing.DescribeAsync(found, step, context);
+        var voided = await undoCommands.DescribeAsync(found, step, context);
         var steps = string.Join("; ", voided.Steps);
         return
         [
@@ -188,7 +188,11 @@ public sealed class CorrectionQueries(
         ];
     }
 
-    private async Task<List<string>> FollowingAsync(CorrectionProposed proposal, FoundCase found, ViewContext context)
+    private async Task<List<string>> DescribeEffectsAsync(
+        CorrectionProposed proposal,
+        FoundCase found,
+        ViewContext context
+    )
     {
         var correction = proposal.Correction;
         var visit = found.State.Visits.GetValueOrDefault(correction.Step);

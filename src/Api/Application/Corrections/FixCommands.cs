@@ -7,7 +7,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Corrections;
 
-/// <summary>Puts a step right by the mechanism that <see cref="FixPlanner"/> chooses.</summary>
+/// <summary>Corrects a step by the mechanism that <see cref="FixPlanner"/> chooses.</summary>
 public sealed class FixCommands(
     CaseStore cases,
     FixPlanner planner,

@@ -12,7 +12,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Corrections;
 
-/// <summary>Names the people who can put right what the viewer cannot, and words the request to them.</summary>
+/// <summary>Names the people who can correct what the viewer cannot, and words the request to them.</summary>
 public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dryRuns, Views views)
 {
     private const int MostNamed = 3;
@@ -39,9 +39,9 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dr
             "Hồ sơ này lập nhầm. Đề nghị đồng chí mở hồ sơ, bấm “Sửa” và hủy hồ sơ.",
             "This case was opened by mistake. Please open it, click “Correct” and discard it."
         );
-        return await HelpAsync(found, context, new(why, [], [], request), May, isSecret: false);
+        return await HelpAsync(found, context, new(why, [], [], request), MayFix, isSecret: false);
 
-        bool May(PersonId person) => UndoRightsOf(person, found, context).MayDiscard;
+        bool MayFix(PersonId person) => UndoRightsOf(person, found, context).MayDiscard;
     }
 
     /// <summary>For wrong words on a numbered paper. Null if the viewer sees no such paper.</summary>
@@ -50,7 +50,7 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dr
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
         var context = views.Context(viewer, language);
-        var paper = CasePapers.Of(found.Entries, found.Drawing, context).Find(made => made.Id == paperId);
+        var paper = CasePapers.Of(found.Entries, found.Drawing, context).Find(candidate => candidate.Id == paperId);
         if (paper?.Number is null)
             return null;
         var help = await ForPaperAsync(new StatingPaper(paper, []), paper.Step, found, context);
@@ -63,21 +63,21 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dr
         var name = NameOf(stating.Paper, context);
         var why = context.Say($"{name} do nơi ban hành đính chính.", $"{name} is corrected by its issuer.");
         var request = context.Say(
-            $"Đề nghị đồng chí ban hành đính chính cho {name}.\nĐã ghi: {Cut(stating.Wrong)}\nSửa thành: {Cut(stating.Right)}",
-            $"Please issue a correction of {name}.\nIt says: {Cut(stating.Wrong)}\nIt should say: {Cut(stating.Right)}"
+            $"Đề nghị đồng chí ban hành đính chính cho {name}.\nĐã ghi: {Truncate(stating.Wrong)}\nSửa thành: {Truncate(stating.Right)}",
+            $"Please issue a correction of {name}.\nIt says: {Truncate(stating.Wrong)}\nIt should say: {Truncate(stating.Right)}"
         );
         var isSecret = IsSecret(step, found) || IsSecret(stating.Paper.Step, found);
-        return HelpAsync(found, context, new(why, [], [], request), May, isSecret);
+        return HelpAsync(found, context, new(why, [], [], request), MayFix, isSecret);
 
-        bool May(PersonId person) => MayCorrect(person, stating.Paper, found, context);
+        bool MayFix(PersonId person) => MayCorrect(person, stating.Paper, found, context);
     }
 
-    /// <param name="may">whether a person can do what is needed</param>
+    /// <param name="mayFix">whether a person can do what is needed</param>
     internal Task<FixHelp> ForStepAsync(
         StepCorrection correction,
         IEnumerable<FormChange> changes,
         string why,
-        Func<PersonId, bool> may,
+        Func<PersonId, bool> mayFix,
         FoundCase found,
         ViewContext context
     )
@@ -89,13 +89,13 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dr
                 $"Bước “{name}” có chỗ sai. Đề nghị đồng chí mở hồ sơ và bấm “Sửa” ở bước này.",
                 $"“{name}” has a mistake. Please open the case and click “Correct” at that step."
             ),
-            .. changes.Select(change => $"{change.Label}: {Cut(change.Was)} → {Cut(change.Now)}"),
+            .. changes.Select(change => $"{change.Label}: {Truncate(change.Was)} → {Truncate(change.Now)}"),
         ];
         return HelpAsync(
             found,
             context,
             new(why, [], [], string.Join('\n', lines)),
-            may,
+            mayFix,
             IsSecret(correction.Step, found)
         );
     }
@@ -116,22 +116,22 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dr
     private static bool IsSecret(string step, FoundCase found) =>
         found.Drawing.SecretStepsIn(found.State).Contains(step);
 
-    private static string Cut(string words) => words.Length > LongestValue ? words[..LongestValue] + "…" : words;
+    private static string Truncate(string words) => words.Length > LongestValue ? words[..LongestValue] + "…" : words;
 
-    /// <summary>Adds the people to a help that has only its words.</summary>
-    /// <param name="isSecret">the request is about a secret step, which not every reader of the case may know</param>
+    /// <summary>Adds the people who can make the correction.</summary>
+    /// <param name="isSecret">the request is about a restricted step, which not every reader of the case may know</param>
     private async Task<FixHelp> HelpAsync(
         FoundCase found,
         ViewContext context,
         FixHelp help,
-        Func<PersonId, bool> may,
+        Func<PersonId, bool> mayFix,
         bool isSecret
     )
     {
         var talk = isSecret ? null : await talks.FindAsync(context.Viewer, found.State.Id, context.Language);
         var authors = found.Entries.Select(entry => entry.Person?.Value).ToHashSet();
         var colleagues = (talk?.Colleagues ?? [])
-            .Where(colleague => may(new(colleague.Person)))
+            .Where(colleague => mayFix(new(colleague.Person)))
             .OrderBy(colleague => colleague.AwayUntil is not null)
             .ThenByDescending(colleague => authors.Contains(colleague.Person))
             .Take(MostNamed)
@@ -139,10 +139,10 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dr
         if (colleagues.Length > 0)
             return help with { Colleagues = colleagues };
 
-        var officials = OfficialsWho(may, found, context).ToList();
+        var officials = OfficialsWho(mayFix, found, context).ToList();
         var isRestricted = found.State.Class.IsNeedToKnow();
         if (isRestricted)
-            officials = await WhoMayAskToKnowAsync(officials, found.State);
+            officials = await WhoMayRequestAccessAsync(officials, found.State);
         return help with
         {
             Others = [.. officials.Take(MostNamed).Select(post => NameOf(post, context))],
@@ -150,8 +150,8 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dr
         };
     }
 
-    /// <summary>The others would not find the case.</summary>
-    private async Task<List<Position>> WhoMayAskToKnowAsync(List<Position> officials, CaseState @case)
+    /// <summary>Keeps the officials who may request access. The others could not open the case.</summary>
+    private async Task<List<Position>> WhoMayRequestAccessAsync(List<Position> officials, CaseState @case)
     {
         var admitted = new List<Position>();
         foreach (var post in officials)
@@ -166,8 +166,8 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dr
     private static string NameOf(Position post, ViewContext context) =>
         $"{post.Name} ({context.Role(post.Role)}, {context.OrganisationName(post.Organisation)})";
 
-    /// <summary>Goes by posts alone, nearest first. So it does not tell who knows a restricted case.</summary>
-    private static IEnumerable<Position> OfficialsWho(Func<PersonId, bool> may, FoundCase found, ViewContext context)
+    /// <summary>Uses only posts, nearest first, so it does not reveal who has access to a restricted case.</summary>
+    private static IEnumerable<Position> OfficialsWho(Func<PersonId, bool> mayFix, FoundCase found, ViewContext context)
     {
         var directory = context.Organisations;
         var own = found.State.Organisation;
@@ -175,7 +175,7 @@ public sealed class FixHelpers(CaseStore cases, TalkQueries talks, CaseDryRun dr
             .AncestorsAt(own, context.Today)
             .Prepend(own)
             .SelectMany(place => directory.AllPostsAt(place).OrderBy(post => post.Id))
-            .Where(post => post.Covers(context.Today) && post.Person != context.Viewer.Person && may(post.Person))
+            .Where(post => post.Covers(context.Today) && post.Person != context.Viewer.Person && mayFix(post.Person))
             .DistinctBy(post => post.Person);
     }
 }

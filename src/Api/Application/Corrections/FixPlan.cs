@@ -3,7 +3,7 @@ using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Application.Corrections;
 
-/// <summary>The mechanism by which a mistake is put right.</summary>
+/// <summary>The mechanism by which a mistake is corrected.</summary>
 public enum FixWay
 {
     /// <summary>The value is corrected at once.</summary>
@@ -25,20 +25,20 @@ public enum FixWay
     Ask,
 }
 
-/// <summary>How a mistake will be put right, and what follows from that.</summary>
+/// <summary>How a mistake will be corrected, and what follows from that.</summary>
 public sealed record FixPlan(FixWay Way, CorrectionPreview Preview)
 {
     /// <summary>For <see cref="FixWay.Ask"/>: who can do it.</summary>
     public FixHelp? Help { get; init; }
 
-    /// <summary>The work item that is taken back.</summary>
+    /// <summary>The task that is taken back.</summary>
     internal WorkItemKey? Item { get; init; }
 
     /// <summary>As <see cref="StepCorrection.NeedsConsent"/>.</summary>
     internal bool NeedsConsent { get; init; }
 }
 
-/// <summary>Who can put a mistake right that the viewer cannot.</summary>
+/// <summary>Who can correct a mistake that the viewer cannot.</summary>
 /// <param name="Why">why the viewer cannot</param>
 /// <param name="Colleagues">those who can, and who can be asked in the case</param>
 /// <param name="Others">names and posts of those who can, but must be asked in person</param>
@@ -50,7 +50,7 @@ public sealed record FixHelp(
     string Request
 )
 {
-    /// <summary>The case is need-to-know, so the others must first ask for access.</summary>
+    /// <summary>The case is restricted, so the others must first ask for access.</summary>
     public bool IsRestricted { get; init; }
 
     /// <summary>The viewer needs no help after all.</summary>

@@ -11,7 +11,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Corrections;
 
 /// <summary>
-/// Chooses the cheapest mechanism by which the viewer can put a step right. It refuses only what the viewer can change
+/// Chooses the cheapest mechanism by which the viewer can correct a step. It refuses only what the viewer can change
 /// in the form. If the viewer can do nothing, the plan names who can.
 /// </summary>
 public sealed class FixPlanner(
@@ -61,22 +61,22 @@ public sealed class FixPlanner(
     )
     {
         if (correction.Reopens)
-            return await RedoAsync(correction, found, context);
+            return await PlanRedoAsync(correction, found, context);
         var (proposal, refusal) = await corrections.TryAsync(context.Viewer, found, correction);
         if (refusal?.Code == CorrectStep.Decides)
-            return await RedoAsync(correction with { Reopens = true }, found, context);
+            return await PlanRedoAsync(correction with { Reopens = true }, found, context);
         if (refusal is not null && refusal.Code != Refusal.NotAllowed.Code)
             return (null, refusal);
 
         // taking back spares the author a wait for consent, and minutes with a correction sheet
         var isPlain = proposal is { To.IsEmpty: true } && !HasPapers(proposal.Correction, found, context);
-        if (!isPlain && await TakeBackAsync(correction, found, context) is { } takeBack)
+        if (!isPlain && await PlanTakeBackAsync(correction, found, context) is { } takeBack)
             return (takeBack, null);
         if (proposal is not null)
-            return await CorrectAsync(correction, proposal, found, context);
+            return await PlanCorrectionAsync(correction, proposal, found, context);
 
         var why = context.Say("Chỗ này do cán bộ cấp trên sửa.", "An officer above has to correct this.");
-        return (await AskAsync(correction, why, IsOfficerAbove, found, context), null);
+        return (await PlanRequestAsync(correction, why, IsOfficerAbove, found, context), null);
 
         bool IsOfficerAbove(PersonId person) =>
             FixHelpers.CorrectionRightsOf(person, found, context).IsOfficerAbove(correction.Step);
@@ -88,7 +88,7 @@ public sealed class FixPlanner(
     private static bool HasValues(StepCorrection correction) => correction.Data.ValueKind == JsonValueKind.Object;
 
     /// <summary>Plans a correction, and what it does to the numbered papers that state the wrong value.</summary>
-    private async Task<(FixPlan? Plan, Refusal? Refusal)> CorrectAsync(
+    private async Task<(FixPlan? Plan, Refusal? Refusal)> PlanCorrectionAsync(
         StepCorrection correction,
         CorrectionProposed proposal,
         FoundCase found,
@@ -119,13 +119,13 @@ public sealed class FixPlanner(
     }
 
     /// <summary>Plans to have the step done again.</summary>
-    private async Task<(FixPlan? Plan, Refusal? Refusal)> RedoAsync(
+    private async Task<(FixPlan? Plan, Refusal? Refusal)> PlanRedoAsync(
         StepCorrection correction,
         FoundCase found,
         ViewContext context
     )
     {
-        if (await TakeBackAsync(correction, found, context) is { } takeBack)
+        if (await PlanTakeBackAsync(correction, found, context) is { } takeBack)
             return (takeBack, null);
         var (proposal, refusal) = await corrections.TryAsync(context.Viewer, found, correction);
         if (proposal is not null)
@@ -139,14 +139,17 @@ public sealed class FixPlanner(
         var step = correction.Step;
         if (found.State.WorkItems.Values.FirstOrDefault(item => item.Step == step) is { } open)
         {
-            var inHand = context.Say(
+            var stillOpen = context.Say(
                 "Bước này chưa xong. Người đang xử lý hoặc người đã nhập sửa được.",
                 "This step is not done yet. Its assignee, or whoever entered it, can correct it."
             );
-            return (await AskAsync(correction, inHand, person => HasInHand(person, open), found, context), null);
+            return (
+                await PlanRequestAsync(correction, stillOpen, person => IsWorkingOn(person, open), found, context),
+                null
+            );
         }
 
-        var isAuthor = AnswersFor(context.Viewer.Person);
+        var isAuthor = IsResponsible(context.Viewer.Person);
         var why = (refusal.Code == Refusal.NotAllowed.Code, isAuthor) switch
         {
             (false, _) => context.Say(refusal.Sentence),
@@ -159,24 +162,24 @@ public sealed class FixPlanner(
                 "Somebody else sent this step. Its author or an officer above can correct it."
             ),
         };
-        return (await AskAsync(correction, why, May, found, context), null);
+        return (await PlanRequestAsync(correction, why, MayFix, found, context), null);
 
-        bool May(PersonId person) =>
+        bool MayFix(PersonId person) =>
             FixHelpers.UndoRightsOf(person, found, context).RefusalToReopen(step) is null
-            || (!isAuthor && AnswersFor(person));
+            || (!isAuthor && IsResponsible(person));
 
-        bool AnswersFor(PersonId person)
+        bool IsResponsible(PersonId person)
         {
             var rights = FixHelpers.CorrectionRightsOf(person, found, context);
             return rights.SentAt(step) is { } sent && rights.AnswersFor(sent);
         }
     }
 
-    private static bool HasInHand(PersonId person, WorkItem item) =>
+    private static bool IsWorkingOn(PersonId person, WorkItem item) =>
         item.Pending?.EnteredBy == person || item.Assignees.Any(assignee => assignee.Person == person);
 
     /// <summary>Returns null unless the viewer has just sent the step and can take it back.</summary>
-    private async Task<FixPlan?> TakeBackAsync(StepCorrection correction, FoundCase found, ViewContext context)
+    private async Task<FixPlan?> PlanTakeBackAsync(StepCorrection correction, FoundCase found, ViewContext context)
     {
         var @case = found.State;
         var unconfirmed = @case.WorkItems.Values.FirstOrDefault(item =>
@@ -204,10 +207,10 @@ public sealed class FixPlanner(
         return new(FixWay.TakeBack, preview) { Item = new WorkItemKey(@case.Id, workItem) };
     }
 
-    private async Task<FixPlan> AskAsync(
+    private async Task<FixPlan> PlanRequestAsync(
         StepCorrection correction,
         string why,
-        Func<PersonId, bool> may,
+        Func<PersonId, bool> mayFix,
         FoundCase found,
         ViewContext context
     )
@@ -223,7 +226,7 @@ public sealed class FixPlanner(
                 );
         return new(FixWay.Ask, new(changes, [], []))
         {
-            Help = await helpers.ForStepAsync(correction, quoted, why, may, found, context),
+            Help = await helpers.ForStepAsync(correction, quoted, why, mayFix, found, context),
         };
     }
 

@@ -41,30 +41,31 @@ public sealed class MeetingCorrections(
 
         var rows = await listed.OnAsync(minutes, found.State, found.Drawings, context.Viewer, context);
         var commands = new List<(CaseId Case, Command Command)>();
-        var left = new List<string>();
+        var skipped = new List<string>();
         foreach (var row in rows.Where(row => row.State.Id != found.State.Id || row.Step != correction.Step))
         {
             var recorded = row.State.Written[row.Step].Data;
-            var wrong = changed.Intersect(FormFields.Differing(recorded, correction.Data)).ToArray();
-            if (wrong.Length == 0)
+            var differing = changed.Intersect(FormFields.Differing(recorded, correction.Data)).ToArray();
+            if (differing.Length == 0)
                 continue;
             // a row with a value of its own, such as a stand-in, keeps it
-            var shared = wrong.Except(FormFields.Differing(recorded, correction.Before)).ToArray();
+            var shared = differing.Except(FormFields.Differing(recorded, correction.Before)).ToArray();
             var command = new CorrectStep(row.Step, ValuesOf(shared, correction.Data), correction.Reason)
             {
                 By = Actors.At(context.Viewer, row.State.Organisation, context),
             };
-            var follows = shared.Length > 0 && await FollowsAsync(row.State, command, proposal, found, context.Viewer);
+            var follows =
+                shared.Length > 0 && await CanCorrectTooAsync(row.State, command, proposal, found, context.Viewer);
             if (follows)
                 commands.Add((row.State.Id, command));
-            if (!follows || shared.Length < wrong.Length)
-                left.Add(PersonNames.Written(row.State.Subject.Name));
+            if (!follows || shared.Length < differing.Length)
+                skipped.Add(PersonNames.Written(row.State.Subject.Name));
         }
-        return new(commands, [.. Describe(commands.DistinctBy(next => next.Case).Count(), left, context)]);
+        return new(commands, [.. Describe(commands.DistinctBy(next => next.Case).Count(), skipped, context)]);
     }
 
-    /// <summary>Whether the engine accepts the correction, and no numbered paper of that case alone would be left to disagree.</summary>
-    private async Task<bool> FollowsAsync(
+    /// <summary>Whether the engine accepts the correction, and none of that case's own numbered papers states the old value.</summary>
+    private async Task<bool> CanCorrectTooAsync(
         CaseState other,
         CorrectStep command,
         CorrectionProposed own,
@@ -86,7 +87,7 @@ public sealed class MeetingCorrections(
         if (await cases.FindAsync(viewer.ForReads(), other.Id) is not { } history)
             return false;
         var stating = await statingPapers.OfAsync(new(corrected, [], []), history, viewer);
-        return !stating.Exists(wrong => ownPapers.Any(paper => paper.Number == wrong.Paper.Number));
+        return !stating.Exists(affected => ownPapers.Any(paper => paper.Number == affected.Paper.Number));
     }
 
     private static JsonElement ValuesOf(string[] fields, JsonElement form) =>
@@ -103,16 +104,16 @@ public sealed class MeetingCorrections(
             "Doing the step again changes the meeting's details in this case only. To correct them for the whole meeting, go back and correct them alone first."
         );
 
-    private static IEnumerable<string> Describe(int following, List<string> left, ViewContext context)
+    private static IEnumerable<string> Describe(int following, List<string> skipped, ViewContext context)
     {
         if (following > 0)
             yield return context.Say(
                 $"Sửa luôn cho {following} hồ sơ khác của cùng cuộc họp.",
                 $"Other cases of the same meeting that are corrected too: {following}."
             );
-        if (left.Count > 0)
+        if (skipped.Count > 0)
         {
-            var names = string.Join(", ", left.Take(MostNamed)) + (left.Count > MostNamed ? ", …" : "");
+            var names = string.Join(", ", skipped.Take(MostNamed)) + (skipped.Count > MostNamed ? ", …" : "");
             yield return context.Say(
                 $"Không sửa cùng lúc được cho: {names}. Nếu cần, đồng chí sửa trong từng hồ sơ đó.",
                 $"These cannot be corrected with it: {names}. If necessary, correct each in its own case."

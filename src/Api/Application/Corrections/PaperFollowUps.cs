@@ -14,7 +14,7 @@ internal sealed record PaperFollowUp(IReadOnlyList<Command> Commands, string Wor
     public bool IsOfOthers { get; init; }
 }
 
-/// <summary>Sees to it that no numbered paper, and no minutes of many cases, are left to disagree with a case unnoticed.</summary>
+/// <summary>Follows up a correction in the numbered papers and shared minutes that state the old value.</summary>
 public sealed class PaperFollowUps(
     StatingPapers statingPapers,
     MeetingCorrections meetings,

@@ -16,6 +16,7 @@ public sealed record FlowchartView(
 
 /// <param name="Kind">start, end, finish, decision, switch, fork, join, intake, task, approval, vote, document, wait, notice, register-change</param>
 /// <param name="Face">the same as the height</param>
+/// <param name="Told">the state and the text shown at the step</param>
 public sealed record FlowchartNode(
     string Id,
     string Kind,
@@ -51,7 +52,7 @@ public sealed record FlowchartNote(string State, string Note, string Line, strin
 }
 
 /// <param name="Points">corner points of the line, at least two</param>
-/// <param name="Back">an outcome returned the case along this line, which is not in the drawing</param>
+/// <param name="Back">an outcome returned the case along this line, which is not in the workflow</param>
 public sealed record FlowchartLine(
     string From,
     string To,

@@ -9,15 +9,15 @@ internal static class FlowchartViews
     public static FlowchartView Of(Flowchart chart)
     {
         var layout = new DiagramLayout(chart, Flowchart.Wide, Unfolding.All);
-        var drawn = chart.Definition.Lines;
-        var lines = drawn
-            .Concat(chart.Taken.Except(drawn))
+        var definedLines = chart.Definition.Lines;
+        var lines = definedLines
+            .Concat(chart.Taken.Except(definedLines))
             .Select(line => new FlowchartLine(
                 line.From,
                 line.To,
                 line.Port,
                 Taken: chart.Taken.Contains(line),
-                Back: !drawn.Contains(line),
+                Back: !definedLines.Contains(line),
                 layout.Routes.Of(line)
             ));
         var nodes = layout.Diagram.Cards.Select(card => NodeOf(card, chart));

@@ -20,13 +20,13 @@ internal static class StepWords
             {
                 HumanStep step when step.Outcome(port) is { } outcome => outcome.Label,
                 _ when definition.Layout.PortNames.TryGetValue((node.Id, port), out var name) => name,
-                _ => KindOf(node)?.Ports.FirstOrDefault(each => each.Id == port)?.Label
-                    ?? KindOf(node)?.Outcomes.FirstOrDefault(each => each.Id == port)?.Label
+                _ => KindOf(node)?.Ports.FirstOrDefault(candidate => candidate.Id == port)?.Label
+                    ?? KindOf(node)?.Outcomes.FirstOrDefault(candidate => candidate.Id == port)?.Label
                     ?? new Text(port),
             }
         );
 
-    /// <summary>Returns who does the step and in what time, according to the drawing.</summary>
+    /// <summary>Returns who does the step and in what time, according to the workflow.</summary>
     public static string Caption(Node node, ViewContext context) =>
         node switch
         {
@@ -42,20 +42,22 @@ internal static class StepWords
     public static string Who(ImmutableArray<Who> who, ViewContext context) =>
         string.Join(
             context.Say(" hoặc ", " or "),
-            who.Select(otherWho =>
-                otherWho.Role is not { } role ? context.Say("người được nêu trong hồ sơ", "a person named in the case")
-                : Places.All.FirstOrDefault(place => place.Id == otherWho.Of).Name is { } at
+            who.Select(assignee =>
+                assignee.Role is not { } role ? context.Say("người được nêu trong hồ sơ", "a person named in the case")
+                : Places.All.FirstOrDefault(place => place.Id == assignee.Of).Name is { } at
                     ? $"{context.Role(role)} · {context.Say(at)}"
                 : context.Role(role)
             )
         );
 
-    public static string Time(HumanStep step, ViewContext context) =>
-        step.Deadline?.Rule is { } rule
-            ? context.Rules.TryAt(rule, context.Today, out var value)
+    public static string Time(HumanStep step, ViewContext context)
+    {
+        if (step.Deadline?.Rule is { } rule)
+            return context.Rules.TryAt(rule, context.Today, out var value)
                 ? context.Say(value.Short ?? new Text(""))
-                : ""
-            : step.Deadline?.Lasts.FirstOrDefault(length => length.When is null) is { } own
-                ? context.Say(own.Length.Vi, own.Length.En)
                 : "";
+        return step.Deadline?.Lasts.FirstOrDefault(length => length.When is null) is { } usual
+            ? context.Say(usual.Length.Vi, usual.Length.En)
+            : "";
+    }
 }

@@ -7,14 +7,14 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Forms;
 
 /// <param name="Outcome">
-/// the id of one of the work item's <c>outcomes</c>; a step that computes its outcome needs none
+/// the id of one of the task's <c>outcomes</c>; a step that computes its outcome needs none
 /// </param>
 /// <param name="Data">the values of the form, by field id</param>
 /// <param name="Dossier">the lines of the dossier to tick, by code</param>
 /// <param name="Comment">a remark for the history</param>
 /// <param name="ReturnTo">for an outcome that returns the case: the step to go back to</param>
 /// <param name="Version">
-/// the <c>version</c> of the work item as it was read. If the form has changed since, the answer is 409
+/// the <c>version</c> of the task as it was read. If the form has changed since, the answer is 409
 /// <c>stale-version</c>. A claim or a hand-over does not change it
 /// </param>
 public sealed record CompleteRequest(
@@ -30,14 +30,14 @@ public sealed record CompleteRequest(
     [JsonIgnore]
     public bool OnSheet { get; init; }
 
-    /// <summary>The office's own words for free passages of the papers, by id. Null: those that the work item shows.</summary>
+    /// <summary>The typed text for free passages of the papers, by id. Null: those that the task shows.</summary>
     public IReadOnlyDictionary<string, string>? Passages { get; init; }
 
-    /// <summary>Properties that the request does not have. Released clients may send such, so they are not refused.</summary>
+    /// <summary>Unknown JSON properties. Existing clients may send some, so they are not refused.</summary>
     [JsonExtensionData]
     public Dictionary<string, object>? Unknown { get; set; }
 
-    /// <summary>The request of somebody who sends a form as it opens.</summary>
+    /// <summary>Builds a request with the form's initial values.</summary>
     public static CompleteRequest Untouched(FormView form)
     {
         var values = form
@@ -79,8 +79,8 @@ internal static class CompleteRequests
     public static Refusal? Validate(CompleteRequest request)
     {
         foreach (var (code, tick) in request.Dossier ?? ImmutableDictionary<string, DossierTickRequest>.Empty)
-            if (tick.Wrong() is { } wrong)
-                return Refusal.At($"dossier.{code}", wrong.Code, wrong.Sentence);
+            if (tick.Wrong() is { } refusal)
+                return Refusal.At($"dossier.{code}", refusal.Code, refusal.Sentence);
         return
             request.Data is { ValueKind: not (JsonValueKind.Object or JsonValueKind.Null or JsonValueKind.Undefined) }
             ? Refusals.BadRequest

@@ -14,12 +14,12 @@ public sealed record DossierTickRequest(
 )
 {
     /// <summary>The states that a person may set. Expired and lapsed are set automatically.</summary>
-    private static readonly string[] Given = [DossierState.None, DossierState.Have, DossierState.Checked];
+    private static readonly string[] SettableStates = [DossierState.None, DossierState.Have, DossierState.Checked];
 
     public DossierTick ToTick() => new(State!, PaperDate, ValidUntil, KeptAt, Scan);
 
     public Refusal? Wrong() =>
-        !Given.Contains(State)
+        !SettableStates.Contains(State)
             ? Refusal.At(
                 "state",
                 "invalid",

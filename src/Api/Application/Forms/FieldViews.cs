@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Forms;
 
-/// <summary>The data that fills a form, in addition to its drawing.</summary>
+/// <summary>The data that fills a form, in addition to the definitions of its fields.</summary>
 /// <param name="Values">an object by field id: what the fields show</param>
 /// <param name="Examples">an object by field id; null outside the demo</param>
 /// <param name="OptionsOf">the choices of a field whose options come from the register or an earlier form, by its path ("sponsors.member")</param>
@@ -63,7 +63,7 @@ internal static class FieldViews
     {
         var value = At(field.ReadOnly ? sources.Given ?? sources.Values : sources.Values, field.Id);
         var options = Options(field, sources, context);
-        var inside =
+        var columns =
             field.Type == FieldType.Repeat
                 ? Of(
                     field.Fields,
@@ -79,14 +79,14 @@ internal static class FieldViews
                     context
                 )
                 : null;
-        if (inside is not null && value is { ValueKind: JsonValueKind.Array } rows)
-            inside =
+        if (columns is not null && value is { ValueKind: JsonValueKind.Array } rows)
+            columns =
             [
-                .. field.Fields.Zip(inside, (column, view) =>
+                .. field.Fields.Zip(columns, (column, view) =>
                     column.Type is FieldType.Member or FieldType.Organisation
                         ? view with
                         {
-                            Named = NamedIn(rows, column, view, sources, context),
+                            Named = NamesInColumn(rows, column, view, sources, context),
                         }
                         : view
                 ),
@@ -109,7 +109,7 @@ internal static class FieldViews
             Whole = field.Whole,
             MinItems = field.MinItems,
             MaxItems = field.MaxItems,
-            Fields = inside,
+            Fields = columns,
             Future = field.Future,
             ReadOnly = field.ReadOnly,
             Private = field.Private,
@@ -148,7 +148,7 @@ internal static class FieldViews
     private static JsonElement? FirstRow(JsonElement? rows) =>
         rows is { ValueKind: JsonValueKind.Array } list && list.GetArrayLength() > 0 ? list[0] : null;
 
-    private static Dictionary<string, string> NamedIn(
+    private static Dictionary<string, string> NamesInColumn(
         JsonElement rows,
         Field column,
         FieldView view,
@@ -158,8 +158,8 @@ internal static class FieldViews
         rows.EnumerateArray()
             .Select(row => At(row, column.Id))
             .OfType<JsonElement>()
-            .DistinctBy(Plain)
-            .ToDictionary(Plain, id => Print(column, id, view.Options, sources, context));
+            .DistinctBy(RawText)
+            .ToDictionary(RawText, id => Print(column, id, view.Options, sources, context));
 
     /// <summary>Formats a value as text for a sentence.</summary>
     private static string Print(
@@ -170,7 +170,7 @@ internal static class FieldViews
         ViewContext context
     ) => FieldKind.Of(field.Type).Print(field, value, new Names(field, options, sources, context));
 
-    private static string Plain(JsonElement value) =>
+    private static string RawText(JsonElement value) =>
         value.ValueKind == JsonValueKind.String ? value.GetString() ?? "" : value.ToString();
 
     private sealed class Names(

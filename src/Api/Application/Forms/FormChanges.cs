@@ -32,7 +32,7 @@ internal static class FormChanges
                 .Where(change => change.Was != change.Now),
         ];
 
-    /// <summary>The open changes as the first revision of the merge fields prints them. Never change what it gives.</summary>
+    /// <summary>The non-private changes as the first revision of the merge fields prints them. Never change its output.</summary>
     public static IReadOnlyList<FormChange> OfWholeRows(
         StepCorrected correction,
         Definition definition,
@@ -71,14 +71,19 @@ internal static class FormChanges
         ViewContext context
     )
     {
-        if (field.Fields is [{ Type: FieldType.Member } who, ..])
-            return OfMembers(field, RowsByMember(field, who, before), RowsByMember(field, who, after), context);
+        if (field.Fields is [{ Type: FieldType.Member } memberColumn, ..])
+            return OfMembers(
+                field,
+                RowsByMember(field, memberColumn, before),
+                RowsByMember(field, memberColumn, after),
+                context
+            );
 
         var label = context.Say(field.Label);
         var was = RowsOf(field, before);
         var now = RowsOf(field, after);
         if (field.Type != FieldType.Repeat || was.Length != now.Length)
-            return [new(label, Words([field], before, context), Words([field], after, context))];
+            return [new(label, PrintValues([field], before, context), PrintValues([field], after, context))];
         return from index in Enumerable.Range(0, was.Length)
             let row = NameOfRow(index)
             from column in field.Fields
@@ -88,8 +93,8 @@ internal static class FormChanges
         string NameOfRow(int index)
         {
             var first = field.Fields[0];
-            var name = Words([first], was[index], context);
-            var isKnown = first.Type == FieldType.Choice && name == Words([first], now[index], context);
+            var name = PrintValues([first], was[index], context);
+            var isKnown = first.Type == FieldType.Choice && name == PrintValues([first], now[index], context);
             return isKnown
                 ? $"{label}: {name}"
                 : context.Say($"{label}, dòng {index + 1}", $"{label}, row {index + 1}");
@@ -107,7 +112,7 @@ internal static class FormChanges
         foreach (var member in was.Concat(now).Select(rows => rows.Key).Distinct())
         {
             var label = $"{context.Say(field.Label)}: {context.NameOf(member)}";
-            if (was[member].ToArray() is not [var wrong] || now[member].ToArray() is not [var right])
+            if (was[member].ToArray() is not [var oldRow] || now[member].ToArray() is not [var newRow])
             {
                 yield return new(label, Rows(was[member]), Rows(now[member]));
                 continue;
@@ -115,11 +120,11 @@ internal static class FormChanges
             foreach (var column in columns)
             {
                 var cell = NeedsName(column) ? InColumn(label, column, context) : label;
-                yield return OfCell(cell, column, wrong, right, context);
+                yield return OfCell(cell, column, oldRow, newRow, context);
             }
         }
 
-        // a choice right after the name, such as "present", speaks for itself
+        // a choice right after the name, such as "present", needs no column name
         bool NeedsName(Field column) => column.Id != columns[0].Id || column.Type != FieldType.Choice;
 
         string Rows(IEnumerable<JsonElement> rows)
@@ -130,7 +135,7 @@ internal static class FormChanges
                 from row in rows
                 from column in columns
                 where !Value.At(row, column.Id).IsEmpty
-                let words = Words([column], row, context)
+                let words = PrintValues([column], row, context)
                 select NeedsName(column) ? $"{context.Say(column.Label)}: {words}" : words;
             return string.Join("; ", cells.DefaultIfEmpty(context.Say("Có tên", "Listed")));
         }
@@ -145,7 +150,7 @@ internal static class FormChanges
         JsonElement was,
         JsonElement now,
         ViewContext context
-    ) => new(label, Words([column], was, context), Words([column], now, context));
+    ) => new(label, PrintValues([column], was, context), PrintValues([column], now, context));
 
     private static JsonElement[] RowsOf(Field field, JsonElement form) =>
         [.. Value.At(form, field.Id).Items.OfType<ObjectValue>().Select(row => row.Json)];
@@ -158,11 +163,11 @@ internal static class FormChanges
     )
     {
         var label = context.Say(field.Label);
-        if (field.Fields is not [{ Type: FieldType.Member } who, ..])
-            return [new(label, Words([field], before, context), Words([field], after, context))];
+        if (field.Fields is not [{ Type: FieldType.Member } memberColumn, ..])
+            return [new(label, PrintValues([field], before, context), PrintValues([field], after, context))];
 
-        var was = RowsByMember(field, who, before);
-        var now = RowsByMember(field, who, after);
+        var was = RowsByMember(field, memberColumn, before);
+        var now = RowsByMember(field, memberColumn, after);
         var members = was.Concat(now).Select(rows => rows.Key).Distinct();
         return members.Select(member => new FormChange(
             $"{label}: {context.NameOf(member)}",
@@ -176,14 +181,14 @@ internal static class FormChanges
                 return context.Say("Không có tên", "Not listed");
             return field.Fields.Length == 1
                 ? context.Say("Có tên", "Listed")
-                : string.Join("; ", rows.Select(row => Words(field.Fields[1..], row, context)));
+                : string.Join("; ", rows.Select(row => PrintValues(field.Fields[1..], row, context)));
         }
     }
 
-    private static ILookup<PersonId, JsonElement> RowsByMember(Field field, Field who, JsonElement form) =>
-        RowsOf(field, form).ToLookup(row => new PersonId(Value.At(row, who.Id).Whole ?? 0));
+    private static ILookup<PersonId, JsonElement> RowsByMember(Field field, Field memberColumn, JsonElement form) =>
+        RowsOf(field, form).ToLookup(row => new PersonId(Value.At(row, memberColumn.Id).Whole ?? 0));
 
-    private static string Words(ImmutableArray<Field> fields, JsonElement values, ViewContext context)
+    private static string PrintValues(ImmutableArray<Field> fields, JsonElement values, ViewContext context)
     {
         var views = FieldViews.Of(fields, FormSources.None with { Values = values }, context);
         var words = string.Join(", ", views.Select(view => view.ValueWords).Where(text => !string.IsNullOrEmpty(text)));

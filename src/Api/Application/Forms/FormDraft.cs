@@ -4,7 +4,7 @@ namespace Procedures.Api.Application.Forms;
 
 /// <summary>
 /// What somebody has typed so far. The outcome, the step to return to, the comment, the dossier lines and the passages are stored beside the
-/// fields, under keys that no field can have. <c>Version</c> is the draft's version. <c>ItemVersion</c> is the version of the work item that it was
+/// fields, under keys that no field can have. <c>Version</c> is the draft's version. <c>ItemVersion</c> is the version of the task that it was
 /// typed for.
 /// </summary>
 public sealed record FormDraft(
@@ -51,13 +51,13 @@ public sealed record FormDraft(
         };
     }
 
-    /// <summary>The office's own words for free passages of the papers. Null: the draft says nothing about them.</summary>
+    /// <summary>The typed text for free passages of the papers. Null: the draft says nothing about them.</summary>
     public static IReadOnlyDictionary<string, string>? PassagesIn(Draft stored) =>
         stored.Data.ValueKind == JsonValueKind.Object && stored.Data.TryGetProperty(PassagesKey, out var passages)
             ? passages.Deserialize<Dictionary<string, string>>()
             : null;
 
-    /// <param name="itemVersion">the work item's version, used if the request gives none</param>
+    /// <param name="itemVersion">the task's version, used if the request gives none</param>
     public static JsonElement Write(DraftRequest request, int itemVersion)
     {
         var node = request.Data is { ValueKind: JsonValueKind.Object } given
@@ -82,7 +82,7 @@ public sealed record FormDraft(
 
 /// <param name="Version">the draft version that the form was shown with, 0 if there was no draft; null: any version</param>
 /// <param name="Dossier">lines typed and not yet ticked</param>
-/// <param name="ItemVersion">the version of the work item that the form was shown with; null: the current one</param>
+/// <param name="ItemVersion">the version of the task that the form was shown with; null: the current one</param>
 public sealed record DraftRequest(
     JsonElement? Data,
     int? Version = null,
@@ -93,6 +93,6 @@ public sealed record DraftRequest(
     int? ItemVersion = null
 )
 {
-    /// <summary>The office's own words for free passages of the papers, by id. Null: the draft keeps those that it has.</summary>
+    /// <summary>The typed text for free passages of the papers, by id. Null: the draft keeps those that it has.</summary>
     public IReadOnlyDictionary<string, string>? Passages { get; init; }
 }

@@ -10,30 +10,27 @@ internal static class FormMembers
     public static IReadOnlyCollection<PersonId> WithoutKnownName(
         IEnumerable<(ImmutableArray<Field> Fields, JsonElement Data)> forms,
         ViewContext context
-    )
-    {
-        var found = new HashSet<PersonId>();
-        foreach (var (fields, data) in forms)
-            Gather(fields, data);
-        return found;
+    ) =>
+        forms
+            .SelectMany(form => In(form.Fields, form.Data))
+            .Where(member => context.Organisations.NameOf(member) is null)
+            .ToHashSet();
 
-        void Gather(ImmutableArray<Field> fields, JsonElement data)
+    /// <summary>Returns the members in a form, including those in its rows.</summary>
+    public static IEnumerable<PersonId> In(ImmutableArray<Field> fields, JsonElement data)
+    {
+        foreach (var field in fields)
         {
-            if (data.ValueKind != JsonValueKind.Object)
-                return;
-            foreach (var field in fields)
-                if (field.Type is FieldType.Member or FieldType.Repeat && data.TryGetProperty(field.Id, out var value))
-                {
-                    if (
-                        field.Type == FieldType.Member
-                        && Value.From(value).Number is { } id
-                        && context.Organisations.NameOf(new PersonId((int)id)) is null
-                    )
-                        found.Add(new PersonId((int)id));
-                    if (field.Type == FieldType.Repeat && value.ValueKind == JsonValueKind.Array)
-                        foreach (var row in value.EnumerateArray())
-                            Gather(field.Fields, row);
-                }
+            if (
+                field.Type is not (FieldType.Member or FieldType.Repeat)
+                || FieldViews.At(data, field.Id) is not { } value
+            )
+                continue;
+            if (field.Type == FieldType.Member && Value.From(value).Number is { } id)
+                yield return new PersonId((int)id);
+            if (field.Type == FieldType.Repeat && value.ValueKind == JsonValueKind.Array)
+                foreach (var member in value.EnumerateArray().SelectMany(row => In(field.Fields, row)))
+                    yield return member;
         }
     }
 }

@@ -39,7 +39,7 @@ internal static class PrivateFields
                 Data = Visible(done.Data, FieldsOf(done.Step, definition), MaySee(viewer, done.By, @case)),
                 Record = VisibleRecord(done.Record, done.Step, definition, MaySee(viewer, done.By, @case)),
             },
-            // a later version of the drawing may have made a sent value private
+            // a later version of the workflow may have made a sent value private
             DataSent sent when sent.Fields.Any(field => OutgoingContent.IsRestricted(definition, field.Path)) =>
                 sent with
                 {
@@ -53,7 +53,7 @@ internal static class PrivateFields
             {
                 Correction = Visible(proposed.Correction, definition, viewer, @case),
             },
-            TakenBack taken => taken with { Before = Visible(taken.Before, definition, viewer, @case) },
+            TakenBack takenBack => takenBack with { Before = Visible(takenBack.Before, definition, viewer, @case) },
             CaseRewound rewound => rewound with { Before = Visible(rewound.Before, definition, viewer, @case) },
             CaseReopened reopened => reopened with { Before = Visible(reopened.Before, definition, viewer, @case) },
             MigrationUndone undone => undone with { Before = Visible(undone.Before, definition, viewer, @case) },
@@ -92,7 +92,7 @@ internal static class PrivateFields
         return before with { Visits = visits, WorkItems = items };
     }
 
-    /// <summary>A work item without private values, and without the written answers of other members.</summary>
+    /// <summary>A task without private values, and without the written answers of other members.</summary>
     private static WorkItem Visible(WorkItem item, Definition definition, PersonId viewer, CaseState @case)
     {
         var fields = FieldsOf(item.Step, definition);
@@ -134,7 +134,7 @@ internal static class PrivateFields
         var visible = new JsonObject();
         foreach (var property in data.EnumerateObject())
         {
-            var field = fields.FirstOrDefault(drawn => drawn.Id == property.Name);
+            var field = fields.FirstOrDefault(candidate => candidate.Id == property.Name);
             if (field is { Private: true })
                 continue;
             visible[property.Name] =

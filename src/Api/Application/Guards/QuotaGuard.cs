@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Guards;
 /// <summary>
 /// Enforces the quota of a list wherever its rows are decided. The commands of one call may belong to several lists.
 /// </summary>
-public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns, Views views)
+public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns locks, Views views)
 {
     /// <summary>The code of the refusal of a row that is over the quota.</summary>
     public const string OverQuota = "over-quota";
@@ -23,19 +23,19 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
         Func<IReadOnlyList<Refusal?>, Task<T>> write
     )
     {
-        var rows = await CountedAsync(commands);
+        var rows = await GradeRowsAsync(commands);
         if (rows.Length == 0)
             return await write(new Refusal?[commands.Count]);
-        // each turn holds a connection, so the lists of one organisation share a turn
+        // each lock holds a connection, so the lists of one organisation share a lock
         var names = rows.Select(row => $"quota {row.List.Organisation}");
-        return await turns.TakeAllAsync(names, async () => await write(await RefusalsAsync(commands, rows, context)));
+        return await locks.TakeAllAsync(names, async () => await write(await RefusalsAsync(commands, rows, context)));
     }
 
     /// <summary>Returns the quota's refusal for each command, or null if the quota allows the grade.</summary>
     public async Task<IReadOnlyList<Refusal?>> RefusalsOfAsync(
         IReadOnlyList<(CaseState Case, Command Command)> commands,
         ViewContext context
-    ) => await RefusalsAsync(commands, await CountedAsync(commands), context);
+    ) => await RefusalsAsync(commands, await GradeRowsAsync(commands), context);
 
     /// <summary>Adjusts example values so that the quota accepts them.</summary>
     public async Task<JsonElement> WithinAsync(
@@ -48,7 +48,9 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
     {
         if (
             !IsCounted(@case, item)
-            || (await OverAsync(await CountedAsync([(0, new SheetDryRun(@case, item, by, form))]), context)).Count == 0
+            || (
+                await FindOverQuotaAsync(await GradeRowsAsync([(0, new SheetDryRun(@case, item, by, form))]), context)
+            ).Count == 0
         )
             return form;
         var examples = JsonNode.Parse(form.GetRawText())!;
@@ -59,8 +61,8 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
     private bool IsCounted(CaseState @case, WorkItem item) =>
         item is { Pending: null, Together: not null } && views.Definition(@case).Step(item.Step).HasQuota;
 
-    private Task<Counted[]> CountedAsync(IReadOnlyList<(CaseState Case, Command Command)> commands) =>
-        CountedAsync([
+    private Task<GradedRow[]> GradeRowsAsync(IReadOnlyList<(CaseState Case, Command Command)> commands) =>
+        GradeRowsAsync([
             .. from numbered in commands.Index()
             let completion = numbered.Item.Command as CompleteWorkItem
             let item = completion is null ? null : numbered.Item.Case.WorkItems.GetValueOrDefault(completion.WorkItem)
@@ -69,17 +71,17 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
         ]);
 
     /// <summary>Returns the rows as the engine grades them. A list is left out if none of its rows asks for a place that the quota can refuse.</summary>
-    private async Task<Counted[]> CountedAsync(IReadOnlyList<(int At, SheetDryRun DryRun)> asked)
+    private async Task<GradedRow[]> GradeRowsAsync(IReadOnlyList<(int At, SheetDryRun DryRun)> requests)
     {
-        if (asked.Count == 0)
+        if (requests.Count == 0)
             return [];
-        var lines = await dryRuns.RowsAsync([.. asked.Select(request => request.DryRun)]);
-        Counted[] rows =
+        var lines = await dryRuns.RowsAsync([.. requests.Select(request => request.DryRun)]);
+        GradedRow[] rows =
         [
-            .. asked
+            .. requests
                 .Zip(lines)
                 .Where(pair => pair.Second.Quota is not null)
-                .Select(pair => new Counted(pair.First.At, pair.First.DryRun, pair.Second.Quota!)),
+                .Select(pair => new GradedRow(pair.First.At, pair.First.DryRun, pair.Second.Quota!)),
         ];
         var contested = rows.Where(row => row.AsksForPlace).Select(row => row.List).ToHashSet();
         return [.. rows.Where(row => contested.Contains(row.List))];
@@ -87,12 +89,12 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
 
     private async Task<Refusal?[]> RefusalsAsync(
         IReadOnlyList<(CaseState Case, Command Command)> commands,
-        Counted[] rows,
+        GradedRow[] rows,
         ViewContext context
     )
     {
         var refusals = new Refusal?[commands.Count];
-        var over = await OverAsync(rows, context);
+        var over = await FindOverQuotaAsync(rows, context);
         if (over.Count == 0)
             return refusals;
         // a row's other errors are reported first; the row is refused either way, because an earlier row of the sheet may fix those errors
@@ -105,7 +107,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
         return refusals;
     }
 
-    private async Task<List<(int At, Text Why)>> OverAsync(Counted[] rows, ViewContext context)
+    private async Task<List<(int At, Text Why)>> FindOverQuotaAsync(GradedRow[] rows, ViewContext context)
     {
         var over = new List<(int, Text)>();
         foreach (var list in rows.GroupBy(row => row.List))
@@ -113,7 +115,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
         return over;
     }
 
-    private async Task<List<(int At, Text Why)>> OverInListAsync(Counted[] rows, ViewContext context)
+    private async Task<List<(int At, Text Why)>> OverInListAsync(GradedRow[] rows, ViewContext context)
     {
         var over = new List<(int, Text)>();
         var others = await lists.BesideAsync(
@@ -123,10 +125,10 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
             context
         );
         foreach (
-            var alike in rows.Where(row => !others.ContainsKey(row.Own.Place)).GroupBy(row => row.Quota.Row.Ballot)
+            var sameBallot in rows.Where(row => !others.ContainsKey(row.Own.Place)).GroupBy(row => row.Quota.Row.Ballot)
         )
         {
-            if (alike.FirstOrDefault(row => row.AsksForPlace) is not { DryRun: var dryRun, Quota: var quota })
+            if (sameBallot.FirstOrDefault(row => row.AsksForPlace) is not { DryRun: var dryRun, Quota: var quota })
                 continue;
             if (
                 (await dryRuns.OfferAsync(dryRun.Case, dryRun.Item.Id, dryRun.By, dryRun.Typed)).Sheet?.Ballot
@@ -134,7 +136,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
                 || ballot.Grades.SkipWhile(grade => grade.Id != quota.Grade).ToArray() is not [var best, _, ..]
             )
                 continue;
-            var own = alike.ToDictionary(row => $"{row.At}");
+            var own = sameBallot.ToDictionary(row => $"{row.At}");
             var all = own.Select(row =>
                     row.Value.Quota.Row with
                     {
@@ -142,7 +144,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
                         TakesNoPlace = QuotaLists.IsDown(row.Value.DryRun.Typed),
                     }
                 )
-                .Concat(others.Values.Where(row => row.Ballot == alike.Key));
+                .Concat(others.Values.Where(row => row.Ballot == sameBallot.Key));
             foreach (
                 var group in QuotaCounting.Count(
                     quota.Cap,
@@ -165,7 +167,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseDryRun dryRuns, Turns turns
     }
 
     /// <param name="At">the index of the command</param>
-    private sealed record Counted(int At, SheetDryRun DryRun, OfferedQuota Quota)
+    private sealed record GradedRow(int At, SheetDryRun DryRun, OfferedQuota Quota)
     {
         public SheetKey List => DryRun.Item.Together!.Key with { On = null };
         public OwnRow Own =>

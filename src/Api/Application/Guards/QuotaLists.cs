@@ -31,13 +31,14 @@ public sealed class QuotaLists(SheetStore sheets, CaseDryRun dryRuns)
         ViewContext context
     )
     {
-        var read = own.Select(row => (row.Key.Case, row.Key.Item, row.Version)).ToHashSet();
-        var ballots = own.GroupBy(row => row.Ballot).ToDictionary(alike => alike.Key, alike => alike.First().Key.Case);
+        var readVersions = own.Select(row => (row.Key.Case, row.Key.Item, row.Version)).ToHashSet();
+        var ballots = own.GroupBy(row => row.Ballot)
+            .ToDictionary(sameBallot => sameBallot.Key, sameBallot => sameBallot.First().Key.Case);
         var found = await sheets.OthersAsync(
             sheet,
             context.Organisations.PathAt(sheet.Organisation, context.Today),
             ballots.Values,
-            read
+            readVersions
         );
         var rows = new Dictionary<(CaseId, string), QuotaRow>();
         if (found.Count == 0)

@@ -35,13 +35,13 @@ public sealed class IssueCommands(
         "This paper can only bear today's date."
     );
 
-    /// <param name="items">ids of work items, in the order in which they are numbered</param>
+    /// <param name="items">ids of tasks, in the order in which they are numbered</param>
     /// <returns>null if all papers were issued; otherwise the refusal, and none was issued</returns>
     public async Task<Refusal?> IssueAsync(Viewer viewer, IReadOnlyList<string?> items, DateOnly date)
     {
-        var (documents, wrongPick) = await waiting.PickAsync(viewer, items);
-        if (wrongPick is not null)
-            return wrongPick;
+        var (documents, pickRefusal) = await waiting.PickAsync(viewer, items);
+        if (pickRefusal is not null)
+            return pickRefusal;
 
         var obstacles = new PaperObstacles();
         var commands = new List<(CaseId, Command)>();

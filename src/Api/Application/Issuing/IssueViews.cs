@@ -5,13 +5,13 @@ using Procedures.Api.Application.Viewing;
 namespace Procedures.Api.Application.Issuing;
 
 /// <summary>A paper that the viewer has to issue.</summary>
-/// <param name="Id">of its work item</param>
+/// <param name="Id">of its task</param>
 public sealed record WaitingPaperView(string Id, string CaseNumber, string Name, string Subject)
 {
     /// <summary>What must first be fixed on the step's own page; null if nothing.</summary>
     public string? Obstacle { get; init; }
 
-    /// <summary>Names the signs that the paper cannot print; null if it has none. They do not block its issue.</summary>
+    /// <summary>Names the characters that the paper cannot print; null if it has none. They do not block its issue.</summary>
     public string? Warning { get; init; }
 
     /// <summary>The labels of the blanks that nobody has filled or chosen to leave. They do not block its issue over the API.</summary>

@@ -28,9 +28,9 @@ public sealed class DailyOpenings(
 )
 {
     internal const string Schedule = "daily-openings";
-    private const int Block = 500;
+    private const int BatchSize = 500;
     private static readonly TimeSpan Morning = TimeSpan.FromHours(6);
-    private static readonly JsonElement NothingGiven = JsonSerializer.SerializeToElement(new { });
+    private static readonly JsonElement EmptyData = JsonSerializer.SerializeToElement(new { });
 
     /// <summary>Returns the time of the next run. Null before the first run, which is due at once.</summary>
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
@@ -58,7 +58,7 @@ public sealed class DailyOpenings(
         }
         if (LooksForSuggestions(now.Day, goal))
             await SuggestAsync(current, now, cancel);
-        if (opened >= Block)
+        if (opened >= BatchSize)
             await database.MeasureAsync(cancel);
         // Move the schedule last. If the host dies earlier, the run is repeated, and the database keys prevent duplicate cases.
         var today = Instant.StartOf(now.Day) + Morning;
@@ -154,18 +154,14 @@ public sealed class DailyOpenings(
     )
     {
         var opened = 0;
-        var block = new List<OpenCase>(Block);
-        await foreach (var record in DueAsync(definition, daily, firstDay, current, today, cancel))
-        {
-            block.Add(
-                new OpenCase(CaseIds.New(), record.Cell, SubjectValues.Of(record), NothingGiven) { By = Actor.Clock }
-            );
-            if (block.Count < Block)
-                continue;
-            opened += await OpenAsync(definition, block, cancel);
-            block.Clear();
-        }
-        return opened + (block.Count > 0 ? await OpenAsync(definition, block, cancel) : 0);
+        var commands = DueAsync(definition, daily, firstDay, current, today, cancel)
+            .Select(member => new OpenCase(CaseIds.New(), member.Cell, SubjectValues.Of(member), EmptyData)
+            {
+                By = Actor.Clock,
+            });
+        await foreach (var batch in commands.Chunk(BatchSize))
+            opened += await OpenAsync(definition, [.. batch], cancel);
+        return opened;
     }
 
     private async Task<bool> IsDueAsync(
@@ -185,14 +181,14 @@ public sealed class DailyOpenings(
             return true;
         var earlier = await reads.SubjectsOfAsync(definition.Id, record.Id, cancel);
         return !earlier.Any(past =>
-            daily.Once.All(path => Same(values.At(path), new SubjectValues(past, current, today).At(path)))
+            daily.Once.All(path => AreEqual(values.At(path), new SubjectValues(past, current, today).At(path)))
         );
     }
 
-    private async Task<int> OpenAsync(Definition definition, List<OpenCase> block, CancellationToken cancel)
+    private async Task<int> OpenAsync(Definition definition, List<OpenCase> batch, CancellationToken cancel)
     {
         var opened = 0;
-        foreach (var (result, asked) in (await runner.OpenManyAsync(definition.Id, block, cancel)).Zip(block))
+        foreach (var (result, command) in (await runner.OpenManyAsync(definition.Id, batch, cancel)).Zip(batch))
         {
             if (result is RunResult.Done)
                 opened++;
@@ -201,8 +197,8 @@ public sealed class DailyOpenings(
                 log.LogWarning(
                     "No case of {Procedure} was opened for person {Person} in organisation {Organisation}: {Reason}",
                     definition.Id,
-                    asked.Subject.Person,
-                    asked.Organisation,
+                    command.Subject.Person,
+                    command.Organisation,
                     refused.Refusal.Sentence.En
                 );
         }
@@ -225,5 +221,5 @@ public sealed class DailyOpenings(
             _ => null,
         };
 
-    private static bool Same(Value a, Value b) => a.Print() == b.Print();
+    private static bool AreEqual(Value a, Value b) => a.Print() == b.Print();
 }

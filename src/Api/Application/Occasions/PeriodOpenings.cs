@@ -12,8 +12,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Occasions;
 
 /// <summary>
-/// Opens the cases of a period for every organisation or member in scope, in blocks. Each case is stored with the key of its occasion. If a
-/// host dies midway, the finished blocks stay and the next run opens the rest.
+/// Opens the cases of a period for every organisation or member in scope, in batches. Each case is stored with the key of its occasion. If a
+/// host dies midway, the finished batches stay and the next run opens the rest.
 /// </summary>
 public sealed class PeriodOpenings(
     IDatabase database,
@@ -25,9 +25,9 @@ public sealed class PeriodOpenings(
     ILogger<PeriodOpenings> log
 )
 {
-    // kept small: officials are working on the morning when thousands of meetings open, and each of their steps waits for a block
-    private const int Block = 8;
-    private static readonly JsonElement NothingGiven = JsonSerializer.SerializeToElement(new { });
+    // kept small: officials are working on the morning when thousands of meetings open, and each of their steps waits for a batch
+    private const int BatchSize = 8;
+    private static readonly JsonElement EmptyData = JsonSerializer.SerializeToElement(new { });
 
     /// <returns>how many were opened</returns>
     public async Task<int> RunAsync(
@@ -38,17 +38,10 @@ public sealed class PeriodOpenings(
     )
     {
         var opened = 0;
-        var noted = new Dictionary<FactKey, object?>();
-        var block = new List<OpenCase>(Block);
-        await foreach (var due in DueAsync(definition, firstDay, now, noted, cancel))
-        {
-            block.Add(due);
-            if (block.Count < Block)
-                continue;
-            opened += await OpenAsync(definition, block, noted, cancel);
-            block.Clear();
-        }
-        return opened + (block.Count > 0 ? await OpenAsync(definition, block, noted, cancel) : 0);
+        var preloaded = new Dictionary<FactKey, object?>();
+        await foreach (var batch in DueAsync(definition, firstDay, now, preloaded, cancel).Chunk(BatchSize))
+            opened += await OpenAsync(definition, [.. batch], preloaded, cancel);
+        return opened;
     }
 
     /// <summary>Counts the cases that it would open on the morning of a day, with the register as it is now.</summary>
@@ -59,76 +52,60 @@ public sealed class PeriodOpenings(
         CancellationToken cancel = default
     )
     {
-        var count = 0;
-        await foreach (var _ in DueAsync(definition, firstDay, Instant.StartOf(day), [], cancel))
-            count++;
-        return count;
+        return await DueAsync(definition, firstDay, Instant.StartOf(day), [], cancel).CountAsync(cancel);
     }
 
-    /// <param name="noted">receives the facts read for all organisations, which the caller reuses to open their cases</param>
+    /// <param name="preloaded">receives the facts read for all organisations, which the caller reuses to open their cases</param>
     private async IAsyncEnumerable<OpenCase> DueAsync(
         Definition definition,
         FirstDay firstDay,
         Instant now,
-        Dictionary<FactKey, object?> noted,
+        Dictionary<FactKey, object?> preloaded,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
         var current = await referenceData.RefreshAsync(cancel);
         var since = firstDay.EarliestDay();
         var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
-        if (Own(definition).Any(opening => opening.OfOrganisations))
+        if (AutomaticOpenings(definition).Any(opening => opening.OfOrganisations))
         {
-            var had = await HadAsync(definition, ofOrganisations: true, current, now, cancel);
-            Organisation[] asked = [.. current.Directory.All.Where(organisation => !had.All(organisation.Id.Value))];
-            if (asked.Length > 0)
+            var existing = await ExistingCasesAsync(definition, ofOrganisations: true, current, now, cancel);
+            Organisation[] candidates =
+            [
+                .. current.Directory.All.Where(organisation => !existing.HasAll(organisation.Id.Value)),
+            ];
+            if (candidates.Length > 0)
                 foreach (var (key, value) in await reads.NotedAsync(current.Directory, cancel))
-                    noted[key] = value;
-            var facts = Facts(current, noted);
-            foreach (var organisation in asked)
-            foreach (
-                var occasion in await OccasionsAsync(
-                    facts,
-                    new Subject(Subject.OrganisationKind, null, organisation.Id, organisation.Name),
-                    organisation.Id,
-                    period => had.Of(period, organisation.Id.Value)
-                )
-            )
-                yield return new OpenCase(
-                    CaseIds.New(),
-                    organisation.Id,
-                    new Subject(Subject.OrganisationKind, null, organisation.Id, organisation.Name),
-                    NothingGiven
-                )
-                {
-                    By = Actor.Clock,
-                    Occasion = occasion,
-                };
+                    preloaded[key] = value;
+            var facts = Facts(current, preloaded);
+            foreach (var organisation in candidates)
+            {
+                var subject = new Subject(Subject.OrganisationKind, null, organisation.Id, organisation.Name);
+                bool HasCase(string period) => existing.Has(period, organisation.Id.Value);
+                foreach (var occasion in await OccasionsAsync(facts, subject, organisation.Id, HasCase))
+                    yield return CommandFor(subject, organisation.Id, occasion);
+            }
         }
-        if (Own(definition).Any(opening => !opening.OfOrganisations))
+        if (AutomaticOpenings(definition).Any(opening => !opening.OfOrganisations))
         {
-            var had = await HadAsync(definition, ofOrganisations: false, current, now, cancel);
-            var asked = Own(definition).All(opening => opening.Records is not null)
-                ? HoldersAsync(definition, now, cancel)
-                : AskedAsync(definition, current.Directory, had, loader, now.Day, cancel);
-            await foreach (var record in asked)
-            foreach (
-                var occasion in await OccasionsAsync(current.Facts(), SubjectValues.Of(record), record.Cell, period =>
-                    had.Of(period, record.Id.Value)
-                )
-            )
-                yield return new OpenCase(CaseIds.New(), record.Cell, SubjectValues.Of(record), NothingGiven)
-                {
-                    By = Actor.Clock,
-                    Occasion = occasion,
-                };
+            var existing = await ExistingCasesAsync(definition, ofOrganisations: false, current, now, cancel);
+            var candidates = AutomaticOpenings(definition).All(opening => opening.Records is not null)
+                ? MembersWithRecordsAsync(definition, now, cancel)
+                : CandidatesAsync(definition, current.Directory, existing, loader, now.Day, cancel);
+            await foreach (var record in candidates)
+            {
+                var subject = SubjectValues.Of(record);
+                bool HasCase(string period) => existing.Has(period, record.Id.Value);
+                foreach (var occasion in await OccasionsAsync(current.Facts(), subject, record.Cell, HasCase))
+                    yield return CommandFor(subject, record.Cell, occasion);
+            }
         }
 
         async Task<IReadOnlyList<Occasion>> OccasionsAsync(
             Facts facts,
             Subject subject,
             OrganisationId organisation,
-            Func<string, bool> had
+            Func<string, bool> hasCase
         )
         {
             bool Opens(Period? period) => firstDay.Opens(organisation, period, current.Directory, now.Day);
@@ -136,7 +113,7 @@ public sealed class PeriodOpenings(
                 return [];
             while (true)
             {
-                var due = Openings.Due(definition, facts, subject, organisation, now, since, had);
+                var due = Openings.Due(definition, facts, subject, organisation, now, since, hasCase);
                 if (due.Needs.IsEmpty)
                     return [.. due.Occasions.Where(occasion => Opens(occasion.Period))];
                 await loader.AddAsync(facts, due.Needs);
@@ -146,9 +123,9 @@ public sealed class PeriodOpenings(
 
     /// <summary>
     /// Finds the subjects that already have a case for the periods around today, so that they are not checked again. If values other than
-    /// the period matter, they are looked up when the block is written.
+    /// the period matter, they are looked up when the batch is written.
     /// </summary>
-    private async Task<Had> HadAsync(
+    private async Task<ExistingCases> ExistingCasesAsync(
         Definition definition,
         bool ofOrganisations,
         ReferenceData current,
@@ -164,32 +141,32 @@ public sealed class PeriodOpenings(
     }
 
     /// <param name="Open">the periods for which a case may be due today for any subject; null if that depends on the subject</param>
-    private sealed record Had(Dictionary<string, HashSet<int>> Opened, ImmutableArray<string>? Open)
+    private sealed record ExistingCases(Dictionary<string, HashSet<int>> Opened, ImmutableArray<string>? Open)
     {
-        public bool Of(string period, int subject) => Opened.GetValueOrDefault(period)?.Contains(subject) == true;
+        public bool Has(string period, int subject) => Opened.GetValueOrDefault(period)?.Contains(subject) == true;
 
         /// <summary>Whether the subject has a case for every open period, so that nothing can be due today.</summary>
-        public bool All(int subject) => Open is { } open && open.All(period => Of(period, subject));
+        public bool HasAll(int subject) => Open is { } open && open.All(period => Has(period, subject));
     }
 
     /// <summary>The members who have a record of a kind for which the procedure opens cases.</summary>
-    private async IAsyncEnumerable<MemberRecord> HoldersAsync(
+    private async IAsyncEnumerable<MemberRecord> MembersWithRecordsAsync(
         Definition definition,
         Instant now,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
         var seen = new HashSet<PersonId>();
-        foreach (var opening in Own(definition))
+        foreach (var opening in AutomaticOpenings(definition))
         foreach (
-            var kept in await records.WithinAsync(
+            var record in await records.WithinAsync(
                 new(opening.Records!, OrganisationDirectory.Everywhere),
                 now.Day,
                 now,
                 cancel
             )
         )
-            if (kept.Member is { } member && seen.Add(member.Id))
+            if (record.Member is { } member && seen.Add(member.Id))
                 yield return member;
     }
 
@@ -197,24 +174,24 @@ public sealed class PeriodOpenings(
     /// Returns the members to check. If every opening requires a post, only the holders are returned, so that the whole register is not
     /// read for a few hundred leaders.
     /// </summary>
-    private async IAsyncEnumerable<MemberRecord> AskedAsync(
+    private async IAsyncEnumerable<MemberRecord> CandidatesAsync(
         Definition definition,
         OrganisationDirectory directory,
-        Had had,
+        ExistingCases existing,
         FactLoader loader,
         DateOnly today,
         [EnumeratorCancellation] CancellationToken cancel
     )
     {
-        if (had.Open is { IsEmpty: true })
+        if (existing.Open is { IsEmpty: true })
             yield break;
-        var posts = Own(definition)
+        var posts = AutomaticOpenings(definition)
             .Where(opening => !opening.OfOrganisations)
-            .Select(opening => PostsAskedBy(opening.Scope))
+            .Select(opening => PostsRequiredBy(opening.Scope))
             .ToArray();
-        if (posts.Length > 0 && posts.All(asked => asked is not null))
+        if (posts.Length > 0 && posts.All(required => required is not null))
         {
-            var roles = posts.SelectMany(asked => asked!).Distinct().ToArray();
+            var roles = posts.SelectMany(required => required!).Distinct().ToArray();
             foreach (
                 var person in directory
                     .All.SelectMany(organisation =>
@@ -222,20 +199,20 @@ public sealed class PeriodOpenings(
                     )
                     .Select(post => post.Person)
                     .Distinct()
-                    .Where(person => !had.All(person.Value))
+                    .Where(person => !existing.HasAll(person.Value))
             )
                 if (await loader.LoadAsync(new MemberFact(person, today)) is MemberRecord record)
                     yield return record;
             yield break;
         }
-        foreach (var state in StatesAsked(definition))
+        foreach (var state in RequiredStates(definition))
         await foreach (var record in members.MembersAsync(state, today, cancel))
-            if (!had.All(record.Id.Value))
+            if (!existing.HasAll(record.Id.Value))
                 yield return record;
     }
 
     /// <summary>Returns the posts of which the condition requires one; null if it requires none.</summary>
-    private static string[]? PostsAskedBy(Condition condition) =>
+    private static string[]? PostsRequiredBy(Condition condition) =>
         condition switch
         {
             Compare
@@ -244,18 +221,18 @@ public sealed class PeriodOpenings(
                 Operator: Operator.In,
                 Value: LiteralTerm { Value: var roles }
             } => [.. roles.Items.Select(role => role.Print())],
-            All all => all.Conditions.Select(PostsAskedBy).FirstOrDefault(posts => posts is not null),
+            All all => all.Conditions.Select(PostsRequiredBy).FirstOrDefault(posts => posts is not null),
             _ => null,
         };
 
     /// <summary>
     /// Returns the member states to read, each once. If any opening names no state, returns only null, which means everybody.
     /// </summary>
-    private static string?[] StatesAsked(Definition definition)
+    private static string?[] RequiredStates(Definition definition)
     {
         string?[] states =
         [
-            .. Own(definition)
+            .. AutomaticOpenings(definition)
                 .Where(opening => !opening.OfOrganisations)
                 .Select(opening => DailyOpenings.StateAskedBy(opening.Scope))
                 .Distinct(),
@@ -264,30 +241,35 @@ public sealed class PeriodOpenings(
     }
 
     /// <summary>Returns the openings that open cases, without those that only suggest them.</summary>
-    private static IEnumerable<Opening> Own(Definition definition) =>
+    private static IEnumerable<Opening> AutomaticOpenings(Definition definition) =>
         definition.Start.Openings.Where(opening => opening.Suggest is null);
 
-    private static Facts Facts(ReferenceData current, Dictionary<FactKey, object?> noted)
+    private static OpenCase CommandFor(Subject subject, OrganisationId organisation, Occasion occasion) =>
+        new(CaseIds.New(), organisation, subject, EmptyData) { By = Actor.Clock, Occasion = occasion };
+
+    private static Facts Facts(ReferenceData current, Dictionary<FactKey, object?> preloaded)
     {
         var facts = current.Facts();
-        foreach (var (key, value) in noted)
+        foreach (var (key, value) in preloaded)
             facts.Add(key, value);
         return facts;
     }
 
     private async Task<int> OpenAsync(
         Definition definition,
-        List<OpenCase> block,
-        Dictionary<FactKey, object?> noted,
+        List<OpenCase> batch,
+        Dictionary<FactKey, object?> preloaded,
         CancellationToken cancel
     )
     {
         var opened = 0;
-        foreach (var (result, asked) in (await runner.OpenManyAsync(definition.Id, block, noted, cancel)).Zip(block))
+        foreach (
+            var (result, command) in (await runner.OpenManyAsync(definition.Id, batch, preloaded, cancel)).Zip(batch)
+        )
         {
             if (result is RunResult.Done)
                 opened++;
-            // the case may exist already, and a need-to-know one is then refused without its id
+            // the case may exist already, and a restricted one is then refused without its id
             else if (
                 result is RunResult.Refused { Other: null } refused
                 && refused.Refusal.Code != Refusal.SpeakFirst.Code
@@ -295,8 +277,8 @@ public sealed class PeriodOpenings(
                 log.LogWarning(
                     "No case of {Procedure} was opened for {Subject} in organisation {Organisation}: {Reason}",
                     definition.Id,
-                    asked.Subject.Person?.ToString() ?? "itself",
-                    asked.Organisation,
+                    command.Subject.Person?.ToString() ?? "itself",
+                    command.Organisation,
                     refused.Refusal.Sentence.En
                 );
         }

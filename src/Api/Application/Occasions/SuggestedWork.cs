@@ -140,11 +140,11 @@ public sealed class SuggestedWork(
         if (!viewer.IsUnconfirmed)
             return new(viewer.Person, [.. posts], Hidden: []);
         var current = referenceData.Current;
-        var restricted = current.Definitions.Drawn.Where(drawing => drawing.Class.IsNeedToKnow());
+        var restricted = current.Definitions.Drawn.Where(definition => definition.Class.IsNeedToKnow());
         return new(
             viewer.Person,
             [.. posts.Where(post => !current.Directory.Roles.IsInspection(post.Role))],
-            [.. restricted.Select(drawing => drawing.Id)]
+            [.. restricted.Select(definition => definition.Id)]
         );
     }
 }

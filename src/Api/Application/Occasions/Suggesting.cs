@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Occasions;
 
 /// <summary>
 /// Finds, every morning, the cases that a procedure suggests and nobody has opened, for every organisation or member of the register.
-/// Members' records are read in blocks. The search is skipped on days when nothing can be due, or when nothing was recorded since the last
+/// Members' records are read in batches. The search is skipped on days when nothing can be due, or when nothing was recorded since the last
 /// morning.
 /// </summary>
 public sealed class Suggesting(
@@ -25,10 +25,10 @@ public sealed class Suggesting(
     ILogger<Suggesting> log
 )
 {
-    private const int Block = 500;
+    private const int BatchSize = 500;
 
     // the last morning's result is reused while nothing new is recorded; once a month everybody is checked again
-    private readonly ConcurrentDictionary<string, (string State, DateOnly Day, int Count)> mornings = [];
+    private readonly ConcurrentDictionary<string, (string State, DateOnly Day, int Count)> lastRuns = [];
 
     /// <returns>the number of suggestions after the run</returns>
     public async Task<int> RunAsync(Definition definition, Instant now, CancellationToken cancel = default)
@@ -37,21 +37,21 @@ public sealed class Suggesting(
         {
             var current = await referenceData.RefreshAsync(cancel);
             var periods = Openings.PeriodsToSuggest(definition, current.Facts(), now);
-            var looksAtAbsences = LookedAt(definition)
+            var looksAtAbsences = PathsReadBy(definition)
                 .Any(path => path.StartsWith($"records.{RecordKinds.Absence}", StringComparison.Ordinal));
             var last = await suggestions.LastNotedAsync(looksAtAbsences, cancel);
             var unitsWithout = string.Join(',', current.InUse.UnitsWithout(definition.Id, now.Day));
             var state =
                 $"{definition.VersionId} {current.Version} {last.Record} {last.MemberRow} {now.Day:yyyy-MM} {periods} {unitsWithout}";
             var isSame =
-                mornings.TryGetValue(definition.Id, out var before) && before.State == state && periods is not null;
+                lastRuns.TryGetValue(definition.Id, out var before) && before.State == state && periods is not null;
             if (isSame)
                 await suggestions.KeepAsync(definition.Id, before.Day, now.Day, cancel);
             var count =
                 isSame ? before.Count
                 : periods is "" ? 0
-                : await FindAsync(definition, current, now, cancel);
-            mornings[definition.Id] = (state, now.Day, count);
+                : await FindAndSaveAsync(definition, current, now, cancel);
+            lastRuns[definition.Id] = (state, now.Day, count);
             await suggestions.DropOldAsync(definition.Id, now.Day, cancel);
             return count;
         }
@@ -101,28 +101,28 @@ public sealed class Suggesting(
     {
         var current = referenceData.Current;
         var loader = new FactLoader(queries => database.ReadAsync(default, queries), now);
-        var suggesting = current.Definitions.Published.Where(definition =>
+        var definitions = current.Definitions.Published.Where(definition =>
             definition.Start.Openings.Any(opening => opening.Suggest is not null)
         );
         var groundless = new List<StoredSuggestion>();
         foreach (var person in people)
-        foreach (var definition in suggesting)
+        foreach (var definition in definitions)
         {
-            var standing = await suggestions.AboutAsync(definition.Id, person);
+            var existing = await suggestions.AboutAsync(definition.Id, person);
             if (
-                standing.Count == 0
+                existing.Count == 0
                 || MemberHistory.AsOf(await loader.HistoryAsync(person), now.Day, now) is not { } member
             )
                 continue;
-            var noted = await NotedAsync(definition, [member], now, default);
-            foreach (var (key, value) in noted.ToArray())
+            var preloaded = await LoadFactsAsync(definition, [member], now, default);
+            foreach (var (key, value) in preloaded.ToArray())
                 if (value is ImmutableArray<RegisterRecord> records)
-                    noted[key] = records.RemoveAll(record => annulled.Contains(record.Id));
-            var found = await FoundAsync(definition, current, Subjects([member]), noted, now, default);
+                    preloaded[key] = records.RemoveAll(record => annulled.Contains(record.Id));
+            var found = await EvaluateAsync(definition, current, Subjects([member]), preloaded, now, default);
             groundless.AddRange(
-                standing
+                existing
                     .Where(old =>
-                        !found.Any(still => still.Key.SequenceEqual(old.Key) && still.Place == old.Suggestion.Place)
+                        !found.Any(fresh => fresh.Key.SequenceEqual(old.Key) && fresh.Place == old.Suggestion.Place)
                     )
                     .Select(old => old.Suggestion)
             );
@@ -130,7 +130,7 @@ public sealed class Suggesting(
         return groundless;
     }
 
-    private async Task<int> FindAsync(
+    private async Task<int> FindAndSaveAsync(
         Definition definition,
         ReferenceData current,
         Instant now,
@@ -143,7 +143,7 @@ public sealed class Suggesting(
             ? await reads.NotedAsync(current.Directory, cancel)
             : [];
         if (suggested.Any(opening => opening.OfOrganisations))
-            count += await KeepAsync(
+            count += await SaveBatchAsync(
                 [
                     .. current
                         .Directory.All.Where(organisation => organisation.Exists(now.Day))
@@ -165,26 +165,17 @@ public sealed class Suggesting(
         ];
         foreach (var state in states.Contains(null) ? [null] : states)
         {
-            var block = new List<MemberRecord>(Block);
-            await foreach (var record in members.MembersAsync(state, now.Day, cancel))
-            {
-                block.Add(record);
-                if (block.Count < Block)
-                    continue;
-                count += await KeepAsync(Subjects(block), await NotedAsync(definition, block, now, cancel));
-                block.Clear();
-            }
-            if (block.Count > 0)
-                count += await KeepAsync(Subjects(block), await NotedAsync(definition, block, now, cancel));
+            await foreach (var batch in members.MembersAsync(state, now.Day, cancel).Chunk(BatchSize))
+                count += await SaveBatchAsync(Subjects(batch), await LoadFactsAsync(definition, batch, now, cancel));
         }
         return count;
 
-        async Task<int> KeepAsync(
+        async Task<int> SaveBatchAsync(
             IReadOnlyCollection<(Subject Subject, OrganisationId Place)> subjects,
-            Dictionary<FactKey, object?> noted
+            Dictionary<FactKey, object?> preloaded
         )
         {
-            var found = await FoundAsync(definition, current, subjects, noted, now, cancel);
+            var found = await EvaluateAsync(definition, current, subjects, preloaded, now, cancel);
             if (found.Count > 0)
                 await suggestions.PutAsync(
                     definition.Id,
@@ -196,29 +187,29 @@ public sealed class Suggesting(
         }
     }
 
-    private async Task<List<FoundSuggestion>> FoundAsync(
+    private async Task<List<FoundSuggestion>> EvaluateAsync(
         Definition definition,
         ReferenceData current,
         IEnumerable<(Subject Subject, OrganisationId Place)> subjects,
-        Dictionary<FactKey, object?> noted,
+        Dictionary<FactKey, object?> preloaded,
         Instant now,
         CancellationToken cancel
     )
     {
         var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
         var facts = current.Facts();
-        foreach (var (key, value) in noted)
+        foreach (var (key, value) in preloaded)
             facts.Add(key, value);
         var found = new List<FoundSuggestion>();
         var inUse = current.InUse;
-        foreach (var (subject, place) in subjects.Where(asked => inUse.At(definition.Id, asked.Place, now.Day)))
+        foreach (var (subject, place) in subjects.Where(candidate => inUse.At(definition.Id, candidate.Place, now.Day)))
         foreach (var suggestion in await SuggestedAsync(subject, place))
             found.Add(
                 new(
                     suggestions.KeyOf(subject, suggestion.Occasion),
                     subject.Person,
                     place,
-                    PostOf(suggestion, subject, current.Directory, now.Day)
+                    WithAddressee(suggestion, subject, current.Directory, now.Day)
                 )
             );
         return found;
@@ -235,11 +226,11 @@ public sealed class Suggesting(
         }
     }
 
-    private static IReadOnlyCollection<(Subject, OrganisationId)> Subjects(IEnumerable<MemberRecord> block) =>
-        [.. block.Select(record => (SubjectValues.Of(record), record.Cell))];
+    private static IReadOnlyCollection<(Subject, OrganisationId)> Subjects(IEnumerable<MemberRecord> batch) =>
+        [.. batch.Select(record => (SubjectValues.Of(record), record.Cell))];
 
     /// <summary>If nobody but the person concerned holds the post, addresses the suggestion to the post that stands in for it.</summary>
-    private static Suggestion PostOf(
+    private static Suggestion WithAddressee(
         Suggestion suggestion,
         Subject subject,
         OrganisationDirectory directory,
@@ -259,7 +250,7 @@ public sealed class Suggesting(
             }
             : suggestion;
 
-    private static HashSet<string> LookedAt(Definition definition) =>
+    private static HashSet<string> PathsReadBy(Definition definition) =>
         [
             .. definition
                 .Start.Openings.SelectMany(opening => opening.Scope.References)
@@ -268,31 +259,31 @@ public sealed class Suggesting(
         ];
 
     /// <summary>Reads these members' records of the kinds that the procedure uses. A member without records gets an empty list.</summary>
-    private async Task<Dictionary<FactKey, object?>> NotedAsync(
+    private async Task<Dictionary<FactKey, object?>> LoadFactsAsync(
         Definition definition,
-        List<MemberRecord> block,
+        MemberRecord[] batch,
         Instant now,
         CancellationToken cancel
     )
     {
-        var looked = LookedAt(definition);
-        var noted = new Dictionary<FactKey, object?>();
-        foreach (var record in block)
-            noted[new MemberFact(record.Id, now.Day)] = record;
+        var paths = PathsReadBy(definition);
+        var preloaded = new Dictionary<FactKey, object?>();
+        foreach (var record in batch)
+            preloaded[new MemberFact(record.Id, now.Day)] = record;
         foreach (
             var kind in RecordKinds
                 .All.Select(kind => kind.Id)
                 .Where(kind =>
-                    looked.Any(path =>
+                    paths.Any(path =>
                         path == $"records.{kind}" || path.StartsWith($"records.{kind}.", StringComparison.Ordinal)
                     )
                 )
         )
         {
-            var rows = await suggestions.RecordsAsync(kind, [.. block.Select(record => record.Id)], cancel);
+            var rows = await suggestions.RecordsAsync(kind, [.. batch.Select(record => record.Id)], cancel);
             foreach (var (person, records) in rows)
-                noted[new RecordsFact(kind, person, null)] = records.ToImmutableArray();
+                preloaded[new RecordsFact(kind, person, null)] = records.ToImmutableArray();
         }
-        return noted;
+        return preloaded;
     }
 }

@@ -14,7 +14,7 @@ public sealed record PaperGapView(string Paper, string Id, string Label);
 /// <summary>The pages ask for every blank before a step is sent. The API does not, and reports them afterwards.</summary>
 public sealed class BlankQueries(CaseStore cases, PaperPrinter printer, Views views)
 {
-    /// <summary>Returns the gaps in the papers that a work item has made. Of a list, only the row of its own case is read.</summary>
+    /// <summary>Returns the gaps in the papers that a task has made. Of a list, only the row of its own case is read.</summary>
     public async Task<IReadOnlyList<PaperGapView>> GapsAsync(Viewer viewer, WorkItemKey key)
     {
         if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found)

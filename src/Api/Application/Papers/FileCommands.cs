@@ -8,14 +8,14 @@ namespace Procedures.Api.Application.Papers;
 /// <summary>Stores the files that people upload. A file belongs to no case until a step refers to it.</summary>
 public sealed class FileCommands(FileStore files, IConfiguration configuration)
 {
-    private const long DefaultMost = 20 * 1024 * 1024;
+    private const long DefaultMaxBytes = 20 * 1024 * 1024;
     private static readonly Refusal WrongType = new(
         "wrong-file-type",
         "Chỉ nhận tệp PDF, ảnh (PNG, JPEG) và văn bản (DOCX, XLSX, ODT).",
         "Only PDF, images (PNG, JPEG) and documents (DOCX, XLSX, ODT) are taken."
     );
 
-    public long MaxBytes => configuration.GetValue("Files:MaxBytes", DefaultMost);
+    public long MaxBytes => configuration.GetValue("Files:MaxBytes", DefaultMaxBytes);
 
     public async Task<(StoredFile? File, Refusal? Refusal)> SaveAsync(
         Viewer viewer,

@@ -32,9 +32,9 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
         )
     );
 
-    private const int Most = 99_999;
+    private const int MaxSerial = 99_999;
 
-    /// <summary>The name that is shown for a need-to-know paper in the issuer's series.</summary>
+    /// <summary>The name that is shown for a restricted paper in the issuer's series.</summary>
     internal static readonly Text Restricted = new("Văn bản hạn chế", "Restricted paper");
 
     /// <summary>Lists the series of an organisation's papers; null if there is no such organisation.</summary>
@@ -71,9 +71,9 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
             return Refusal.NotAllowed;
         if (referenceData.Current.Directory.Find(issuer) is not { } organisation)
             return Refusals.NotFound;
-        // a last number under the drawn series counts too: the issuer's own series goes on from it
+        // the series in the workflow is accepted too: the issuer's own series continues from its last number
         var known = SeriesOf(issuer).Select(series => series.Key).ToHashSet();
-        known.UnionWith(DrawnFor(issuer).Select(paper => paper.Series));
+        known.UnionWith(DefinedPapersOf(issuer).Select(paper => paper.Series));
         return await database.RunAsync<Refusal?>(
             async session =>
             {
@@ -90,7 +90,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
                                 $"{organisation.NameEn} has no book {series}."
                             )
                         );
-                    if (used is < 0 or > Most)
+                    if (used is < 0 or > MaxSerial)
                         return Refusal.At(
                             series,
                             "invalid",
@@ -99,23 +99,7 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
                                 "Give a number, e.g. 27; 0 where none was used."
                             )
                         );
-                    var (open, before) = await PaperBookStore.OpenAsync(
-                        session.ReadAsync,
-                        issuer,
-                        series,
-                        clock.Today,
-                        organisation.Term?.From
-                    );
-                    // once the term has begun, the number is set in the term's book, and numbering continues there
-                    var book =
-                        organisation.Term is { From: var first } && first <= clock.Today
-                            ? open with
-                            {
-                                Begins = PaperBook.Of(first),
-                            }
-                            : open;
-                    if (book != open)
-                        before = await PaperBookStore.LastAsync(session.ReadAsync, book);
+                    var (book, before) = await CurrentBookAsync(session, organisation, series);
                     if (used < before)
                         return Refusal.At(
                             series,
@@ -149,23 +133,43 @@ public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache ref
         );
     }
 
+    private async Task<(PaperBook Book, int LastNumber)> CurrentBookAsync(
+        ITransaction session,
+        Organisation organisation,
+        string series
+    )
+    {
+        var (open, last) = await PaperBookStore.OpenAsync(
+            session.ReadAsync,
+            organisation.Id,
+            series,
+            clock.Today,
+            organisation.Term?.From
+        );
+        // once the term has begun, the number is set in the term's book, and numbering continues there
+        if (organisation.Term is not { From: var first } || first > clock.Today)
+            return (open, last);
+        var book = open with { Begins = PaperBook.Of(first) };
+        return (book, book == open ? last : await PaperBookStore.LastAsync(session.ReadAsync, book));
+    }
+
     private Task Read(Query[] queries) => database.ReadAsync(default, queries);
 
     /// <summary>Returns, by series, the papers that this cell or committee numbers in the procedures in force.</summary>
     internal IEnumerable<IGrouping<string, Text>> SeriesOf(OrganisationId issuer) =>
-        DrawnFor(issuer)
+        DefinedPapersOf(issuer)
             .GroupBy(
                 paper => PaperSeries.At(paper.Series, issuer, referenceData.Current.Directory, clock.Today),
                 paper => paper.Name
             )
             .OrderBy(series => series.Key, StringComparer.Ordinal);
 
-    private IEnumerable<(string Series, Text Name)> DrawnFor(OrganisationId issuer)
+    private IEnumerable<(string Series, Text Name)> DefinedPapersOf(OrganisationId issuer)
     {
-        var cell = OrganisationTypes.IsCell(referenceData.Current.Directory.TypeAt(issuer, clock.Today));
+        var isCell = OrganisationTypes.IsCell(referenceData.Current.Directory.TypeAt(issuer, clock.Today));
         return from definition in referenceData.Current.Definitions.Published
             from step in definition.Nodes.Values.OfType<HumanStep>()
-            where step.Issues is { Series.Length: > 0 } document && document.Issuer == "cell" == cell
+            where step.Issues is { Series.Length: > 0 } document && (document.Issuer == "cell") == isCell
             let isRestricted = definition.Class.IsNeedToKnow() || step.Class.IsNeedToKnow()
             select (step.Issues!.Series, isRestricted ? Restricted : step.Issues!.Name);
     }

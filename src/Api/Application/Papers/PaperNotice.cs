@@ -16,7 +16,7 @@ internal sealed record PaperFate(
 );
 
 /// <summary>
-/// What the reader of a paper must know, though its frozen text does not say it. A notice stands above the letterhead, and a file repeats
+/// What the reader of a paper must know, though its frozen text does not say it. A notice is printed above the letterhead, and a file repeats
 /// its title at the foot of every page.
 /// </summary>
 /// <param name="Title">a few words without a full stop; they are printed in a frame</param>

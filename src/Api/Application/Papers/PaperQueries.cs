@@ -25,7 +25,7 @@ public sealed record PrintedPaperView(
     IReadOnlyList<AssumedView> Assumed
 )
 {
-    /// <summary>The name of the saved file. A browser takes it from the page's title. For a need-to-know paper it is only the number.</summary>
+    /// <summary>The name of the saved file. A browser takes it from the page's title. For a restricted paper it is only the number.</summary>
     public string FileName { get; init; } = "";
 
     /// <summary>The image of the QR code that leads to the paper's step.</summary>
@@ -48,7 +48,7 @@ public sealed record PrintedPaperView(
     [JsonIgnore]
     public PaperNotice? PartlyVoid { get; init; }
 
-    /// <summary>The signs that a PDF cannot print. Only a preview has them, because they can be replaced only before the issue.</summary>
+    /// <summary>The characters that a PDF cannot print. Only a preview lists them, because an issued paper cannot change.</summary>
     public IReadOnlyList<MissingSign> MissingSigns => DeferredMissingSigns?.Value ?? [];
 
     internal Lazy<IReadOnlyList<MissingSign>>? DeferredMissingSigns { get; init; }
@@ -114,13 +114,13 @@ public sealed class PaperQueries(
         var definition = found.Drawing;
         var context = views.Context(viewer, language);
         var papers = CasePapers.Of(found.Entries, definition, context);
-        if (papers.FirstOrDefault(other => other.Id == paper || other.Earlier == paper) is not { } otherPaper)
+        if (papers.FirstOrDefault(candidate => candidate.Id == paper || candidate.Earlier == paper) is not { } wanted)
             return null;
         var rights = CorrectionAccess.RightsOf(found, context);
-        return await ReadAsync(new(otherPaper, found, papers), viewer, context) with
+        return await ReadAsync(new(wanted, found, papers), viewer, context) with
         {
-            MayCorrect = found.State.Papers.Any(issued => otherPaper.Is(issued) && rights.MayCorrect(issued)),
-            Scans = ScannedPapers.In(found.Entries).On(new(otherPaper.Drawn.Code, otherPaper.Id)),
+            MayCorrect = found.State.Papers.Any(issued => wanted.Is(issued) && rights.MayCorrect(issued)),
+            Scans = ScannedPapers.In(found.Entries).On(new(wanted.Drawn.Code, wanted.Id)),
             MayScan = CaseActsViews.Of(found.State, definition, context).Scan,
         };
     }

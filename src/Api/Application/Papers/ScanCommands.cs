@@ -10,33 +10,33 @@ namespace Procedures.Api.Application.Papers;
 public sealed record ScannedLine(PaperLine Line, string Name, IReadOnlyList<ScanView> Scans);
 
 /// <summary>Puts photos and scans on the line of a paper, for pages and the API alike.</summary>
-public sealed class ScanCommands(CaseQueries cases, CaseCommands acts)
+public sealed class ScanCommands(CaseQueries cases, CaseCommands commands)
 {
-    /// <param name="of">the paper's id in URLs, or the code of a line of the dossier</param>
-    public static ScannedLine? Find(CaseView @case, string of) =>
-        @case.Papers.FirstOrDefault(paper => paper.Id == of) is { } made
-            ? new(
-                new(made.Code, made.Id),
-                made.Number is { } number ? $"{made.Name} {number}" : made.Name,
-                made.Scans ?? []
-            )
-        : @case.Dossier.FirstOrDefault(line => line.Code == of) is { } asked
-            ? new(new(asked.Code), asked.Name, asked.Scans ?? [])
-        : null;
+    /// <param name="lineId">the paper's id in URLs, or the code of a line of the dossier</param>
+    public static ScannedLine? Find(CaseView @case, string lineId)
+    {
+        if (@case.Papers.FirstOrDefault(candidate => candidate.Id == lineId) is { } paper)
+        {
+            var name = paper.Number is { } number ? $"{paper.Name} {number}" : paper.Name;
+            return new(new(paper.Code, paper.Id), name, paper.Scans ?? []);
+        }
+        var line = @case.Dossier.FirstOrDefault(candidate => candidate.Code == lineId);
+        return line is null ? null : new(new(line.Code), line.Name, line.Scans ?? []);
+    }
 
     public Task<ActResult> AddAsync(
         Viewer viewer,
         CaseId? id,
-        string of,
+        string lineId,
         IEnumerable<string> files,
         Idempotency? idempotency = null
-    ) => DoAsync(viewer, id, of, (line, by) => new AddScans(line.Line, [.. files]) { By = by }, idempotency);
+    ) => DoAsync(viewer, id, lineId, (line, by) => new AddScans(line.Line, [.. files]) { By = by }, idempotency);
 
     /// <summary>Removes a scan from its line.</summary>
     public Task<ActResult> TakeOffAsync(
         Viewer viewer,
         CaseId? id,
-        string of,
+        string lineId,
         string file,
         string reason,
         Idempotency? idempotency = null
@@ -44,7 +44,7 @@ public sealed class ScanCommands(CaseQueries cases, CaseCommands acts)
         DoAsync(
             viewer,
             id,
-            of,
+            lineId,
             (line, by) =>
                 new TakeOffScan(line.Line, line.Scans.Any(scan => scan.Id == file) ? file : "", reason) { By = by },
             idempotency
@@ -53,14 +53,18 @@ public sealed class ScanCommands(CaseQueries cases, CaseCommands acts)
     private async Task<ActResult> DoAsync(
         Viewer viewer,
         CaseId? id,
-        string of,
+        string lineId,
         Func<ScannedLine, Actor, Command> command,
         Idempotency? idempotency
-    ) =>
-        id is not { } known || await cases.CaseAsync(viewer, known, Language.Vietnamese) is not { } found
-            ? ActResult.No(Refusal.NoSuchCase)
-        : Find(found, of) is not { } line ? ActResult.No(Refusals.NotFound)
-        // checked here, because the engine checks no right once the case has ended
-        : !found.May.Scan ? ActResult.No(Refusal.NotAllowed)
-        : await acts.DoAsync(viewer, known, by => command(line, by), _ => true, idempotency);
+    )
+    {
+        if (id is not { } caseId || await cases.CaseAsync(viewer, caseId, Language.Vietnamese) is not { } found)
+            return ActResult.No(Refusal.NoSuchCase);
+        if (Find(found, lineId) is not { } line)
+            return ActResult.No(Refusals.NotFound);
+        // checked here, because the engine checks no permission once the case has ended
+        if (!found.May.Scan)
+            return ActResult.No(Refusal.NotAllowed);
+        return await commands.DoAsync(viewer, caseId, by => command(line, by), _ => true, idempotency);
+    }
 }

@@ -30,7 +30,7 @@ public sealed record ReadyDocument(FoundCase Case, CompleteWorkItem Command, Acc
 }
 
 /// <summary>A paper that waits to be issued.</summary>
-/// <param name="Work">one work item, or those of all cases on a list</param>
+/// <param name="Work">one task, or those of all cases on a list</param>
 /// <param name="Sheet">the shared sheet on which such a list is issued</param>
 public sealed record WaitingDocument(IssuedDocument Paper, IReadOnlyList<InboxEntry> Work, SheetKey? Sheet)
 {
@@ -67,10 +67,10 @@ public sealed class WaitingDocuments(
     /// <summary>Oldest first.</summary>
     public async Task<List<WaitingDocument>> HeldByAsync(Viewer viewer)
     {
-        var held = (await inbox.MineAndQueueAsync(viewer.ForReads())).Items;
+        var assigned = (await inbox.MineAndQueueAsync(viewer.ForReads())).Items;
         return
         [
-            .. from entry in held
+            .. from entry in assigned
             let document = DocumentOf(entry)
             where document is not null
             orderby entry.OpenedAt.Milliseconds, entry.Number
@@ -81,7 +81,7 @@ public sealed class WaitingDocuments(
         ];
     }
 
-    /// <summary>The papers of the ticked work items, in that order.</summary>
+    /// <summary>The papers of the ticked tasks, in that order.</summary>
     public async Task<(List<WaitingDocument> Documents, Refusal? Refusal)> PickAsync(
         Viewer viewer,
         IReadOnlyList<string?> items
@@ -89,13 +89,13 @@ public sealed class WaitingDocuments(
     {
         if (items.Count is 0 or > PickedItems.Most)
             return ([], PickedItems.TooMany);
-        var held = await HeldByAsync(viewer);
+        var assigned = await HeldByAsync(viewer);
         var picked = new List<WaitingDocument>();
         foreach (var item in items)
         {
             if (
                 !WorkItemKey.TryParse(item, out var key)
-                || held.Find(paper => paper.Keys.Contains(key)) is not { } document
+                || assigned.Find(paper => paper.Keys.Contains(key)) is not { } document
             )
                 return ([], NotHeld);
             picked.Add(document);
@@ -123,9 +123,9 @@ public sealed class WaitingDocuments(
         var context = views.Context(viewer, Language.Vietnamese);
         var by = Actors.For(viewer, open.State, open.Item, context);
         var form = open.Draft ?? await SubmittedFormAsync(key);
-        var typed = form is null ? await UntouchedAsync(open, by) : CompleteRequests.FromDraft(form);
-        if (CompleteRequests.Validate(typed) is { } wrong)
-            return (null, wrong);
+        var typed = form is null ? await PrefilledRequestAsync(open, by) : CompleteRequests.FromDraft(form);
+        if (CompleteRequests.Validate(typed) is { } invalid)
+            return (null, invalid);
 
         var request = typed with
         {
@@ -148,7 +148,7 @@ public sealed class WaitingDocuments(
     private IssuedDocument? DocumentOf(InboxEntry entry) =>
         definitions.Get(entry.Procedure, entry.DefinitionVersion).Step(entry.Step).Issues;
 
-    private async Task<CompleteRequest> UntouchedAsync(FoundWorkItem open, Actor by)
+    private async Task<CompleteRequest> PrefilledRequestAsync(FoundWorkItem open, Actor by)
     {
         var offer = await dryRuns.OfferAsync(open.State, open.Item.Id, by);
         return new(Outcome: null, offer.Prefill, Dossier: null, Comment: null, ReturnTo: null, Version: null);

@@ -51,37 +51,37 @@ public sealed record CorrectedPaper(CasePaper Original, string Reason, StepCorre
 internal sealed class CasePapers(Definition definition, OrganisationDirectory organisations, CompetenceTable competence)
 {
     private ImmutableList<CasePaper> papers = [];
-    private OrganisationId at;
+    private OrganisationId caseOrganisation;
 
     /// <summary>The entry that stands for an unfinished form. It has no event for the paper that its step would issue.</summary>
-    private int? Sketched { get; init; }
+    private int? SketchEntry { get; init; }
 
     public static ImmutableList<CasePaper> Of(
         IEnumerable<CaseEntry> entries,
         Definition definition,
         ViewContext context,
         int? sketched = null
-    ) => new CasePapers(definition, context.Organisations, context.Competence) { Sketched = sketched }.Read(entries);
+    ) => new CasePapers(definition, context.Organisations, context.Competence) { SketchEntry = sketched }.Read(entries);
 
     private ImmutableList<CasePaper> Read(IEnumerable<CaseEntry> entries)
     {
-        var before = new Dictionary<int, ImmutableList<CasePaper>> { [0] = papers };
+        var papersAfterEntry = new Dictionary<int, ImmutableList<CasePaper>> { [0] = papers };
         foreach (var entry in entries)
         {
-            var done = default(JsonElement);
-            var issued = 0;
+            var formData = default(JsonElement);
+            var rowIndex = 0;
             foreach (var @event in entry.Events)
                 switch (@event)
                 {
                     case CaseOpened opened:
-                        at = opened.Organisation;
+                        caseOrganisation = opened.Organisation;
                         break;
                     case CaseMoved moved:
-                        at = moved.To;
+                        caseOrganisation = moved.To;
                         break;
                     case WorkItemCompleted completed:
-                        done = completed.Data;
-                        Print(
+                        formData = completed.Data;
+                        AddUnnumbered(
                             entry,
                             completed.Step,
                             completed.Outcome,
@@ -93,7 +93,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                         );
                         break;
                     case InterruptRaised raised:
-                        Print(
+                        AddUnnumbered(
                             entry,
                             raised.Interrupt,
                             raised.Interrupt,
@@ -107,76 +107,53 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                             AddCorrection(entry, issuedNow.Number, new(amended, amendment.Reason, null, amendment));
                         break;
                     case StepCorrected corrected:
-                        FollowDay(corrected);
-                        if (
-                            papers.FirstOrDefault(paper =>
-                                paper.Entry == corrected.Entry
-                                && paper.Step == corrected.Step
-                                && paper.TakesCorrectionSheet
-                            ) is
-                            { } minutes
-                        )
+                        ApplyCorrectedDate(corrected);
+                        if (MinutesOf(corrected) is { } minutes)
                             AddCorrection(entry, null, new(minutes, corrected.Reason, corrected, null));
                         break;
-                    case PaperIssued { Paper: var paper, Series: var series }
-                        when definition.Papers.FirstOrDefault(otherPaper =>
-                            otherPaper.Code == paper.Code && otherPaper.IsOf(paper.Step, DocumentStep.Issued)
-                        )
-                            is { } drawn:
-                        Add(
-                            entry,
-                            drawn with
-                            {
-                                Series = series,
-                            },
-                            paper.Number,
-                            paper.Date,
-                            paper.Issuer,
-                            paper.Step,
-                            drawn.Rows is { } rows ? Row(done, rows, issued++) : null
-                        );
+                    case PaperIssued { Paper: var paper } issued when DefinitionOf(paper) is { } defined:
+                        var row = defined.Rows is { } rows ? Row(formData, rows, rowIndex++) : null;
+                        var inSeries = defined with { Series = issued.Series };
+                        Add(entry, inSeries, paper.Number, paper.Date, paper.Issuer, paper.Step, row);
                         break;
                     case Lapsed lapsed:
-                        papers =
-                        [
-                            .. papers.Select(paper =>
-                                paper.LapsedOn is null
-                                && paper.Entry != entry.Number
-                                && (lapsed.Codes.Contains(paper.Drawn.Code) || lapsed.Steps.Contains(paper.Step))
-                                    ? paper with
-                                    {
-                                        LapsedOn = entry.On,
-                                    }
-                                    : paper
-                            ),
-                        ];
+                        Lapse(entry.On, paper => paper.Entry != entry.Number && IsNamedIn(lapsed, paper));
                         break;
                     case CaseRewound rewound:
-                        papers =
-                        [
-                            .. papers.Select(paper =>
-                                (rewound.KeepsCorrections ? paper.FirstEntry : paper.Entry) >= rewound.Entry
-                                    ? paper with
-                                    {
-                                        LapsedOn = paper.LapsedOn ?? entry.On,
-                                    }
-                                    : paper
-                            ),
-                        ];
+                        Lapse(entry.On, paper => IsVoidedBy(rewound, paper));
                         break;
                     // taking back undoes both the step's papers and the lapse of the papers that they replaced
-                    case TakenBack taken:
-                        papers = before.GetValueOrDefault(taken.Before.Version, papers);
+                    case TakenBack takenBack:
+                        papers = papersAfterEntry.GetValueOrDefault(takenBack.Before.Version, papers);
                         break;
                 }
-            before[entry.Number] = papers;
+            papersAfterEntry[entry.Number] = papers;
         }
         return CongressNumbers.GiveTo(papers, definition);
     }
 
+    private PrintedPaper? DefinitionOf(IssuedPaper issued) =>
+        definition.Papers.FirstOrDefault(paper =>
+            paper.Code == issued.Code && paper.IsOf(issued.Step, DocumentStep.Issued)
+        );
+
+    private CasePaper? MinutesOf(StepCorrected corrected) =>
+        papers.Find(paper =>
+            paper.Entry == corrected.Entry && paper.Step == corrected.Step && paper.TakesCorrectionSheet
+        );
+
+    private void Lapse(DateOnly date, Func<CasePaper, bool> isVoid) =>
+        papers = papers.ConvertAll(paper => isVoid(paper) ? paper with { LapsedOn = paper.LapsedOn ?? date } : paper);
+
+    private static bool IsNamedIn(Lapsed lapsed, CasePaper paper) =>
+        lapsed.Codes.Contains(paper.Drawn.Code) || lapsed.Steps.Contains(paper.Step);
+
+    private static bool IsVoidedBy(CaseRewound rewound, CasePaper paper) =>
+        (rewound.KeepsCorrections ? paper.FirstEntry : paper.Entry) >= rewound.Entry;
+
     /// <param name="handler">the organisation whose post did the step; null if it is the case's own, or the history does not record it</param>
     /// <param name="isPart">only a part of the step was finished, so only papers that are defined for that part are printed</param>
-    private void Print(
+    private void AddUnnumbered(
         CaseEntry entry,
         string step,
         string outcome,
@@ -188,34 +165,29 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
     )
     {
         // the paper that the step issues has its own event, so it is skipped here
-        var issued =
-            entry.Number == Sketched ? null : (definition.Nodes.GetValueOrDefault(step) as HumanStep)?.Issues?.Code;
+        var issuedCode =
+            entry.Number == SketchEntry ? null : (definition.Nodes.GetValueOrDefault(step) as HumanStep)?.Issues?.Code;
         foreach (
-            var drawn in definition.Papers.Where(paper =>
-                paper.Code != issued && paper.IsOf(step, outcome) && (!isPart || !paper.Outcomes.IsEmpty)
+            var paperDefinition in definition.Papers.Where(paper =>
+                paper.Code != issuedCode && paper.IsOf(step, outcome) && (!isPart || !paper.Outcomes.IsEmpty)
             )
         )
         {
             var date =
-                drawn.DateField is { } field
+                paperDefinition.DateField is { } field
                 && data.ValueKind == JsonValueKind.Object
                 && data.TryGetProperty(field, out var value)
                 && Value.From(value).Day is { } day
                     ? day
                     : on;
-            Add(
-                entry,
-                drawn,
-                null,
-                date,
-                IssuerOf(drawn, entry, date, body, definition.IsHandledAt(step, drawn.Issuer) ? handler : null),
-                step,
-                drawn.Rows is { } rows && entry.Number == Sketched ? Row(data, rows, 0) : null
-            );
+            var recordedIssuer = definition.IsHandledAt(step, paperDefinition.Issuer) ? handler : null;
+            var issuer = IssuerOf(paperDefinition, entry, date, body, recordedIssuer);
+            var row = paperDefinition.Rows is { } rows && entry.Number == SketchEntry ? Row(data, rows, 0) : null;
+            Add(entry, paperDefinition, number: null, date, issuer, step, row);
         }
     }
 
-    /// <summary>An amendment without a day was printed as the correction of the latest paper with its number, and stays so.</summary>
+    /// <summary>An amendment without a date refers to the latest paper with its number, as when it was first printed.</summary>
     private CasePaper? AmendedPaper(string code, PaperAmendment amendment) =>
         papers
             .Where(paper => paper.Drawn.Code == code && paper.Number == amendment.Number)
@@ -223,8 +195,8 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                 amendment.Date is null || (paper.Correction is null && paper.Date == amendment.Date)
             );
 
-    /// <summary>Counting minutes find their rows by their day, so they move with a day that is corrected.</summary>
-    private void FollowDay(StepCorrected corrected)
+    /// <summary>The minutes of a count find their rows by date, so a corrected date applies to them too.</summary>
+    private void ApplyCorrectedDate(StepCorrected corrected)
     {
         if (corrected.On is not { } day)
             return;
@@ -237,26 +209,14 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
     {
         var original = correction.Original;
         var name = new Text($"Đính chính: {original.Drawn.Name.Vi}", $"Correction: {original.Drawn.Name.En}");
-        Add(
-            entry,
-            original.Drawn with
-            {
-                Name = name,
-                List = false,
-                Grounds = [],
-            },
-            number,
-            entry.At.Day,
-            original.Issuer,
-            original.Step,
-            null
-        );
+        var paperDefinition = original.Drawn with { Name = name, List = false, Grounds = [] };
+        Add(entry, paperDefinition, number, entry.At.Day, original.Issuer, original.Step, row: null);
         papers = papers.SetItem(papers.Count - 1, papers[^1] with { Correction = correction });
     }
 
     private void Add(
         CaseEntry entry,
-        PrintedPaper drawn,
+        PrintedPaper paperDefinition,
         string? number,
         DateOnly date,
         OrganisationId issuer,
@@ -268,7 +228,7 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                 $"{step}-{papers.Count(paper => paper.Step == step) + 1}",
                 $"{entry.Number}-{papers.Count(paper => paper.Entry == entry.Number) + 1}",
                 entry.Number,
-                drawn,
+                paperDefinition,
                 number,
                 date,
                 issuer,
@@ -281,19 +241,23 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
     /// <param name="handler">the issuer recorded in the history; the competence table alone knows neither the case's subject nor the vote's
     /// result</param>
     private OrganisationId IssuerOf(
-        PrintedPaper drawn,
+        PrintedPaper paperDefinition,
         CaseEntry entry,
         DateOnly on,
         Seat? body,
         OrganisationId? handler
     ) =>
-        drawn.Issuer switch
+        paperDefinition.Issuer switch
         {
-            PrintedPaper.Body => body?.Organisation ?? at,
-            IssuedDocument.Handler => entry.Organisation ?? at,
-            Places.Decider => handler ?? competence.Find(definition.Matter, at, on, organisations)?.Decider ?? at,
-            Places.Proposer => handler ?? competence.Find(definition.Matter, at, on, organisations)?.Proposer ?? at,
-            var place => organisations.Place(place, at, on) ?? at,
+            PrintedPaper.Body => body?.Organisation ?? caseOrganisation,
+            IssuedDocument.Handler => entry.Organisation ?? caseOrganisation,
+            Places.Decider => handler
+                ?? competence.Find(definition.Matter, caseOrganisation, on, organisations)?.Decider
+                ?? caseOrganisation,
+            Places.Proposer => handler
+                ?? competence.Find(definition.Matter, caseOrganisation, on, organisations)?.Proposer
+                ?? caseOrganisation,
+            var place => organisations.Place(place, caseOrganisation, on) ?? caseOrganisation,
         };
 
     private static JsonElement? Row(JsonElement data, string rows, int index) =>

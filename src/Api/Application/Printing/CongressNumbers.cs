@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Printing;
 /// </summary>
 internal static class CongressNumbers
 {
-    private const int OfResolution = 1;
+    private const int ResolutionSerial = 1;
 
     /// <summary>Sets <see cref="CasePaper.InCongress"/>. A procedure without the resolution does not know the run, and gets no numbers.</summary>
     public static ImmutableList<CasePaper> GiveTo(ImmutableList<CasePaper> papers, Definition definition)
@@ -21,7 +21,7 @@ internal static class CongressNumbers
         if (!issuesResolution)
             return papers;
 
-        var last = OfResolution;
+        var last = ResolutionSerial;
         var numbered = papers.ToBuilder();
         foreach (var (index, paper) in papers.Index().Where(pair => IsOfCongress(pair.Item.Drawn.Series)))
         {
@@ -34,7 +34,7 @@ internal static class CongressNumbers
                 {
                     Correction = correction with
                     {
-                        Original = numbered.First(made => made.Id == correction.Original.Id),
+                        Original = numbered.First(candidate => candidate.Id == correction.Original.Id),
                     },
                 };
         }

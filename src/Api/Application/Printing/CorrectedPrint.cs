@@ -32,12 +32,12 @@ internal sealed class CorrectedPrint(PaperPrinter printer, FoundCase found, View
             Vote = visit.Vote,
         };
         var subject = PaperPrinter.AsOf(found.Entries, paper.Entry).Subject;
-        var wrong = await PrintAsync(paper, unchanged, subject);
-        var right = await PrintAsync(paper, correction, SubjectCorrections.Apply(subject, effects));
-        if (wrong == right)
+        var wrongHtml = await PrintAsync(paper, unchanged, subject);
+        var rightHtml = await PrintAsync(paper, correction, SubjectCorrections.Apply(subject, effects));
+        if (wrongHtml == rightHtml)
             return null;
-        var wrongLines = LinesOf(wrong);
-        var rightLines = LinesOf(right);
+        var wrongLines = LinesOf(wrongHtml);
+        var rightLines = LinesOf(rightHtml);
         return new(string.Join('\n', wrongLines.Except(rightLines)), string.Join('\n', rightLines.Except(wrongLines)));
     }
 
@@ -50,16 +50,16 @@ internal sealed class CorrectedPrint(PaperPrinter printer, FoundCase found, View
 
     private async Task<string> PrintAsync(CasePaper paper, StepCorrected correction, Subject subject)
     {
-        var made = found.Entries.First(entry => entry.Number == paper.Entry);
-        var remade = made with
+        var original = found.Entries.First(entry => entry.Number == paper.Entry);
+        var corrected = original with
         {
-            Events = [.. made.Events, correction, new SubjectLookedUp(subject.Name, subject.Facts)],
+            Events = [.. original.Events, correction, new SubjectLookedUp(subject.Name, subject.Facts)],
         };
         var printed = await printer.PrintAsync(
             paper,
             found with
             {
-                Entries = found.Entries.Replace(made, remade),
+                Entries = found.Entries.Replace(original, corrected),
             },
             reader
         );

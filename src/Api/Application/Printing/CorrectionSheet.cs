@@ -34,7 +34,7 @@ internal static class CorrectionSheet
     public static string Print(
         CasePaper paper,
         Dictionary<string, object?> words,
-        PaperType type,
+        PaperType templates,
         Definition definition,
         ViewContext context,
         MergeFieldRevision revision
@@ -54,9 +54,9 @@ internal static class CorrectionSheet
             .ToList();
         words["reason"] = reason;
         var isRestricted =
-            revision > MergeFieldRevision.First && type.Contains(original.Drawn.Template, RestrictedHead);
+            revision > MergeFieldRevision.First && templates.Contains(original.Drawn.Template, RestrictedHead);
         var text = isRestricted ? Template.Replace(Head, RestrictedHead, StringComparison.Ordinal) : Template;
-        return type.With(Name, text).Print(Name, words);
+        return templates.With(Name, text).Print(Name, words);
     }
 
     /// <summary>A paper that several steps make, such as the minutes of each election, is named with its step.</summary>

@@ -75,17 +75,17 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
         Set(words, "above", head.Above?.ToUpperInvariant());
         words["issuer"] = committee.ToUpperInvariant();
         words["issuerName"] = committee;
-        words["body"] = Behalf();
+        words["body"] = OnBehalfLine();
     }
 
-    private void RestoreSteps(Dictionary<string, object?> words, CaseState of, Definition definition)
+    private void RestoreSteps(Dictionary<string, object?> words, CaseState @case, Definition definition)
     {
-        foreach (var (id, visit) in of.Written)
+        foreach (var (id, visit) in @case.Written)
         {
             if (Group(words, id) is not { } fields || definition.Nodes.GetValueOrDefault(id) is not HumanStep step)
                 continue;
             if (Group(fields, "paper") is { } issued)
-                issued["date"] = LongDay(of.Papers.Last(other => other.Step == id).Date);
+                issued["date"] = LongDay(@case.Papers.Last(other => other.Step == id).Date);
             if (visit.Vote is { } vote)
                 RestoreVote(Group(fields, "vote")!, vote);
             if (visit.Found is { } record)
@@ -138,11 +138,11 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
                 }),
         ];
 
-    private string Behalf()
+    private string OnBehalfLine()
     {
         if (IsOfCell)
             return "T/M CHI BỘ";
-        var body = Voted switch
+        var body = LastVotingBody switch
         {
             Bodies.InspectionCommission => "ỦY BAN KIỂM TRA",
             Bodies.FullCommittee => paper.Issuer == Organisations.Root ? "TỈNH ỦY" : "ĐẢNG ỦY",
@@ -156,11 +156,11 @@ internal sealed class EarlierMergeFields(string edition, CasePaper paper, CaseSt
     {
         if (IsOfCell)
             return Roles.CellSecretary;
-        return Voted == Bodies.InspectionCommission ? Roles.InspectionHead : Roles.CommitteeSecretary;
+        return LastVotingBody == Bodies.InspectionCommission ? Roles.InspectionHead : Roles.CommitteeSecretary;
     }
 
     /// <summary>The body of the issuer that voted last in the case.</summary>
-    private string? Voted =>
+    private string? LastVotingBody =>
         state
             .Visits.Values.OrderBy(visit => visit.Number)
             .Select(visit => visit.Body)

@@ -23,40 +23,54 @@ public sealed partial class FrozenPapers(
     ILogger<FrozenPapers> log
 )
 {
-    private const int Block = 200;
+    private const int BatchSize = 200;
 
     /// <summary>
     /// Returns the stored paper. A reader who may not know all of it gets an extract, printed from what that reader may know.
     /// </summary>
-    /// <param name="seen">the case as the reader may know it</param>
-    public async Task<PaperContent> ReadAsync(CasePaper paper, FoundCase seen, Viewer reader)
+    /// <param name="visibleCase">the case as the reader may know it</param>
+    public async Task<PaperContent> ReadAsync(CasePaper paper, FoundCase visibleCase, Viewer reader)
     {
         var directory = views.Context(reader, Language.Vietnamese).Organisations;
         var seesIssuer = reader.Sees(directory.ReachAt(paper.Issuer, paper.Date));
-        var isStoredWithCase = HolderOf(paper, seen) == seen.State.Id;
+        var isStoredWithCase = OwningCaseOf(paper, visibleCase) == visibleCase.State.Id;
         if (!IsFinal(paper))
-            return await printer.PrintAsync(paper, seen, reader);
+            return await printer.PrintAsync(paper, visibleCase, reader);
         var frozen =
             seesIssuer || isStoredWithCase
-                ? await FreezeAsync(paper, seen, default)
-                : await store.FindAsync(HolderOf(paper, seen), KeyOf(paper), default);
+                ? await FreezeAsync(paper, visibleCase, default)
+                : await store.FindAsync(OwningCaseOf(paper, visibleCase), KeyOf(paper), default);
         var stored = ContentOf(frozen);
         var seesEveryRow = seesIssuer || isStoredWithCase && frozen?.Listed <= 1;
         var content =
-            stored is not null && seesEveryRow && (frozen!.IsOpen || seen.Drawings.Whole)
+            stored is not null && seesEveryRow && (frozen!.IsOpen || visibleCase.Drawings.Whole)
                 ? stored
-                : await printer.PrintAsync(paper, seen, reader, stored);
-        return content with { IsReworded = await IsRewordedAsync(content, paper, seen, reader) };
+                : await printer.PrintAsync(paper, visibleCase, reader, stored);
+        return content with { IsReworded = await IsRewordedAsync(content, paper, visibleCase, reader) };
     }
 
     /// <summary>Some releases froze the papers of earlier ones with their own templates.</summary>
-    private async Task<bool> IsRewordedAsync(PaperContent content, CasePaper paper, FoundCase seen, Viewer reader)
+    private async Task<bool> IsRewordedAsync(
+        PaperContent content,
+        CasePaper paper,
+        FoundCase visibleCase,
+        Viewer reader
+    )
     {
-        var own = printer.EditionOf(paper, seen);
-        if (content.Edition <= own)
+        var originalEdition = printer.EditionOf(paper, visibleCase);
+        if (content.Edition <= originalEdition)
             return false;
-        var asMade = await printer.PrintAsync(paper, seen, reader, content with { Edition = own, Signature = null });
-        return Layout().Replace(asMade.Html, "") != Layout().Replace(content.Html, "");
+        var originalPrint = await printer.PrintAsync(
+            paper,
+            visibleCase,
+            reader,
+            content with
+            {
+                Edition = originalEdition,
+                Signature = null,
+            }
+        );
+        return MarkupAndSpace().Replace(originalPrint.Html, "") != MarkupAndSpace().Replace(content.Html, "");
     }
 
     /// <summary>
@@ -64,7 +78,7 @@ public sealed partial class FrozenPapers(
     /// </summary>
     public async Task FreezeWaitingAsync(CancellationToken cancel = default)
     {
-        while (await store.WaitingAsync(Block, cancel) is { Count: > 0 } waiting)
+        while (await store.WaitingAsync(BatchSize, cancel) is { Count: > 0 } waiting)
         {
             // all cases of a list share one paper
             var done = new HashSet<(CaseId, string)>();
@@ -78,11 +92,11 @@ public sealed partial class FrozenPapers(
     {
         try
         {
-            if (await cases.FindAsync(ReadScope.ForSystem, id, cancel) is not { } whole)
+            if (await cases.FindAsync(ReadScope.ForSystem, id, cancel) is not { } fullCase)
                 return;
-            foreach (var paper in PapersOf(whole).Where(IsFinal))
-                if (done.Add((HolderOf(paper, whole), KeyOf(paper))))
-                    await FreezeAsync(paper, whole, cancel);
+            foreach (var paper in PapersOf(fullCase).Where(IsFinal))
+                if (done.Add((OwningCaseOf(paper, fullCase), KeyOf(paper))))
+                    await FreezeAsync(paper, fullCase, cancel);
         }
 #pragma warning disable CA1031 // one paper that cannot be printed must not hold up all others
         catch (Exception e) when (e is not OperationCanceledException && !DatabaseFaults.IsAway(e))
@@ -93,39 +107,39 @@ public sealed partial class FrozenPapers(
     }
 
     /// <summary>Freezes a paper. Returns null if the paper exists only in this reader's view of the case.</summary>
-    private async Task<FrozenPaper?> FreezeAsync(CasePaper seenPaper, FoundCase seen, CancellationToken cancel)
+    private async Task<FrozenPaper?> FreezeAsync(CasePaper seenPaper, FoundCase visibleCase, CancellationToken cancel)
     {
-        var holder = HolderOf(seenPaper, seen);
+        var owningCase = OwningCaseOf(seenPaper, visibleCase);
         var key = KeyOf(seenPaper);
-        var anybody = views.ProvinceReader();
-        var listed = await printer.CountListedAsync(seenPaper, seen, anybody);
-        var frozen = await store.FindAsync(holder, key, cancel);
+        var provinceReader = views.ProvinceReader();
+        var listed = await printer.CountListedAsync(seenPaper, visibleCase, provinceReader);
+        var frozen = await store.FindAsync(owningCase, key, cancel);
         if (frozen?.Listed >= listed)
             return frozen;
 
-        var whole = (await cases.FindAsync(ReadScope.ForSystem, seen.State.Id, cancel))!;
-        if (PapersOf(whole).FirstOrDefault(paper => KeyOf(paper) == key) is not { } original)
+        var fullCase = (await cases.FindAsync(ReadScope.ForSystem, visibleCase.State.Id, cancel))!;
+        if (PapersOf(fullCase).FirstOrDefault(paper => KeyOf(paper) == key) is not { } original)
             return null;
         // a list that has gained a row keeps its head and its signer
-        var content = await printer.PrintAsync(original, whole, anybody, ContentOf(frozen));
+        var content = await printer.PrintAsync(original, fullCase, provinceReader, ContentOf(frozen));
         var json = JsonSerializer.Serialize(content, CaseJson.Options);
         return await store.AddAsync(
-            new(holder, key, listed, await IsOpenAsync(content, key, whole, anybody), json),
-            views.Context(anybody, Language.Vietnamese).Now,
+            new(owningCase, key, listed, await IsOpenAsync(content, key, fullCase, provinceReader), json),
+            views.Context(provinceReader, Language.Vietnamese).Now,
             cancel
         );
     }
 
-    /// <summary>Whether the paper would print the same for somebody outside the case's circle.</summary>
-    private async Task<bool> IsOpenAsync(PaperContent content, string key, FoundCase whole, Viewer anybody)
+    /// <summary>Whether the paper would print the same for somebody without access to restricted data.</summary>
+    private async Task<bool> IsOpenAsync(PaperContent content, string key, FoundCase fullCase, Viewer provinceReader)
     {
-        if (cases.ForOutsiders(whole) is not { } redacted)
+        if (cases.ForOutsiders(fullCase) is not { } redacted)
             return false;
-        if (ReferenceEquals(redacted.State, whole.State))
+        if (ReferenceEquals(redacted.State, fullCase.State))
             return true;
-        if (PapersOf(redacted).FirstOrDefault(paper => KeyOf(paper) == key) is not { } known)
+        if (PapersOf(redacted).FirstOrDefault(paper => KeyOf(paper) == key) is not { } redactedPaper)
             return false;
-        var extract = await printer.PrintAsync(known, redacted, anybody, content);
+        var extract = await printer.PrintAsync(redactedPaper, redacted, provinceReader, content);
         return extract.Html == content.Html
             && extract.Grounds.SequenceEqual(content.Grounds)
             && extract.Assumed.SequenceEqual(content.Assumed);
@@ -145,7 +159,7 @@ public sealed partial class FrozenPapers(
     /// <summary>A list without a number is a working sheet and is not final. It grows with every case that reaches its step.</summary>
     private static bool IsFinal(CasePaper paper) => paper.Number is not null || !paper.Drawn.List;
 
-    private static CaseId HolderOf(CasePaper paper, FoundCase found) =>
+    private static CaseId OwningCaseOf(CasePaper paper, FoundCase found) =>
         paper.Drawn.List && found.State is { Parent: { } campaign } state && !state.Class.IsNeedToKnow()
             ? campaign.Case
             : found.State.Id;
@@ -157,5 +171,5 @@ public sealed partial class FrozenPapers(
 
     /// <summary>Tags and white space.</summary>
     [GeneratedRegex(@"<[^>]*>|\s")]
-    private static partial Regex Layout();
+    private static partial Regex MarkupAndSpace();
 }

@@ -5,8 +5,8 @@ using MergeFields = System.Collections.Generic.Dictionary<string, object?>;
 namespace Procedures.Api.Application.Printing;
 
 /// <summary>
-/// The minutes of a meeting that has voted on many cases. Each case records who chaired and counted its own row, and nobody does that for
-/// himself. The minutes take their head from all rows, so they read the same in every case.
+/// The minutes of a meeting that voted on many cases. Each case records its own chair and tellers, because nobody has
+/// these duties in their own case. The heading is built from all rows, so it is the same in every case.
 /// </summary>
 internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
 {
@@ -26,8 +26,8 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
     /// <summary>Returns the merge fields <c>step.*</c> of the whole meeting.</summary>
     public MergeFields Head()
     {
-        var usual = Facts.ToDictionary(fact => fact.Field, fact => Usual(fact.Field));
-        var head = new MergeFields(votes.MaxBy(vote => usual.Count(fact => Said(vote, fact.Key) == fact.Value))!);
+        var usual = Facts.ToDictionary(fact => fact.Field, fact => MostCommonValue(fact.Field));
+        var head = new MergeFields(votes.MaxBy(vote => usual.Count(fact => TextAt(vote, fact.Key) == fact.Value))!);
         foreach (var (field, value) in usual.Where(fact => fact.Value is not null))
             head[field] = value;
 
@@ -46,7 +46,7 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
         var minutes = new MergeFields(head.GetValueOrDefault("minutes") as MergeFields ?? [])
         {
             ["exceptions"] = rows.Select(row => ExceptionOf(row, usual, tellers)).OfType<MergeFields>().ToList(),
-            ["signers"] = Signers(tellers, Said(head, VoteSheetFields.SecondPerson), [chair, taker]),
+            ["signers"] = Signers(tellers, TextAt(head, VoteSheetFields.SecondPerson), [chair, taker]),
         };
         minutes.Remove("taker");
         if (taker is not null && taker != chair)
@@ -55,13 +55,13 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
         return head;
     }
 
-    /// <summary>What most rows say. Of two who are named equally often, the stand-in gives way.</summary>
-    private string? Usual(string field) =>
+    /// <summary>Returns the value that most rows have. In a tie, a substitute comes last.</summary>
+    private string? MostCommonValue(string field) =>
         votes
-            .Where(vote => Said(vote, field) is not null)
-            .GroupBy(vote => Said(vote, field))
+            .Where(vote => TextAt(vote, field) is not null)
+            .GroupBy(vote => TextAt(vote, field))
             .OrderByDescending(same => same.Count())
-            .ThenBy(same => same.Any(vote => Said(vote, GradedFields.StandIn) == same.Key))
+            .ThenBy(same => same.Any(vote => TextAt(vote, GradedFields.StandIn) == same.Key))
             .FirstOrDefault()
             ?.Key;
 
@@ -70,11 +70,11 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
     {
         var vote = VoteOf(row);
         var differences = Facts
-            .Where(fact => Said(vote, fact.Field) is { } own && own != usual[fact.Field])
-            .Select(fact => $"{fact.Words}: {Said(vote, fact.Field)}")
+            .Where(fact => TextAt(vote, fact.Field) is { } own && own != usual[fact.Field])
+            .Select(fact => $"{fact.Words}: {TextAt(vote, fact.Field)}")
             .ToList();
-        if (TellersOf(vote) is { Length: > 0 } counting && counting.Length < tellers.Length)
-            differences.Add($"kiểm phiếu: {string.Join(", ", counting)}");
+        if (TellersOf(vote) is { Length: > 0 } rowTellers && rowTellers.Length < tellers.Length)
+            differences.Add($"kiểm phiếu: {string.Join(", ", rowTellers)}");
         return differences.Count == 0
             ? null
             : new() { ["name"] = row["name"], ["words"] = string.Join("; ", differences) };
@@ -96,7 +96,7 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
     {
         var opinions =
             from row in rows
-            group row["name"] by Said(VoteOf(row), VoteSheetFields.Dissent) into names
+            group row["name"] by TextAt(VoteOf(row), VoteSheetFields.Dissent) into names
             where names.Key is not null
             select names.Count() == rows.Count ? names.Key : $"Về {string.Join(", ", names)}: {names.Key}";
         return string.Join('\n', opinions);
@@ -104,11 +104,11 @@ internal sealed class ListMinutes(IReadOnlyList<MergeFields> rows)
 
     private static MergeFields VoteOf(MergeFields row) => row["step"] as MergeFields ?? [];
 
-    private static string? Said(MergeFields words, string field) => words.GetValueOrDefault(field) as string;
+    private static string? TextAt(MergeFields words, string field) => words.GetValueOrDefault(field) as string;
 
     private static string[] TellersOf(MergeFields vote)
     {
         var tellers = vote.GetValueOrDefault(GradedFields.Tellers) as List<MergeFields> ?? [];
-        return [.. tellers.Select(teller => Said(teller, GradedFields.Member)).OfType<string>()];
+        return [.. tellers.Select(teller => TextAt(teller, GradedFields.Member)).OfType<string>()];
     }
 }

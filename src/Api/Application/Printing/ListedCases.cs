@@ -35,14 +35,14 @@ public sealed class ListedCases(
     /// </summary>
     public async Task<IReadOnlyList<(string Name, string Reason)>> WithoutAsync(
         CasePaper paper,
-        CaseState of,
-        SeenDrawings drawings,
+        CaseState @case,
+        SeenDrawings definitions,
         Viewer viewer,
         ViewContext context
     )
     {
         if (
-            of.Parent is not { } parent
+            @case.Parent is not { } parent
             || context.Organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path
             || !viewer.Sees(path)
         )
@@ -50,28 +50,28 @@ public sealed class ListedCases(
         var rows = new List<(string, string)>();
         foreach (var (name, reason, step) in await subCases.ExcludedWithinAsync(parent.Case, path))
         {
-            var campaign = drawings.Find(parent.Version)?.Nodes.GetValueOrDefault(step)?.Campaign;
-            var drawn = campaign?.Excluded.FirstOrDefault(exclusion => exclusion.Id == reason);
-            rows.Add((name, drawn is null ? reason ?? "" : context.SayWithRuleValues(drawn.Label)));
+            var campaign = definitions.Find(parent.Version)?.Nodes.GetValueOrDefault(step)?.Campaign;
+            var exclusionRule = campaign?.Excluded.FirstOrDefault(exclusion => exclusion.Id == reason);
+            rows.Add((name, exclusionRule is null ? reason ?? "" : context.SayWithRuleValues(exclusionRule.Label)));
         }
         return rows;
     }
 
-    /// <param name="of">the case in which the paper is printed, as it was at that time</param>
+    /// <param name="case">the case in which the paper is printed, as it was at that time</param>
     public async Task<ImmutableArray<ListedCase>> OnAsync(
         CasePaper paper,
-        CaseState of,
-        SeenDrawings drawings,
+        CaseState @case,
+        SeenDrawings definitions,
         Viewer viewer,
         ViewContext context
     )
     {
-        var others = await OthersAsync(paper, of, drawings, viewer, context);
+        var others = await OthersAsync(paper, @case, definitions, viewer, context);
         var rows = others
-            .Append(of)
+            .Append(@case)
             .SelectMany(state =>
-                drawings.Find(state.DefinitionVersion) is { } drawing
-                    ? StepsOn(paper, state, drawing).Select(step => new ListedCase(state, drawing, step))
+                definitions.Find(state.DefinitionVersion) is { } definition
+                    ? StepsOn(paper, state, definition).Select(step => new ListedCase(state, definition, step))
                     : []
             );
         return InOrder(rows, paper.Date, context);
@@ -80,56 +80,62 @@ public sealed class ListedCases(
     /// <summary>Returns the other cases that may be on the paper, or may have been on it.</summary>
     internal async Task<IEnumerable<CaseState>> OthersAsync(
         CasePaper paper,
-        CaseState of,
-        SeenDrawings drawings,
+        CaseState @case,
+        SeenDrawings definitions,
         Viewer viewer,
         ViewContext context
     )
     {
-        var ids = await CandidatesAsync(paper, of, drawings, context.Organisations);
-        var others = await cases.StatesAsync(viewer.ForReads(), [.. ids.Except([of.Id])]);
+        var ids = await CandidatesAsync(paper, @case, definitions, context.Organisations);
+        var others = await cases.StatesAsync(viewer.ForReads(), [.. ids.Except([@case.Id])]);
         return others.Values;
     }
 
     private async Task<List<CaseId>> CandidatesAsync(
         CasePaper paper,
-        CaseState of,
-        SeenDrawings drawings,
+        CaseState @case,
+        SeenDrawings definitions,
         OrganisationDirectory organisations
     )
     {
         if (organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path)
             return [];
-        if (of.Parent is { Case: var campaign })
+        if (@case.Parent is { Case: var campaign })
             return await subCases.CasesWithinAsync(campaign, path);
-        if (of.Class.IsNeedToKnow() || await WasIssuedAloneAsync(paper, of))
+        if (@case.Class.IsNeedToKnow() || await WasIssuedAloneAsync(paper, @case))
             return [];
 
-        var procedures = drawings
-            .Book.Published.Where(drawing => drawing.Papers.Any(drawn => drawn.List && drawn.Code == paper.Drawn.Code))
-            .Select(drawing => drawing.Id)
-            .Append(of.Procedure)
+        var procedures = definitions
+            .Book.Published.Where(definition =>
+                definition.Papers.Any(listPaper => listPaper.List && listPaper.Code == paper.Drawn.Code)
+            )
+            .Select(definition => definition.Id)
+            .Append(@case.Procedure)
             .Distinct();
         var ids = new List<CaseId>();
         foreach (var procedure in procedures)
-            ids.AddRange(await withoutCampaign.WithinAsync(procedure, of.Occasion?.Period?.Id, path, paper.Date));
+            ids.AddRange(await withoutCampaign.WithinAsync(procedure, @case.Occasion?.Period?.Id, path, paper.Date));
         return ids;
     }
 
     /// <summary>Outside a campaign, the first revision listed only the paper's own case. Such a paper stays as it was issued.</summary>
-    private async Task<bool> WasIssuedAloneAsync(CasePaper paper, CaseState of) =>
-        of.Written.GetValueOrDefault(paper.Step) is { } made
-        && await editions.RevisionOfAsync(editions.At(made.At)) == MergeFieldRevision.First;
+    private async Task<bool> WasIssuedAloneAsync(CasePaper paper, CaseState @case) =>
+        @case.Written.GetValueOrDefault(paper.Step) is { } visit
+        && await editions.RevisionOfAsync(editions.At(visit.At)) == MergeFieldRevision.First;
 
     /// <summary>By organisation, then by post, then by name.</summary>
-    /// <param name="made">at the time of the paper, so that a later change of a name does not move its rows</param>
-    internal static ImmutableArray<ListedCase> InOrder(IEnumerable<ListedCase> rows, DateOnly on, ViewContext made) =>
+    /// <param name="context">at the time of the paper, so that a later change of a name does not move its rows</param>
+    internal static ImmutableArray<ListedCase> InOrder(
+        IEnumerable<ListedCase> rows,
+        DateOnly on,
+        ViewContext context
+    ) =>
         [
             .. rows.OrderBy(
-                    row => made.Organisations.Find(row.State.Organisation)?.Named(made.Now).Name,
+                    row => context.Organisations.Find(row.State.Organisation)?.Named(context.Now).Name,
                     StringComparer.Ordinal
                 )
-                .ThenBy(row => Rank(row.State, on, made.Organisations))
+                .ThenBy(row => Rank(row.State, on, context.Organisations))
                 .ThenBy(row => NameOrder.Of(row.State.Subject.Name), StringComparer.Ordinal)
                 .ThenBy(row => row.State.Number, StringComparer.Ordinal),
         ];
@@ -138,20 +144,20 @@ public sealed class ListedCases(
     /// Describes each group's use of its quota for the best grade, according to the last ballot before the paper: "Nhóm ngoài hệ thống
     /// chính trị: 12/12 chỉ tiêu xuất sắc …".
     /// </summary>
-    /// <param name="of">the case in which the paper is printed, as it was at that time</param>
+    /// <param name="case">the case in which the paper is printed, as it was at that time</param>
     public async Task<IReadOnlyList<string>> QuotasAsync(
         CasePaper paper,
-        CaseState of,
-        Definition drawing,
+        CaseState @case,
+        Definition definition,
         ImmutableArray<ListedCase> rows,
         Viewer viewer,
         ViewContext vietnamese
     )
     {
-        var ballots = of
+        var ballots = @case
             .Written.Where(visit => !visit.Value.Lapsed)
             .OrderBy(visit => visit.Value.Number)
-            .Select(visit => drawing.Nodes.GetValueOrDefault(visit.Key))
+            .Select(visit => definition.Nodes.GetValueOrDefault(visit.Key))
             .OfType<HumanStep>();
         if (
             ballots.LastOrDefault(ballot => ballot.HasQuota) is not { RuleOfGrades: { } ruleOfGrades } last
@@ -159,12 +165,12 @@ public sealed class ListedCases(
             || rule.Content is not GradesRule { Grades: var grades }
         )
             return [];
-        var counted = rows.Where(row => row.Drawing.Id == drawing.Id && row.State.Written.ContainsKey(last.Id))
+        var counted = rows.Where(row => row.Drawing.Id == definition.Id && row.State.Written.ContainsKey(last.Id))
             .Select(row => (row.State, last.Id))
             .ToArray();
         OfferedQuota[] found =
         [
-            .. (await dryRuns.DecidedAsync(counted, Actors.At(viewer, of.Organisation, vietnamese)))
+            .. (await dryRuns.DecidedAsync(counted, Actors.At(viewer, @case.Organisation, vietnamese)))
                 .Select(row => row.Quota)
                 .OfType<OfferedQuota>(),
         ];
@@ -179,7 +185,7 @@ public sealed class ListedCases(
                     [.. grades.Select(grade => grade.Id)],
                     quota.Grade,
                     quota.Groups,
-                    found.Select((otherQuota, at) => otherQuota.Row with { Key = $"{at}", Fixed = true }),
+                    found.Select((rowQuota, at) => rowQuota.Row with { Key = $"{at}", Fixed = true }),
                     tieNeeded: 0
                 )
                 .Select(group => group.Words(best.Short, lower.Short).Vi),
@@ -190,30 +196,33 @@ public sealed class ListedCases(
     /// Returns the steps of a case that are on a list. The issuer is compared too, because merged cells may have used the same number on
     /// the same day, and bodies of two levels may have met on it.
     /// </summary>
-    internal static IEnumerable<string> StepsOn(CasePaper paper, CaseState state, Definition drawing) =>
-        drawing
-            .Papers.Where(drawn => drawn.List && drawn.Code == paper.Drawn.Code)
-            .Where(drawn =>
-                paper.Number is not null || drawn.Issuer != Places.Cell || state.Organisation == paper.Issuer
+    internal static IEnumerable<string> StepsOn(CasePaper paper, CaseState state, Definition definition) =>
+        definition
+            .Papers.Where(listPaper => listPaper.List && listPaper.Code == paper.Drawn.Code)
+            .Where(listPaper =>
+                paper.Number is not null || listPaper.Issuer != Places.Cell || state.Organisation == paper.Issuer
             )
-            .SelectMany(drawn => drawn.Of)
+            .SelectMany(listPaper => listPaper.Of)
             .Distinct()
-            .Where(step =>
-                state.Written.GetValueOrDefault(step) is { Lapsed: false } visit
-                && (visit.Body is not { } body || body.Organisation == paper.Issuer)
-                && (
-                    paper.Number is { } number
-                        ? state.Papers.Any(issued =>
-                            issued.Step == step
-                            && issued.Issuer == paper.Issuer
-                            && issued.Number == number
-                            && issued.Date == paper.Date
-                            && !issued.Lapsed
-                        )
-                        // a step without an event date (ballots that are printed in advance) matches whatever day it was typed
-                        : drawing.Step(step).EventDate is null || visit.EventDate == paper.Date
-                )
-            );
+            .Where(step => IsOnList(paper, state, definition, step));
+
+    private static bool IsOnList(CasePaper paper, CaseState state, Definition definition, string step)
+    {
+        if (state.Written.GetValueOrDefault(step) is not { Lapsed: false } visit)
+            return false;
+        if (visit.Body is { } body && body.Organisation != paper.Issuer)
+            return false;
+        // a step without an event date (ballots that are printed in advance) matches on any date
+        if (paper.Number is not { } number)
+            return definition.Step(step).EventDate is null || visit.EventDate == paper.Date;
+        return state.Papers.Any(issued =>
+            issued.Step == step
+            && issued.Issuer == paper.Issuer
+            && issued.Number == number
+            && issued.Date == paper.Date
+            && !issued.Lapsed
+        );
+    }
 
     /// <summary>Secretary, deputy, the others, and at the end the organisation itself.</summary>
     private static int Rank(CaseState state, DateOnly on, OrganisationDirectory organisations)

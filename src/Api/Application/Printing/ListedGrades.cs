@@ -22,11 +22,11 @@ internal static class ListedGrades
     /// </summary>
     public static void AddTo(Dictionary<string, object?> row, CaseState state, Definition definition, string step)
     {
-        var made = state.Written.GetValueOrDefault(step)?.Number ?? int.MaxValue;
+        var paperEntry = state.Written.GetValueOrDefault(step)?.Number ?? int.MaxValue;
         var ballots = state
             .Written.Where(visit =>
                 !visit.Value.Lapsed
-                && visit.Value.Number <= made
+                && visit.Value.Number <= paperEntry
                 && definition.Nodes.GetValueOrDefault(visit.Key) is HumanStep { RuleOfGrades: not null }
             )
             .OrderBy(visit => visit.Key == step)
@@ -38,7 +38,11 @@ internal static class ListedGrades
         {
             var voters = Value.At(result, "base").Print();
             row["votes"] = $"{Value.At(result, "sum").Print()}/{voters}";
-            row[Ballot] = new Held(last.EventDate, Value.At(last.Data, VoteSheetFields.Present).Print(), voters);
+            row[Ballot] = new BallotMeeting(
+                last.EventDate,
+                Value.At(last.Data, VoteSheetFields.Present).Print(),
+                voters
+            );
         }
         if (state.Subject.Person is not null)
         {
@@ -83,7 +87,7 @@ internal static class ListedGrades
     public static List<Dictionary<string, object?>> Ballots(IReadOnlyList<Dictionary<string, object?>> rows) =>
         [
             .. rows.Select(row => row.GetValueOrDefault(Ballot))
-                .OfType<Held>()
+                .OfType<BallotMeeting>()
                 .DistinctBy(meeting => meeting.Day)
                 .OrderBy(meeting => meeting.Day)
                 .Select(meeting => new Dictionary<string, object?>
@@ -94,7 +98,7 @@ internal static class ListedGrades
                 }),
         ];
 
-    private sealed record Held(DateOnly Day, string Present, string Base);
+    private sealed record BallotMeeting(DateOnly Day, string Present, string Base);
 
     private static string GradeOf(Visit ballot) =>
         ballot.Found is { } found && Value.At(found, "gradeName") is { IsEmpty: false } grade

@@ -93,9 +93,10 @@ public sealed class PaperCorrections(
             .Entries.First(entry => entry.Number == correctedIn)
             .Events.OfType<RegisterChanged>()
             .SelectMany(change => change.Effects);
-        var then = PaperPrinter.AsOf(found.Entries, correctedIn - 1);
-        return then.Visits.ContainsKey(step.Step)
-            && await new CorrectedPrint(printer, found, reader).DifferenceAsync(paper, step, then, effects) is not null;
+        var stateBefore = PaperPrinter.AsOf(found.Entries, correctedIn - 1);
+        return stateBefore.Visits.ContainsKey(step.Step)
+            && await new CorrectedPrint(printer, found, reader).DifferenceAsync(paper, step, stateBefore, effects)
+                is not null;
     }
 
     /// <summary>The cases of a list share one paper, but its correction is issued in only one of them.</summary>

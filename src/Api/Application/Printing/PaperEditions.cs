@@ -10,10 +10,12 @@ namespace Procedures.Api.Application.Printing;
 /// <param name="Data">the reference data with the edition's rule values and competence table</param>
 internal sealed record OpenEdition(PaperEdition Edition, PaperPress Press, ReferenceData Data);
 
-/// <summary>Gives each paper the templates and rule values of the release that made it. The office's overrides lie over them as usual.</summary>
+/// <summary>
+/// Gives each paper the templates and rule values of the release that created it. The office's overrides still apply.
+/// </summary>
 public sealed class PaperEditions(PaperEditionStore store, PaperPress press)
 {
-    private readonly ConcurrentDictionary<string, Earlier> earlier = [];
+    private readonly ConcurrentDictionary<string, EarlierEdition> earlierEditions = [];
 
     /// <summary>The number of this program's edition.</summary>
     public int Current => store.Current.Number;
@@ -35,19 +37,19 @@ public sealed class PaperEditions(PaperEditionStore store, PaperPress press)
             ? MergeFieldRevision.ByIssuer
             : (await LoadAsync(store[number])).Revision;
 
-    private async Task<Earlier> LoadAsync(PaperEdition edition) =>
-        earlier.GetValueOrDefault(edition.Name)
-        ?? earlier.GetOrAdd(edition.Name, new Earlier(await store.FilesOfAsync(edition)));
+    private async Task<EarlierEdition> LoadAsync(PaperEdition edition) =>
+        earlierEditions.GetValueOrDefault(edition.Name)
+        ?? earlierEditions.GetOrAdd(edition.Name, new EarlierEdition(await store.FilesOfAsync(edition)));
 
-    private sealed class Earlier(Shipped files)
+    private sealed class EarlierEdition(Shipped files)
     {
-        private readonly ConditionalWeakTable<ReferenceData, ReferenceData> known = [];
+        private readonly ConditionalWeakTable<ReferenceData, ReferenceData> dataCache = [];
 
         public PaperPress Press { get; } = new(files);
 
         public MergeFieldRevision Revision { get; } = MergeFieldRevisions.Of(files);
 
-        public ReferenceData In(ReferenceData data) => known.GetValue(data, WithOwnRules);
+        public ReferenceData In(ReferenceData data) => dataCache.GetValue(data, WithOwnRules);
 
         private ReferenceData WithOwnRules(ReferenceData data) =>
             data with

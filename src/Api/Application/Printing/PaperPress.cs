@@ -17,19 +17,21 @@ public sealed class PaperPress
     public const string Blank = "……";
 
     /// <summary>The most template sets to cache. Each takes a few hundred kilobytes once it has printed papers.</summary>
-    private const int MostKept = 12;
+    private const int MaxCachedSets = 12;
 
     /// <summary>Compiling templates is slow, so all presses with the same shipped files share the result.</summary>
-    private static readonly ConditionalWeakTable<Shipped, PaperType> Delivered = [];
+    private static readonly ConditionalWeakTable<Shipped, PaperType> CompiledShipped = [];
 
     private readonly Shipped shipped;
-    private readonly PaperType delivered;
-    private readonly ConcurrentDictionary<string, PaperType> own = [];
+    private readonly PaperType shippedTemplates;
+    private readonly ConcurrentDictionary<string, PaperType> officeTemplates = [];
 
     public PaperPress(Shipped shipped)
     {
         this.shipped = shipped;
-        delivered = Delivered.GetValue(shipped, _ => new(TemplateTexts.On(shipped, OwnLayer.Empty, default), null));
+        shippedTemplates = CompiledShipped.GetValue(shipped, _ =>
+            new(TemplateTexts.On(shipped, OwnLayer.Empty, default), null)
+        );
         Citations = new Citations(shipped);
     }
 
@@ -39,66 +41,69 @@ public sealed class PaperPress
     public PaperType On(OwnLayer layer, DateOnly day)
     {
         // the same overrides give the same templates on any day, so they are the cache key
-        var standing = string.Join(
+        var cacheKey = string.Join(
             ' ',
             layer.Keys(TemplateKind.Kind).Select(key => layer.At(TemplateKind.Kind, key, day)?.Number).OfType<int>()
         );
-        if (standing.Length == 0)
-            return delivered;
-        if (own.Count > MostKept)
-            own.Clear();
-        return own.GetOrAdd(standing, _ => new PaperType(TemplateTexts.On(shipped, layer, day), delivered));
+        if (cacheKey.Length == 0)
+            return shippedTemplates;
+        if (officeTemplates.Count > MaxCachedSets)
+            officeTemplates.Clear();
+        return officeTemplates.GetOrAdd(cacheKey, _ => new PaperType(
+            TemplateTexts.On(shipped, layer, day),
+            shippedTemplates
+        ));
     }
 }
 
 /// <summary>
 /// The templates of one day, ready to print. If the office's own template fails, the shipped one is used, so a case always gets its paper.
 /// </summary>
-/// <param name="otherwise">the fallback templates; null if there are none</param>
-public sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
+/// <param name="fallback">the fallback templates; null if there are none</param>
+public sealed class PaperType(TemplateTexts texts, PaperType? fallback)
 {
-    private const int MostWorded = 20;
-    private readonly ConcurrentDictionary<(string Name, string Text), PaperType> worded = [];
-    private readonly TemplateEngine engine = new(texts, isShipped: otherwise is null);
+    private const int MaxCachedWordings = 20;
+    private readonly ConcurrentDictionary<(string Name, string Text), PaperType> byWording = [];
+    private readonly TemplateEngine engine = new(texts, isShipped: fallback is null);
 
     public TemplateTexts Texts => texts;
 
     /// <summary>
-    /// Prints the paper as HTML. A case keeps the drawing that it began with, so its template may be gone. The plain template is used then.
+    /// Prints the paper as HTML. A case keeps the version that it began with, so its template may be gone. The plain template is used then.
     /// </summary>
     public string Print(string? template, object words) => BlankMarks.RemoveFrom(PrintMarked(template, words));
 
     /// <summary>Prints the paper with its <see cref="BlankMarks"/>.</summary>
     internal string PrintMarked(string? template, object words) =>
-        engine.PrintMarked(NameOf(template), words).Html ?? otherwise?.PrintMarked(template, words) ?? "";
+        engine.PrintMarked(NameOf(template), words).Html ?? fallback?.PrintMarked(template, words) ?? "";
 
     /// <summary>Returns these templates plus one more that is built into the program.</summary>
-    public PaperType With(string name, string text) => new(texts.With(name, text), otherwise?.With(name, text));
+    public PaperType With(string name, string text) => new(texts.With(name, text), fallback?.With(name, text));
 
     /// <summary>
-    /// If the drawing contains the paper's wording, returns these templates with that wording in place of the paper's template.
+    /// If the workflow contains the paper's wording, returns these templates with that wording in place of the paper's template.
     /// </summary>
     public PaperType For(PrintedPaper paper, Definition definition)
     {
         if (paper.OwnTextIn(definition) is not { } text)
             return this;
-        if (worded.Count > MostWorded)
-            worded.Clear();
-        return worded.GetOrAdd((NameOf(paper.Template), text), key =>
+        if (byWording.Count > MaxCachedWordings)
+            byWording.Clear();
+        return byWording.GetOrAdd((NameOf(paper.Template), text), key =>
             paper.Wording is null ? WithUntrusted(key.Name, key.Text) : With(key.Name, key.Text)
         );
     }
 
     /// <summary>An office's text prints within a budget, and the template that it replaces is its fallback.</summary>
     private PaperType WithUntrusted(string name, string text) =>
-        TemplateKind.IsPlainHtml(text) ? new(texts.With(name, text), otherwise: this) : this;
+        TemplateKind.IsPlainHtml(text) ? new(texts.With(name, text), fallback: this) : this;
 
     /// <summary>Returns the source of a template, or of the plain template if it does not exist.</summary>
     public string TextOf(string? template) => texts[NameOf(template)] ?? "";
 
     /// <summary>Whether the template, or its shipped fallback, contains a text.</summary>
     public bool Contains(string? template, string text) =>
-        TextOf(template).Contains(text, StringComparison.Ordinal) || otherwise?.Contains(template, text) == true;
+        TextOf(template).Contains(text, StringComparison.Ordinal) || fallback?.Contains(template, text) == true;
 
     private string NameOf(string? template) =>
         template is not null && texts[template] is not null ? template : TemplateTexts.Plain;

@@ -101,12 +101,12 @@ public sealed class PaperPrinter(
         if (papers.Count < 2 || !PageReads.AreCached)
             return;
         var tree = referenceData.Current.Directory;
-        var people = papers.SelectMany(made =>
-            PaperWriter.PeopleIn(made.Paper, made.Case.State, made.Case.Drawing, tree)
+        var people = papers.SelectMany(printed =>
+            PaperWriter.PeopleIn(printed.Paper, printed.Case.State, printed.Case.Drawing, tree)
         );
         await Task.WhenAll(
             members.NamesAsync([.. people.Distinct()], madeAt),
-            dryRuns.ReadAheadForPapersAsync(papers.Select(made => (made.Case.State, made.Paper.Date)))
+            dryRuns.ReadAheadForPapersAsync(papers.Select(printed => (printed.Case.State, printed.Paper.Date)))
         );
     }
 
@@ -118,15 +118,15 @@ public sealed class PaperPrinter(
         ImmutableArray<ListedCase> rows
     ) => Print(paper, found, await PrepareAsync(paper, found, reader, stored: null, draftRows: rows));
 
-    private static PaperContent Print(CasePaper paper, FoundCase found, Prepared prepared)
+    private static PaperContent Print(CasePaper paper, FoundCase found, PrintInputs prepared)
     {
-        var (writer, words, type, context, edition, ownWords) = prepared;
+        var (writer, words, templates, context, edition, ownWords) = prepared;
         if (paper.Correction is not null)
-            return new(CorrectionSheet.Print(paper, words, type, found.Drawing, context, writer.Revision), [], [])
+            return new(CorrectionSheet.Print(paper, words, templates, found.Drawing, context, writer.Revision), [], [])
             {
                 Edition = edition,
             };
-        var filled = new FilledPaper(type.PrintMarked(paper.Drawn.Template, words), paper, ownWords);
+        var filled = new FilledPaper(templates.PrintMarked(paper.Drawn.Template, words), paper, ownWords);
         return new(
             filled.Html,
             [
@@ -136,7 +136,7 @@ public sealed class PaperPrinter(
             ],
             [
                 .. writer
-                    .Assumed(type.TextOf(paper.Drawn.Template))
+                    .Assumed(templates.TextOf(paper.Drawn.Template))
                     .Select(value => new PaperGround(value.Words, value.Rule, Cited: false)),
             ]
         )
@@ -166,11 +166,11 @@ public sealed class PaperPrinter(
     )
     {
         var draft = await PrepareAsync(paper, found, reader, stored: null, draftRows: rows);
-        var printed = draft.Type.PrintMarked(paper.Drawn.Template, NumberAndDate.LeaveOut(draft.Words));
+        var printed = draft.Templates.PrintMarked(paper.Drawn.Template, NumberAndDate.LeaveOut(draft.Words));
         return new FilledPaper(printed, paper, draft.OwnWords).Html;
     }
 
-    /// <summary>How many cases a paper lists for a reader; 0: it is no list.</summary>
+    /// <summary>Counts the cases that a paper lists for a reader; 0 if the paper is not a list.</summary>
     public async Task<int> CountListedAsync(CasePaper paper, FoundCase found, Viewer reader)
     {
         if (!paper.Drawn.List)
@@ -180,17 +180,17 @@ public sealed class PaperPrinter(
     }
 
     /// <param name="Words">the merge fields</param>
-    private sealed record Prepared(
+    private sealed record PrintInputs(
         PaperWriter Writer,
         Dictionary<string, object?> Words,
-        PaperType Type,
+        PaperType Templates,
         ViewContext Context,
         int Edition,
         IReadOnlyDictionary<string, string> OwnWords
     );
 
     /// <param name="isTrial">somebody tries a template on the paper, so today's edition is used</param>
-    private async Task<Prepared> PrepareAsync(
+    private async Task<PrintInputs> PrepareAsync(
         CasePaper paper,
         FoundCase found,
         Viewer reader,
@@ -201,18 +201,21 @@ public sealed class PaperPrinter(
     {
         var state = AsOf(found.Entries, paper.Entry);
         var definition = found.Drawing;
-        var made = EntryOf(paper, found);
-        var entered = referenceData.Current.AsEnteredUntil(made.At);
-        var number = isTrial ? editions.Current : stored?.Edition ?? editions.At(made.At);
-        var (edition, press, then) = await editions.OpenAsync(number, entered);
-        var type = press.On(then.Own, paper.Date).For(AsWordedThen(paper, found), definition);
-        var people = await members.NamesAsync(PaperWriter.PeopleIn(paper, state, definition, then.Directory), made.At);
+        var paperEntry = EntryOf(paper, found);
+        var dataAtEntry = referenceData.Current.AsEnteredUntil(paperEntry.At);
+        var number = isTrial ? editions.Current : stored?.Edition ?? editions.At(paperEntry.At);
+        var (edition, press, editionData) = await editions.OpenAsync(number, dataAtEntry);
+        var templates = press.On(editionData.Own, paper.Date).For(WithOriginalWording(paper, found), definition);
+        var people = await members.NamesAsync(
+            PaperWriter.PeopleIn(paper, state, definition, editionData.Directory),
+            paperEntry.At
+        );
         var context = views.Context(reader, Language.Vietnamese) with
         {
-            Now = made.At,
-            Organisations = then.Directory,
-            Competence = then.Competence,
-            Rules = then.Rules,
+            Now = paperEntry.At,
+            Organisations = editionData.Directory,
+            Competence = editionData.Competence,
+            Rules = editionData.Rules,
             Members = people,
         };
 
@@ -227,14 +230,16 @@ public sealed class PaperPrinter(
             : [];
         if (areMinutes)
         {
-            var named = rows.SelectMany(row => PaperWriter.PeopleIn(paper, row.State, row.Drawing, then.Directory));
-            people = await members.NamesAsync([.. named.Union(people.Keys)], made.At);
+            var named = rows.SelectMany(row =>
+                PaperWriter.PeopleIn(paper, row.State, row.Drawing, editionData.Directory)
+            );
+            people = await members.NamesAsync([.. named.Union(people.Keys)], paperEntry.At);
             context = context with { Members = people };
         }
-        var printsQuotas = paper.Drawn.List && type.Contains(paper.Drawn.Template, "{{#each quotas}}");
+        var printsQuotas = paper.Drawn.List && templates.Contains(paper.Drawn.Template, "{{#each quotas}}");
         // today's engine may need rule values that an earlier edition lacks
-        var forEngine = entered with { Competence = then.Competence };
-        var writer = new PaperWriter(paper, state, made, definition, context, people, press.Citations)
+        var forEngine = dataAtEntry with { Competence = editionData.Competence };
+        var writer = new PaperWriter(paper, state, paperEntry, definition, context, people, press.Citations)
         {
             Comments = PaperWriter.CommentsIn(found.Entries, paper.Entry),
             Askings = WrittenAsking.In(found.Entries, paper.Entry),
@@ -250,40 +255,47 @@ public sealed class PaperPrinter(
         var earlier = EarlierMergeFields.AreOf(edition.Name)
             ? new EarlierMergeFields(edition.Name, paper, state, context)
             : null;
-        if ((stored?.Signature ?? await SignatureAsync(earlier, made.At)) is { } signature)
+        if ((stored?.Signature ?? await SignatureAsync(earlier, paperEntry.At)) is { } signature)
             writer.Signature = signature;
         if (stored?.Head is { } head)
             writer.Head = head;
         var words = writer.Write();
         earlier?.Restore(words, writer, definition, rows);
-        return new(writer, words, type, context, edition.Number, OwnWords.For(paper, found.Entries, state));
+        return new(writer, words, templates, context, edition.Number, OwnWords.For(paper, found.Entries, state));
 
-        Dictionary<string, object?> RowOf(ListedCase row, int index) =>
-            new PaperWriter(
-                paper with
-                {
-                    Step = row.Step,
-                },
+        Dictionary<string, object?> RowOf(ListedCase row, int index)
+        {
+            var ofRow = paper with { Step = row.Step };
+            var rowWriter = new PaperWriter(
+                ofRow,
                 row.State,
-                made,
+                paperEntry,
                 row.Drawing,
                 context,
                 people,
                 press.Citations
-            ).AsRow(index + 1);
+            );
+            return rowWriter.AsRow(index + 1);
+        }
     }
 
     /// <summary>A case may have moved to a version that words the paper differently.</summary>
-    private PrintedPaper AsWordedThen(CasePaper paper, FoundCase found)
+    private PrintedPaper WithOriginalWording(CasePaper paper, FoundCase found)
     {
         var version = found
             .Entries.Where(entry => entry.Number <= paper.Entry)
             .SelectMany(entry => entry.Events)
             .Select(VersionAfter)
             .LastOrDefault(id => id is not null);
-        var drawing = version is null ? null : referenceData.Current.Definitions.Find(version);
-        var then = drawing is null ? null : paper.Drawn.In(drawing);
-        return then is null ? paper.Drawn : paper.Drawn with { Html = then.Html, Wording = then.Wording };
+        var definition = version is null ? null : referenceData.Current.Definitions.Find(version);
+        var earlierPaper = definition is null ? null : paper.Drawn.In(definition);
+        return earlierPaper is null
+            ? paper.Drawn
+            : paper.Drawn with
+            {
+                Html = earlierPaper.Html,
+                Wording = earlierPaper.Wording,
+            };
     }
 
     private static string? VersionAfter(CaseEvent @event) =>
@@ -295,20 +307,20 @@ public sealed class PaperPrinter(
             _ => null,
         };
 
-    private async Task<PaperSignature?> SignatureAsync(EarlierMergeFields? earlier, Instant made)
+    private async Task<PaperSignature?> SignatureAsync(EarlierMergeFields? earlier, Instant madeAt)
     {
         if (earlier?.Signer() is not var (post, holder))
             return null;
         if (holder is null)
             return new(post, null);
-        var names = await members.NamesAsync([holder.Person], made);
+        var names = await members.NamesAsync([holder.Person], madeAt);
         return new(post, PersonNames.Written(names.GetValueOrDefault(holder.Person) ?? holder.Name));
     }
 
     private static CaseEntry EntryOf(CasePaper paper, FoundCase found) =>
         found.Entries.First(entry => entry.Number == paper.Entry);
 
-    /// <summary>Returns the case as it was after an entry, with only the data that papers use. Tokens and work items are ignored.</summary>
+    /// <summary>Returns the case as it was after an entry, with only the data that papers use. Tokens and tasks are ignored.</summary>
     internal static CaseState AsOf(IEnumerable<CaseEntry> entries, int number) =>
         CaseEntry.Fold(
             entries

@@ -8,10 +8,10 @@ namespace Procedures.Api.Application.Printing;
 internal static class PaperScoreWords
 {
     /// <param name="on">the day whose rules name the grades</param>
-    public static Dictionary<string, object?> Of(Scores drawn, JsonElement held, RuleBook rules, DateOnly on)
+    public static Dictionary<string, object?> Of(Scores scores, JsonElement recorded, RuleBook rules, DateOnly on)
     {
         var words = new Dictionary<string, object?>();
-        foreach (var part in held.EnumerateObject())
+        foreach (var part in recorded.EnumerateObject())
             words[part.Name] = part.Name switch
             {
                 Scores.Band or Scores.Ceiling or Scores.Grade => GradeName(Value.From(part.Value).Print()),
@@ -29,14 +29,14 @@ internal static class PaperScoreWords
                     .ToDictionary(line => line.Name, line => (object?)Value.From(line.Value).Print()),
                 _ => Value.From(part.Value).Print(),
             };
-        if (held.TryGetProperty(Scores.Blocked, out var blocked))
+        if (recorded.TryGetProperty(Scores.Blocked, out var blocked))
             words[Scores.Shut] = blocked
                 .EnumerateArray()
                 .ToDictionary(row => Value.At(row, Scores.Grade).Print(), _ => (object?)true);
         return words;
 
         string GradeName(string id) =>
-            drawn.Bands is { } bands && rules.TryAt(bands, on, out var value)
+            scores.Bands is { } bands && rules.TryAt(bands, on, out var value)
                 ? value.Bands.Bands.FirstOrDefault(band => band.Id == id)?.Vi ?? id
                 : id;
     }

@@ -21,10 +21,11 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
     public bool IsOfFirstRevision { get; init; }
 
     /// <summary>Null: nobody held the post on the paper's day.</summary>
-    public Holder? Holder => IsOfFirstRevision ? FirstHolder : organisations.Signer(Role, paper.Issuer, paper.Date);
+    public Holder? Holder =>
+        IsOfFirstRevision ? FirstRevisionHolder : organisations.Signer(Role, paper.Issuer, paper.Date);
 
-    /// <summary><see cref="Holder"/> in the first revision, where a substitute signed. Never change what it gives.</summary>
-    private Holder? FirstHolder =>
+    /// <summary><see cref="Holder"/> in the first revision, where a substitute signed. Never change its output.</summary>
+    private Holder? FirstRevisionHolder =>
         organisations
             .Holders(Role, paper.Issuer, paper.Date)
             .FirstOrDefault(holder => holder.How != Holder.OnBehalf && holder.Organisation == paper.Issuer);
@@ -33,12 +34,12 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
     /// Whether the holder of the post made the paper on its day, and the register has since ended that post before the day. A congress
     /// that is entered later does this. The paper keeps its author as its signer.
     /// </summary>
-    public bool WasReplacedAfter(CaseEntry made) =>
-        made is { Person: { } author }
-        && made.At.Day == paper.Date
-        && made.Role == (Holder?.Role ?? Role)
-        && made.Organisation == paper.Issuer
-        && organisations.LostPostsOf(author, paper.Date).Contains((made.Role, paper.Issuer));
+    public bool WasReplacedAfter(CaseEntry entry) =>
+        entry is { Person: { } author }
+        && entry.At.Day == paper.Date
+        && entry.Role == (Holder?.Role ?? Role)
+        && entry.Organisation == paper.Issuer
+        && organisations.LostPostsOf(author, paper.Date).Contains((entry.Role, paper.Issuer));
 
     public string Post =>
         (Holder?.Role ?? Role) switch
@@ -71,8 +72,8 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             if (IsOfCell || Organ is not null)
                 return Organ;
             if (IsOfFirstRevision)
-                return FirstBody;
-            return (state.LastBodyOf(paper.Issuer) ?? Ordering) switch
+                return FirstRevisionBody;
+            return (state.LastBodyOf(paper.Issuer) ?? OrderingBody) switch
             {
                 Bodies.StandingCommittee => StandingCommittee,
                 Bodies.PermanentMembers => PermanentMembers,
@@ -89,9 +90,9 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             if (IsOfCell)
                 return "T/M CHI BỘ";
             if (Organ == Board)
-                return (Holder?.Role ?? Role) == Head ? "" : "T/L TRƯỞNG BAN";
+                return (Holder?.Role ?? Role) == HeadRole ? "" : "T/L TRƯỞNG BAN";
             var body = Body?.ToUpperInvariant() ?? (IsOfProvince ? "TỈNH ỦY" : "ĐẢNG ỦY");
-            return $"{(Role == Head ? "T/M" : "T/L")} {body}";
+            return $"{(Role == HeadRole ? "T/M" : "T/L")} {body}";
         }
     }
 
@@ -101,11 +102,11 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
         get
         {
             if (IsOfFirstRevision)
-                return FirstSeries;
-            var drawn = paper.Drawn.Series;
-            if (paper.Number is not null || drawn.Length == 0)
-                return drawn;
-            var whole = HasSymbol || IsNumberedByRegister ? drawn : $"{drawn}/{PaperSeries.Committee}";
+                return FirstRevisionSeries;
+            var series = paper.Drawn.Series;
+            if (paper.Number is not null || series.Length == 0)
+                return series;
+            var whole = HasSymbol || IsNumberedByRegister ? series : $"{series}/{PaperSeries.Committee}";
             var ofBody = IsByCommission ? PaperSeries.OfCommission(whole) : whole;
             return PaperSeries.At(ofBody, paper.Issuer, organisations, paper.Date);
         }
@@ -135,12 +136,12 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
     }
 
     /// <summary>The body by whose order another post than the secretary signs; null if the secretary signs.</summary>
-    private string? Ordering =>
+    private string? OrderingBody =>
         paper.Drawn.Signs is null or Roles.CommitteeSecretary
             ? null
             : organisations.ActingBody(paper.Issuer, Bodies.StandingCommittee, paper.Date);
 
-    private string Role => paper.Drawn.Signs is { } drawn && !IsMissingInCell(drawn) ? drawn : Head;
+    private string Role => paper.Drawn.Signs is { } role && !IsMissingInCell(role) ? role : HeadRole;
 
     /// <summary>A cell has no organs. Its secretary signs what their heads would.</summary>
     private bool IsMissingInCell(string role) =>
@@ -149,7 +150,7 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
         && organisations.Roles.Find(role) is { } post
         && !post.At.Contains(organisations.TypeAt(paper.Issuer, paper.Date));
 
-    private string Head =>
+    private string HeadRole =>
         Body switch
         {
             Board => IsOfProvince ? Roles.ProvincialOrganisationHead : Roles.OrganisationHead,
@@ -157,8 +158,8 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             _ => IsOfCell ? Roles.CellSecretary : Roles.CommitteeSecretary,
         };
 
-    /// <summary><see cref="Body"/> in the first revision. Never change what it gives.</summary>
-    private string? FirstBody =>
+    /// <summary><see cref="Body"/> in the first revision. Never change its output.</summary>
+    private string? FirstRevisionBody =>
         state
             .Visits.Values.OrderBy(visit => visit.Number)
             .Select(visit => visit.Body)
@@ -171,8 +172,8 @@ internal sealed class PaperSigner(CasePaper paper, CaseState state, Organisation
             _ => StandingCommittee,
         };
 
-    /// <summary><see cref="Series"/> in the first revision. Never change what it gives.</summary>
-    private string FirstSeries
+    /// <summary><see cref="Series"/> in the first revision. Never change its output.</summary>
+    private string FirstRevisionSeries
     {
         get
         {

@@ -81,23 +81,23 @@ public sealed class PaperWriter(
                 words.TryAdd("comment", remark);
             root[step] = words;
         }
-        var own = root.GetValueOrDefault(paper.Step) as Dictionary<string, object?> ?? [];
+        var stepFields = root.GetValueOrDefault(paper.Step) as Dictionary<string, object?> ?? [];
         if (List.Count > 0 && Revision != MergeFieldRevision.First && ListMinutes.Are(paper, definition))
-            own = new ListMinutes(List).Head();
+            stepFields = new ListMinutes(List).Head();
         if (
             entry.Events.OfType<WorkItemCompleted>().FirstOrDefault(done => done.Step == paper.Step) is
             { Comment: { Length: > 0 } comment }
         )
-            own["comment"] = comment;
-        root["step"] = own;
+            stepFields["comment"] = comment;
+        root["step"] = stepFields;
         root["fields"] = FieldsAt(paper.Step)
-            .Select(field => (field.Label.Vi, Words: own.GetValueOrDefault(field.Id) as string))
+            .Select(field => (field.Label.Vi, Words: stepFields.GetValueOrDefault(field.Id) as string))
             .Where(field => field.Words is not null)
-            .Select(field => Words(("label", field.Vi), ("words", field.Words)))
+            .Select(field => MergeFields(("label", field.Vi), ("words", field.Words)))
             .ToList();
         if (paper.Row is { } row && Repeat(paper.Drawn.Rows) is { } repeat)
             root["row"] = OfRow(repeat.Fields, row);
-        root["from"] = state.Visits.GetValueOrDefault(paper.Step)?.From is { } from ? Words((from, true)) : [];
+        root["from"] = state.Visits.GetValueOrDefault(paper.Step)?.From is { } from ? MergeFields((from, true)) : [];
         root["grounds"] = Citations.Joined(
             Grounds()
                 .Where(ground => ground.Cited is not null)
@@ -105,7 +105,7 @@ public sealed class PaperWriter(
         );
         root["paper"] = OfPaper();
         var addressees = Head.Addressees ?? AddresseesByTree();
-        root["case"] = Words(
+        root["case"] = MergeFields(
             ("number", state.Number),
             ("name", state.Name),
             ("procedure", definition.Name.Vi),
@@ -123,7 +123,7 @@ public sealed class PaperWriter(
         root["list"] = List;
         root["quotas"] = Quotas;
         root["missing"] = Missing
-            .Select(pair => Words(("name", PersonNames.Written(pair.Name)), ("reason", pair.Reason)))
+            .Select(pair => MergeFields(("name", PersonNames.Written(pair.Name)), ("reason", pair.Reason)))
             .ToList();
         root["totals"] = ListedGrades.Totals(List);
         root.TryAdd("ballots", ListedGrades.Ballots(List));
@@ -133,8 +133,8 @@ public sealed class PaperWriter(
     /// <summary>Returns the comment of each step's last completion, up to an entry.</summary>
     public static IReadOnlyDictionary<string, string> CommentsIn(IEnumerable<CaseEntry> entries, int upTo) =>
         entries
-            .Where(otherEntry => otherEntry.Number <= upTo)
-            .SelectMany(otherEntry => otherEntry.Events)
+            .Where(earlier => earlier.Number <= upTo)
+            .SelectMany(earlier => earlier.Events)
             .OfType<WorkItemCompleted>()
             .GroupBy(done => done.Step)
             .Select(done => (done.Key, done.Last().Comment))
@@ -170,7 +170,7 @@ public sealed class PaperWriter(
     }
 
     /// <summary>
-    /// Returns the rule value of the paper's date. If the drawing binds the rule to another day (the end of the rating year), returns the
+    /// Returns the rule value of the paper's date. If the workflow binds the rule to another day (the end of the rating year), returns the
     /// value that the case used.
     /// </summary>
     private RuleValue? InForce(string id)
@@ -178,9 +178,9 @@ public sealed class PaperWriter(
         if (
             IsOfAnotherDay(id)
             && state.RulesUsed.LastOrDefault(value => value.StartsWith($"{id}@", StringComparison.Ordinal)) is { } used
-            && vietnamese.Rules.Find(used) is { } held
+            && vietnamese.Rules.Find(used) is { } usedRule
         )
-            return held;
+            return usedRule;
         return vietnamese.Rules.TryAt(id, paper.Date, out var rule) ? rule : null;
     }
 
@@ -228,30 +228,15 @@ public sealed class PaperWriter(
         // any of the issuer's posts may sign
         var people = organisations.AllPostsAt(paper.Issuer).Select(post => post.Person).ToHashSet();
         if (paper.Correction?.Step is { } corrected)
-            Gather(FieldsOf(definition, corrected.Step), corrected.Before);
+            people.UnionWith(FormMembers.In(FieldsOf(definition, corrected.Step), corrected.Before));
         foreach (var (step, visit) in state.Written)
         {
-            Gather(FieldsOf(definition, step), visit.Data);
+            people.UnionWith(FormMembers.In(FieldsOf(definition, step), visit.Data));
             people.UnionWith(visit.Vote?.Excluded.Select(voter => voter.Person) ?? []);
         }
         if (state.Subject.Facts.Helper is { } helper)
             people.Add(helper);
         return people;
-
-        void Gather(ImmutableArray<Field> fields, JsonElement data)
-        {
-            if (data.ValueKind != JsonValueKind.Object)
-                return;
-            foreach (var field in fields)
-                if (data.TryGetProperty(field.Id, out var value))
-                {
-                    if (field.Type == FieldType.Member && Value.From(value).Number is { } id)
-                        people.Add(new PersonId((int)id));
-                    else if (field.Type == FieldType.Repeat && value.ValueKind == JsonValueKind.Array)
-                        foreach (var row in value.EnumerateArray())
-                            Gather(field.Fields, row);
-                }
-        }
     }
 
     private AddresseeNames AddresseesByTree() =>
@@ -274,7 +259,7 @@ public sealed class PaperWriter(
         var committee = Committee(paper.Issuer);
         var above = Head.Above;
         var organ = signer.Organ;
-        var words = Words(
+        var words = MergeFields(
             ("code", paper.Drawn.Code),
             ("name", paper.Drawn.Name.Vi),
             ("number", Number),
@@ -298,7 +283,7 @@ public sealed class PaperWriter(
     }
 
     private string? TypedNumber(string series) =>
-        paper.Drawn.NumberField is { } field && Typed(paper.Step, field) is { } number
+        paper.Drawn.NumberField is { } field && TypedText(paper.Step, field) is { } number
             ? PaperNumbers.InFull(number, series)
             : null;
 
@@ -311,15 +296,15 @@ public sealed class PaperWriter(
             : null;
 
     /// <summary>Returns a text as it was typed at a step; null if it is empty.</summary>
-    private string? Typed(string step, string field) =>
+    private string? TypedText(string step, string field) =>
         state.Visits.TryGetValue(step, out var visit) && Value.At(visit.Data, field) is { IsEmpty: false } typed
             ? typed.Print()
             : null;
 
-    private string? TypedLast(string field) =>
+    private string? LastTypedText(string field) =>
         state
             .Visits.OrderBy(visit => visit.Value.Number)
-            .Select(visit => Typed(visit.Key, field))
+            .Select(visit => TypedText(visit.Key, field))
             .LastOrDefault(typed => typed is not null);
 
     /// <summary>"số 12-QĐ/ĐU, ngày 05/01/2026"; null if the case has issued no decision.</summary>
@@ -332,11 +317,11 @@ public sealed class PaperWriter(
     {
         var facts = state.Subject.Facts;
         var offices = new PartyOffices(vietnamese.Organisations, Name);
-        return Words(
+        return MergeFields(
             ("name", PersonNames.Written(state.Subject.Name)),
             ("birthDate", facts.Born?.ToString()),
             // the register has no native place, so a step may ask for it
-            ("nativePlace", Typed(paper.Step, PaperField.NativePlace) ?? TypedLast(PaperField.NativePlace)),
+            ("nativePlace", TypedText(paper.Step, PaperField.NativePlace) ?? LastTypedText(PaperField.NativePlace)),
             ("offices", state.Subject.Person is { } person ? offices.Of(person, paper.Date) : null),
             ("joinDate", facts.Joined?.ToString()),
             ("probationEnd", facts.ProbationEnd.Print()),
@@ -358,9 +343,9 @@ public sealed class PaperWriter(
             words[$"outcome-{visit.Outcome}"] = true;
             if (
                 human.Issues is not null
-                && state.Papers.LastOrDefault(otherPaper => otherPaper.Step == step) is { } issued
+                && state.Papers.LastOrDefault(candidate => candidate.Step == step) is { } issued
             )
-                words["paper"] = Words(("number", issued.Number), ("date", $"ngày {issued.Date.Print()}"));
+                words["paper"] = MergeFields(("number", issued.Number), ("date", $"ngày {issued.Date.Print()}"));
             var minutes = new MinutesWords(human, visit, words);
             minutes.AddTaker();
             minutes.AddMeeting();
@@ -372,25 +357,25 @@ public sealed class PaperWriter(
                 words["vote"] = OfVote(vote, visit);
                 minutes.AddVote(vote, PersonNames.Written(state.Subject.Name), Askings.GetValueOrDefault(step));
             }
-            if (visit.Found is { } found)
+            if (visit.Found is { } record)
             {
-                Add(words, human.Paths, found);
-                ResultPhrases.Reword(words, human, visit.Outcome, found, RuleFromStoredSentence);
+                Add(words, human.Paths, record);
+                ResultPhrases.Reword(words, human, visit.Outcome, record, RuleFromStoredSentence);
             }
         }
         return words;
     }
 
     /// <summary>Adds what the step's kind computed, under the names of its paths. A form field of the same name takes precedence.</summary>
-    private void Add(Dictionary<string, object?> words, ImmutableArray<RecordPath> paths, JsonElement found)
+    private void Add(Dictionary<string, object?> words, ImmutableArray<RecordPath> paths, JsonElement record)
     {
         foreach (var path in paths)
-            if (Value.At(found, path.Path) is { IsEmpty: false } value)
+            if (Value.At(record, path.Path) is { IsEmpty: false } value)
                 Put(
                     words,
                     path.Path,
                     path.Columns.IsEmpty
-                        ? Said(path, path.Read(value))
+                        ? PrintValue(path, path.Read(value))
                         : value
                             .Items.OfType<ObjectValue>()
                             .Select(row =>
@@ -399,7 +384,7 @@ public sealed class PaperWriter(
                                 Add(cells, path.Columns, row.Json);
                                 return cells;
                             })
-                            .Select(Numbered)
+                            .Select(WithRowNumber)
                             .ToList()
                 );
     }
@@ -419,7 +404,7 @@ public sealed class PaperWriter(
         words.TryAdd(names[^1], value);
     }
 
-    private string Said(RecordPath path, Value value) =>
+    private string PrintValue(RecordPath path, Value value) =>
         path.Type switch
         {
             RecordPath.Member when value.Whole is { } id => Name(new PersonId(id)),
@@ -431,23 +416,21 @@ public sealed class PaperWriter(
     {
         int? Count(string id) =>
             visit.Data.TryGetProperty(id, out var value) && Value.From(value).Number is { } number ? (int)number : null;
-        var words = Words(
-            (
-                "body",
-                vote.Body is { } body
-                    ? body == Bodies.CellMeeting
-                        ? "Hội nghị"
-                        : vietnamese.Organisations.Bodies.NameOf(body)
-                    : null
-            ),
-            (
-                "organisation",
-                vote.Organisation is { } at
-                    ? vote.Body is Bodies.StandingCommittee or Bodies.PermanentMembers
-                        ? Committee(at)
-                        : Name(at)
-                    : null
-            ),
+        var bodyName = vote.Body switch
+        {
+            null => null,
+            Bodies.CellMeeting => "Hội nghị",
+            var body => vietnamese.Organisations.Bodies.NameOf(body),
+        };
+        var organisationName = vote.Organisation switch
+        {
+            null => null,
+            { } id when vote.Body is Bodies.StandingCommittee or Bodies.PermanentMembers => Committee(id),
+            { } id => Name(id),
+        };
+        var words = MergeFields(
+            ("body", bodyName),
+            ("organisation", organisationName),
             ("base", vote.Base),
             ("presentNeeded", vote.PresentNeeded),
             ("needed", vote.Needed),
@@ -462,7 +445,7 @@ public sealed class PaperWriter(
             words["reached"] = true;
         words["excluded"] = ExclusionReasons
             .OnMinutes([.. vote.Excluded.Select(voter => (Name(voter.Person), voter.Reason))])
-            .Select(pair => Words(("name", pair.Name), ("reason", pair.Reason)))
+            .Select(pair => MergeFields(("name", pair.Name), ("reason", pair.Reason)))
             .ToList();
         return words;
     }
@@ -493,7 +476,7 @@ public sealed class PaperWriter(
             var (field, view) in fields.Zip(FieldViews.Of(fields, FormSources.None with { Values = data }, vietnamese))
         )
         {
-            if (view.Value is not { } value || view.ValueWords is not { Length: > 0 } said)
+            if (view.Value is not { } value || view.ValueWords is not { Length: > 0 } text)
                 continue;
             words[field.Id] = field.Type switch
             {
@@ -502,7 +485,7 @@ public sealed class PaperWriter(
                 FieldType.Repeat when value.ValueKind == JsonValueKind.Array => value
                     .EnumerateArray()
                     .Select(row => OfRow(field.Fields, row))
-                    .Select(Numbered)
+                    .Select(WithRowNumber)
                     .ToList(),
                 FieldType.Scores when value.ValueKind == JsonValueKind.Object => PaperScoreWords.Of(
                     field.Scores!,
@@ -511,18 +494,21 @@ public sealed class PaperWriter(
                     paper.Date
                 ),
                 // the subject's name, typed again
-                FieldType.Text when field.Prefill is PathTerm { Path: "subject.name" } => PersonNames.Written(said),
-                _ => said,
+                FieldType.Text when field.Prefill is PathTerm { Path: "subject.name" } => PersonNames.Written(text),
+                _ => text,
             };
             if (
-                field.Fields.FirstOrDefault(column => column.Type == FieldType.Member) is { } who
+                field.Fields.FirstOrDefault(column => column.Type == FieldType.Member) is { } memberColumn
                 && value.ValueKind == JsonValueKind.Array
             )
                 words[field.Id + PaperWords.ByName] = value
                     .EnumerateArray()
                     .Select(row => OfRow(field.Fields, row))
-                    .OrderBy(row => NameOrder.Of(row.GetValueOrDefault(who.Id) as string ?? ""), StringComparer.Ordinal)
-                    .Select(Numbered)
+                    .OrderBy(
+                        row => NameOrder.Of(row.GetValueOrDefault(memberColumn.Id) as string ?? ""),
+                        StringComparer.Ordinal
+                    )
+                    .Select(WithRowNumber)
                     .ToList();
             if (field.Type == FieldType.Organisation && words[field.Id] is string organisation)
                 words[field.Id + PaperWords.Committee] = CommitteeNames.Of(organisation);
@@ -530,21 +516,21 @@ public sealed class PaperWriter(
                 words[$"{field.Id}-yes"] = true;
             if (field.Type == FieldType.Choice && value.ValueKind == JsonValueKind.String)
                 words[$"{field.Id}-{value.GetString()}"] = true;
-            if (Chosen(field, value) is var (fieldsThere, row))
+            if (ChosenRow(field, value) is var (fieldsThere, row))
                 words[field.Id] = OfRow(fieldsThere, row);
         }
         return words;
     }
 
     /// <summary>Gives a row its number, unless it has a field of that name.</summary>
-    private static Dictionary<string, object?> Numbered(Dictionary<string, object?> row, int index)
+    private static Dictionary<string, object?> WithRowNumber(Dictionary<string, object?> row, int index)
     {
         row.TryAdd("no", index + 1);
         return row;
     }
 
     /// <summary>Returns the row of an earlier step that a choice refers to.</summary>
-    private (ImmutableArray<Field> Fields, JsonElement Row)? Chosen(Field field, JsonElement value)
+    private (ImmutableArray<Field> Fields, JsonElement Row)? ChosenRow(Field field, JsonElement value)
     {
         if (
             field.OptionsFrom?.Split('.') is not [var step, var repeat]
@@ -612,7 +598,7 @@ public sealed class PaperWriter(
         FormattableString.Invariant($"tháng {(day.Month < 3 ? "0" : "")}{day.Month} năm {day.Year}");
 
     /// <summary>Builds merge fields, leaving out null and empty values.</summary>
-    private static Dictionary<string, object?> Words(params ReadOnlySpan<(string Name, object? Value)> words)
+    private static Dictionary<string, object?> MergeFields(params ReadOnlySpan<(string Name, object? Value)> words)
     {
         var known = new Dictionary<string, object?>();
         foreach (var (name, value) in words)

@@ -2,7 +2,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Printing;
 
-/// <summary>Words a member's elected offices for a paper: "Bí thư Chi bộ thôn 1, Ủy viên Ban chấp hành Đảng bộ xã Mẫu".</summary>
+/// <summary>Lists a member's elected offices for a paper: "Bí thư Chi bộ thôn 1, Ủy viên Ban chấp hành Đảng bộ xã Mẫu".</summary>
 /// <param name="nameOf">an organisation's name at the time of the paper</param>
 internal sealed class PartyOffices(OrganisationDirectory organisations, Func<OrganisationId, string> nameOf)
 {

@@ -4,13 +4,13 @@ using Procedures.Papers;
 
 namespace Procedures.Api.Application.Printing;
 
-/// <summary>Collects one printed paper, and ends the printing when it takes too many rounds or grows too large.</summary>
+/// <summary>Collects one printed paper. It stops the printing after too many iterations or characters.</summary>
 internal sealed class PrintBudget : TextWriter
 {
-    private const int MostRounds = 100_000;
+    private const int MaxIterations = 100_000;
     private const int MostCharacters = 10_000_000;
 
-    private static readonly TemplateFault TooManyRounds = new(
+    private static readonly TemplateFault TooManyIterations = new(
         1,
         "các chỗ lặp chạy hơn 100.000 lượt. Bớt các chỗ lặp lồng trong nhau.",
         "the repeats take more than 100,000 rounds. Put fewer of them within each other."
@@ -22,16 +22,16 @@ internal sealed class PrintBudget : TextWriter
     );
 
     private readonly StringBuilder paper = new();
-    private int rounds;
+    private int iterations;
 
     public override Encoding Encoding => Encoding.Unicode;
 
-    /// <summary>Counts the rounds of a repeat against the budget before the repeat starts.</summary>
+    /// <summary>Counts the iterations of a repeat against the budget before the repeat starts.</summary>
     public void Repeat(object? rows)
     {
-        rounds += rows is IEnumerable list ? list.Cast<object>().Count() : 1;
-        if (rounds > MostRounds)
-            throw new SpentException(TooManyRounds);
+        iterations += rows is IEnumerable list ? list.Cast<object>().Count() : 1;
+        if (iterations > MaxIterations)
+            throw new SpentException(TooManyIterations);
     }
 
     public override void Write(char value) => Write([value]);

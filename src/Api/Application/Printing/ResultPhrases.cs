@@ -7,7 +7,7 @@ using Procedures.Votes.Grades;
 
 namespace Procedures.Api.Application.Printing;
 
-/// <summary>Words the results of votes for papers. The recorded sentences include the calculation, which belongs only on the screen.</summary>
+/// <summary>Describes the results of votes for papers. The recorded sentences include the calculation, which belongs only on the screen.</summary>
 internal static partial class ResultPhrases
 {
     private const string NoMeeting = "hội nghị không đủ điều kiện tiến hành";

@@ -32,7 +32,7 @@ internal sealed partial class TemplateEngine
             FormatterProviders = { new DottedLine() },
         }
     );
-    private readonly ConcurrentDictionary<string, Lazy<Compiled>> ready = [];
+    private readonly ConcurrentDictionary<string, Lazy<Compiled>> compiledByName = [];
     private readonly HashSet<string> parts = [];
 
     /// <param name="isShipped">shipped templates are the fallback for an office's own, so they have no budget</param>
@@ -59,7 +59,7 @@ internal sealed partial class TemplateEngine
     /// <summary>Prints the paper with its <see cref="BlankMarks"/>.</summary>
     public (string? Html, TemplateFault? Fault) PrintMarked(string name, object words)
     {
-        var compiled = ready.GetOrAdd(name, _ => new(() => Compile(name))).Value;
+        var compiled = compiledByName.GetOrAdd(name, _ => new(() => Compile(name))).Value;
         if (compiled.Template is null)
             return (null, compiled.Fault);
         using TextWriter paper = isShipped ? new StringWriter() : new PrintBudget();
@@ -117,8 +117,8 @@ internal sealed partial class TemplateEngine
     private static partial Regex Repeat();
 
     /// <summary>
-    /// Finds the sign at the end of the last ground, which becomes a full stop. A template cannot know which ground is the last, because
-    /// the case decides which of them print.
+    /// Finds the punctuation after the last legal basis, which becomes a full stop. A template cannot know which basis
+    /// is the last, because that depends on the case.
     /// </summary>
     [GeneratedRegex(
         """(?<ground><p class="basis">((?!<p\b).)*?)(?<!&#?\w+)[;,](?<mark><!--\]-->)?</p>(?!\s*<p class="(basis|ground)")""",

@@ -20,14 +20,14 @@ public sealed class VoidRows(ListedCases listed, CaseStore cases, Views views)
         if (!paper.Drawn.List || paper is { Number: null, LapsedOn: null })
             return [];
 
-        var then = PaperPrinter.AsOf(found.Entries, paper.Entry);
-        var others = await listed.OthersAsync(paper, then, found.Drawings, views.ProvinceReader(), context);
-        var byForce = others.ToLookup(IsOnList);
-        if (paper.LapsedOn is not null && !byForce[true].Any())
+        var stateAtIssue = PaperPrinter.AsOf(found.Entries, paper.Entry);
+        var others = await listed.OthersAsync(paper, stateAtIssue, found.Drawings, views.ProvinceReader(), context);
+        var byIsListed = others.ToLookup(IsOnList);
+        if (paper.LapsedOn is not null && !byIsListed[true].Any())
             return [];
 
         List<VoidRow?> rows = [RowOf(wanted)];
-        foreach (var state in byForce[false].Where(HasIssued))
+        foreach (var state in byIsListed[false].Where(HasIssued))
         {
             if (await cases.FindAsync(context.Viewer.ForReads(), state.Id) is not { } other)
                 continue;
@@ -38,8 +38,8 @@ public sealed class VoidRows(ListedCases listed, CaseStore cases, Views views)
         return [.. rows.OfType<VoidRow>().OrderBy(row => NameOrder.Of(row.Name), StringComparer.Ordinal)];
 
         bool IsOnList(CaseState state) =>
-            found.Drawings.Find(state.DefinitionVersion) is { } drawing
-            && ListedCases.StepsOn(paper, state, drawing).Any();
+            found.Drawings.Find(state.DefinitionVersion) is { } definition
+            && ListedCases.StepsOn(paper, state, definition).Any();
 
         bool HasIssued(CaseState state) =>
             state.Papers.Any(issued => issued.Number == paper.Number && issued.Issuer == paper.Issuer);

@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Printing;
 /// <param name="Asked">the number of members who were asked</param>
 public sealed record WrittenAsking(DateOnly SentOn, int Asked)
 {
-    /// <summary>Returns the asking that led to each step's last completion, up to an entry.</summary>
+    /// <summary>Returns the request that led to each step's last completion, up to an entry.</summary>
     public static IReadOnlyDictionary<string, WrittenAsking> In(IEnumerable<CaseEntry> entries, int upTo)
     {
         var open = new HashSet<int>();

@@ -4,23 +4,23 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Shared;
 
-/// <summary>Keeps what was computed from the tree, until the tree is replaced or the day changes.</summary>
+/// <summary>Caches values computed from the organisation tree, until the tree or the date changes.</summary>
 internal sealed class DirectoryCache<TKey, TValue>(Func<OrganisationDirectory, DateOnly, TKey, TValue> compute)
     where TKey : notnull
 {
-    private readonly ConditionalWeakTable<OrganisationDirectory, OfDay> kept = [];
+    private readonly ConditionalWeakTable<OrganisationDirectory, DailyValues> byDirectory = [];
 
     public TValue Get(OrganisationDirectory directory, DateOnly day, TKey key)
     {
-        if (!kept.TryGetValue(directory, out var known) || known.Day != day)
+        if (!byDirectory.TryGetValue(directory, out var cached) || cached.Day != day)
         {
-            known = new OfDay(day, []);
-            kept.AddOrUpdate(directory, known);
+            cached = new DailyValues(day, []);
+            byDirectory.AddOrUpdate(directory, cached);
         }
-        return known.Values.TryGetValue(key, out var value)
+        return cached.Values.TryGetValue(key, out var value)
             ? value
-            : known.Values.GetOrAdd(key, compute(directory, day, key));
+            : cached.Values.GetOrAdd(key, compute(directory, day, key));
     }
 
-    private sealed record OfDay(DateOnly Day, ConcurrentDictionary<TKey, TValue> Values);
+    private sealed record DailyValues(DateOnly Day, ConcurrentDictionary<TKey, TValue> Values);
 }

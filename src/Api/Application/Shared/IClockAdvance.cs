@@ -12,6 +12,6 @@ public interface IClockAdvance
 
 /// <summary>
 /// The clock's new time and what ran: deadlines that passed, reminders sent, cases opened by the daily job, cases whose work was re-routed,
-/// and mails sent.
+/// and emails sent.
 /// </summary>
 public sealed record ClockRun(Instant Now, int Deadlines, int Reminders, int Opened, int Rerouted, int Mails);

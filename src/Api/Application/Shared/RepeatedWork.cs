@@ -13,13 +13,13 @@ public abstract class RepeatedWork(string name, TimeSpan pause, ILogger log) : W
     private const int FirstRetrySeconds = 2;
     private const int LastRetrySeconds = 30;
 
-    // holds one call at most, because one round answers all calls that came before it
-    private readonly Channel<bool> calls = Channel.CreateBounded<bool>(1);
+    // holds at most one signal, because one round serves all earlier signals
+    private readonly Channel<bool> wakeUps = Channel.CreateBounded<bool>(1);
 
     /// <summary>False: the first round waits for a pause, like every other.</summary>
     protected virtual bool BeginsAtOnce => false;
 
-    public void Wake() => calls.Writer.TryWrite(true);
+    public void Wake() => wakeUps.Writer.TryWrite(true);
 
     protected abstract Task RunRoundAsync(CancellationToken stopping);
 
@@ -51,8 +51,8 @@ public abstract class RepeatedWork(string name, TimeSpan pause, ILogger log) : W
     {
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(stopping);
         waiting.CancelAfter(longest);
-        Task call = calls.Reader.ReadAsync(waiting.Token).AsTask();
-        await call.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        Task wakeUp = wakeUps.Reader.ReadAsync(waiting.Token).AsTask();
+        await wakeUp.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         stopping.ThrowIfCancellationRequested();
     }
 }

@@ -4,7 +4,7 @@ using StandardWebhooks;
 
 namespace Procedures.Api.Application.Shared;
 
-/// <summary>Where signed webhooks go. Only the operator sets this; no page, route or drawing does.</summary>
+/// <summary>Where signed webhooks go. Only the operator sets this; no page, route or workflow does.</summary>
 public abstract class WebhookTarget
 {
     private const string SecretPrefix = "whsec_";

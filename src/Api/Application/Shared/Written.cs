@@ -4,17 +4,17 @@ namespace Procedures.Api.Application.Shared;
 public static class Written
 {
     private static readonly CultureInfo Vietnamese = CultureInfo.GetCultureInfo("vi-VN");
-    private static readonly TimeSpan Here = TimeSpan.FromHours(7);
+    private static readonly TimeSpan VietnamOffset = TimeSpan.FromHours(7);
 
     public static string Iso(DateOnly date) => date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     public static string Moment(DateTimeOffset at) =>
-        at.ToOffset(Here).ToString("HH:mm dd/MM/yyyy", CultureInfo.InvariantCulture);
+        at.ToOffset(VietnamOffset).ToString("HH:mm dd/MM/yyyy", CultureInfo.InvariantCulture);
 
     /// <summary>"Đã lưu nháp 14:05". For another day, the date is added.</summary>
     public static string Saved(DateTimeOffset at, Language language, DateOnly? today = null)
     {
-        var moment = at.ToOffset(Here);
+        var moment = at.ToOffset(VietnamOffset);
         var when =
             today is { } day && DateOnly.FromDateTime(moment.DateTime) != day
                 ? $"{moment:HH:mm, dd/MM}"
@@ -24,7 +24,7 @@ public static class Written
 
     public static string Number(int number) => number.ToString("#,0", Vietnamese);
 
-    /// <summary>89,9</summary>
+    /// <summary>Formats points with a decimal comma: "89,9".</summary>
     public static string Points(decimal points) => points.ToString("#,0.##", Vietnamese);
 
     /// <summary>Formats a day for a sentence: "thứ Hai 05/01".</summary>
@@ -33,7 +33,7 @@ public static class Written
             ? date.ToString("dddd dd/MM", CultureInfo.GetCultureInfo("en-GB"))
             : $"{Weekdays[(int)date.DayOfWeek]} {date:dd/MM}";
 
-    private static readonly string[] Weekdays =
+    internal static readonly string[] Weekdays =
     [
         "Chủ nhật",
         "thứ Hai",

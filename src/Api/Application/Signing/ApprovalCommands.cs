@@ -76,9 +76,9 @@ public sealed class ApprovalCommands(
         if (
             state == SigningStates.Approved
             && requests[0].Draft.File is not null
-            && WrongAcceptance(reason) is { } wrong
+            && WrongAcceptance(reason) is { } invalidReason
         )
-            return wrong;
+            return invalidReason;
 
         var answered = requests.ConvertAll(request =>
             request with
@@ -93,12 +93,12 @@ public sealed class ApprovalCommands(
                         },
             }
         );
-        var act = new ManyCommands(await RemarksAsync(viewer, answered), answered.ConvertAll(signing.Answering));
+        var batch = new ManyCommands(await RemarksAsync(viewer, answered), answered.ConvertAll(signing.Answering));
         var stillWait = false;
         var refusal = await runner.HandleAllAsync(async transaction =>
         {
             stillWait = await SigningStore.AreWaitingAsync(transaction, requests);
-            return stillWait ? act : new([], []);
+            return stillWait ? batch : new([], []);
         });
         return stillWait ? refusal : NotWaiting;
     }

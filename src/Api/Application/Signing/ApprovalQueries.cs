@@ -57,7 +57,7 @@ public sealed class ApprovalQueries(
             ? new($"{file.Number} {request.Draft.Name.Vi} đã ký số", content)
             : null;
 
-    /// <param name="work">all work items of the paper. A list that has gained a case counts as changed</param>
+    /// <param name="work">all tasks of the paper. A list that has gained a case counts as changed</param>
     internal async Task<PaperApprovalView?> OfAsync(
         Viewer viewer,
         ReadyDocument ready,

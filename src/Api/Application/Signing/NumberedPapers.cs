@@ -42,15 +42,15 @@ public sealed class NumberedPapers(
     internal async Task<NumberedPaper?> FindAsync(Viewer viewer, CaseId id, string paperId)
     {
         if (
-            await cases.FindAsync(viewer.ForReads(), id) is not { } seen
-            || NumberedIn(seen, paperId, viewer) is not { } paper
+            await cases.FindAsync(viewer.ForReads(), id) is not { } visibleCase
+            || NumberedIn(visibleCase, paperId, viewer) is not { } paper
             || await papers.OneAsync(viewer, id, paperId, Language.Vietnamese) is not { } printed
         )
             return null;
 
         var wholeCase = (await cases.FindAsync(ReadScope.ForSystem, id))!;
         var readsAll = printed.Html == (await frozen.ReadAsync(paper, wholeCase, views.ProvinceReader())).Html;
-        var ended = await EndedAsync(paper, printed.PartlyVoid);
+        var ended = await WhyNotInForceAsync(paper, printed.PartlyVoid);
         // a file from the national system is the original, and gets no further signature
         var nationalKey = NationalFiles.KeyOf(digests, paper.Issuer, paper.Drawn.Code, paper.Number!, paper.Date);
         var isNational = await SignedFileStore.AnyAsync(database, nationalKey);
@@ -62,8 +62,8 @@ public sealed class NumberedPapers(
             && roots.AreConfigured
             && (await signing.IssuersAsync()).Contains(paper.Issuer);
         var organisations = views.Context(viewer, Language.Vietnamese).Organisations;
-        var signer = new PaperSigner(paper, PaperPrinter.AsOf(seen.Entries, paper.Entry), organisations).Holder;
-        return new(seen.State, paper, printed)
+        var signer = new PaperSigner(paper, PaperPrinter.AsOf(visibleCase.Entries, paper.Entry), organisations).Holder;
+        return new(visibleCase.State, paper, printed)
         {
             FilesKey = readsAll ? filesKey : null,
             Ended = ended,
@@ -74,12 +74,12 @@ public sealed class NumberedPapers(
         };
     }
 
-    private CasePaper? NumberedIn(FoundCase seen, string paperId, Viewer viewer) =>
+    private CasePaper? NumberedIn(FoundCase visibleCase, string paperId, Viewer viewer) =>
         CasePapers
-            .Of(seen.Entries, seen.Drawing, views.Context(viewer, Language.Vietnamese))
+            .Of(visibleCase.Entries, visibleCase.Drawing, views.Context(viewer, Language.Vietnamese))
             .Find(paper => paper.Number is not null && (paper.Id == paperId || paper.Earlier == paperId));
 
-    private async Task<Text?> EndedAsync(CasePaper paper, PaperNotice? partlyVoid)
+    private async Task<Text?> WhyNotInForceAsync(CasePaper paper, PaperNotice? partlyVoid)
     {
         if (paper.LapsedOn is { } day)
             return partlyVoid?.Detail

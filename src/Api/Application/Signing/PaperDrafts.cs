@@ -71,7 +71,7 @@ public sealed class PaperDrafts(
     internal async Task<bool> GoesOutAsync(FoundCase found, HumanStep step, OrganisationId issuer) =>
         MayGoOut(found, step) && await signing.IssuesNationallyAsync(issuer);
 
-    /// <summary>Need-to-know papers stay here. So do those of a step that issues one paper for each of its rows.</summary>
+    /// <summary>Restricted papers stay here. So do those of a step that issues one paper for each of its rows.</summary>
     internal static bool MayGoOut(FoundCase found, HumanStep step) =>
         step.Issues is { Rows: null } && !Projection.ClassOf(step.Id, found.State.Class, found.Drawing).IsNeedToKnow();
 
@@ -86,7 +86,7 @@ public sealed class PaperDrafts(
         return printer.PrintDraftAsync(papers[0], after, viewer, ListedCases.InOrder(rows, papers[0].Date, context));
     }
 
-    /// <summary>Who answers for the signer: he himself if he can do so in the system, or else the viewer.</summary>
+    /// <summary>Returns who accepts a differing file: the signer if they can do so in the system, otherwise the viewer.</summary>
     internal async Task<PersonId> DeciderAsync(Viewer viewer, ReadyDocument ready)
     {
         var context = views.Context(viewer, Language.Vietnamese);

@@ -13,67 +13,67 @@ internal static class SignatureWords
     public static Refusal RefusalOf(SignatureFault fault, CertificateHolder? holder = null) =>
         fault switch
         {
-            SignatureFault.NotSigned => No(
+            SignatureFault.NotSigned => Refuse(
                 "not-signed",
                 "Tệp này không phải PDF có chữ ký số.",
                 "This file is not a PDF with a digital signature."
             ),
-            SignatureFault.Unsupported => No(
+            SignatureFault.Unsupported => Refuse(
                 "signature-unsupported",
                 "Hệ thống không kiểm tra được kiểu chữ ký số này. Đề nghị ký lại, chọn chuẩn PAdES và SHA-256.",
                 "This kind of signature cannot be checked. Sign again, and choose PAdES and SHA-256."
             ),
-            SignatureFault.Altered => No(
+            SignatureFault.Altered => Refuse(
                 "signature-broken",
                 "Tệp đã bị sửa sau khi ký: chữ ký số không còn nguyên vẹn.",
                 "The file was changed after signing: the signature is not intact."
             ),
-            SignatureFault.OtherFile => No(
+            SignatureFault.OtherFile => Refuse(
                 "not-this-paper",
                 "Đây không phải tệp PDF của văn bản này. Đề nghị tải tệp ở trang này và ký đúng tệp ấy.",
                 "This is not the PDF of this paper. Download the file from this page, and sign that file."
             ),
-            SignatureFault.AddedAfterSigning => No(
+            SignatureFault.AddedAfterSigning => Refuse(
                 "added-after-signing",
                 "Tệp có phần được thêm vào sau chữ ký số cuối cùng.",
                 "Something was added to the file after its last signature."
             ),
-            SignatureFault.Expired => No(
+            SignatureFault.Expired => Refuse(
                 "certificate-expired",
                 $"Chứng thư số của “{holder?.Name}” hoặc của nơi cấp đã hết hạn, hay chưa có hiệu lực.",
                 $"The certificate of “{holder?.Name}”, or of its issuer, has expired or is not valid yet."
             ),
-            SignatureFault.UnknownIssuer => No(
+            SignatureFault.UnknownIssuer => Refuse(
                 "certificate-unknown",
                 $"Chứng thư số của “{holder?.Name}” không do nơi mà hệ thống tin cậy cấp.",
                 $"The certificate of “{holder?.Name}” does not come from a trusted authority."
             ),
-            SignatureFault.NotForSigning => No(
+            SignatureFault.NotForSigning => Refuse(
                 "certificate-not-for-signing",
                 $"Chứng thư số của “{holder?.Name}” không dùng để ký.",
                 $"The certificate of “{holder?.Name}” is not meant for signing."
             ),
-            SignatureFault.ContentChanged => No(
+            SignatureFault.ContentChanged => Refuse(
                 "content-changed",
                 "Ngoài chữ ký số, tệp còn bị thêm hoặc sửa nội dung.",
                 "Besides the signatures, content was added to the file or changed."
             ),
-            SignatureFault.ContentCovered => No(
+            SignatureFault.ContentCovered => Refuse(
                 "content-covered",
                 "Hình chữ ký che nội dung hoặc quá lớn. Đề nghị ký lại, đặt hình vào chỗ ký.",
                 "The picture of a signature covers text or is too large. Sign again in the room for the signature."
             ),
-            SignatureFault.Revoked => No(
+            SignatureFault.Revoked => Refuse(
                 "certificate-revoked",
                 $"Chứng thư số của “{holder?.Name}” hoặc của nơi cấp đã bị thu hồi ngày {DayOfRevocation(holder)}. Cần ký lại bằng chứng thư khác.",
                 $"The certificate of “{holder?.Name}”, or of its issuer, was revoked on {DayOfRevocation(holder)}. Sign again with another one."
             ),
-            SignatureFault.UnknownTimeStamp => No(
+            SignatureFault.UnknownTimeStamp => Refuse(
                 "time-stamp-unknown",
                 "Hệ thống không xác minh được dấu thời gian của tệp. Đề nghị báo người vận hành khai báo nơi cấp dấu thời gian.",
                 "The file's time stamp cannot be verified. Ask the operator to name the authority of its service."
             ),
-            SignatureFault.Unreadable => No(
+            SignatureFault.Unreadable => Refuse(
                 "file-unreadable",
                 "Chữ ký số còn nguyên vẹn, nhưng hệ thống không đọc được tệp PDF này. Tệp có thể có mật khẩu hoặc sai cấu trúc.",
                 "The signatures are intact, but this PDF cannot be read. It may have a password or a faulty structure."
@@ -112,5 +112,5 @@ internal static class SignatureWords
     private static string? DayOfRevocation(CertificateHolder? holder) =>
         holder?.RevokedAt is { } time ? Instant.From(time).Day.Print() : null;
 
-    private static Refusal No(string code, string vi, string en) => Refusal.At("file", code, new(vi, en));
+    private static Refusal Refuse(string code, string vi, string en) => Refusal.At("file", code, new(vi, en));
 }

@@ -74,10 +74,10 @@ public sealed class SignedFiles(
         var verdict = SignedPdf.Check(content, original, blocks, roots.Current(), clock.Real.InVietnam);
         return verdict.Fault is { } fault
             ? SignatureWords.RefusalOf(fault, verdict.Holders.SingleOrDefault())
-            : await KeepAsync(viewer, found, content, verdict.Holders);
+            : await StoreAsync(viewer, found, content, verdict.Holders);
     }
 
-    private async Task<Refusal?> KeepAsync(
+    private async Task<Refusal?> StoreAsync(
         Viewer viewer,
         NumberedPaper found,
         byte[] content,
@@ -93,10 +93,10 @@ public sealed class SignedFiles(
         );
         var names = string.Join(", ", holders.Select(holder => holder.Name));
         var remark = $"Lưu bản ký số của văn bản số {found.Paper.Number}. Chữ ký số của: {names}.";
-        var act = new ManyCommands(
+        var batch = new ManyCommands(
             [.. remarks.At(found.Case, found.Paper.Step, viewer, remark)],
             [files.Adding(found.FilesKey!, id, found.Case.Id, report, content)]
         );
-        return await runner.HandleAllAsync(_ => Task.FromResult(act));
+        return await runner.HandleAllAsync(_ => Task.FromResult(batch));
     }
 }

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Signing;
 /// <summary>Writes the acts of signing into the history of their cases.</summary>
 public sealed class SigningRemarks(Views views)
 {
-    /// <summary>A secret step of an ordinary case gets no remark, because everybody who sees the case reads its remarks.</summary>
+    /// <summary>A restricted step of an ordinary case gets no remark, because everybody who sees the case reads its remarks.</summary>
     public IEnumerable<(CaseId, Command)> At(CaseState @case, string step, Viewer by, string text)
     {
         var isSecretStep = Projection.ClassOf(step, @case.Class, views.Definition(@case)).IsNeedToKnow();

@@ -20,23 +20,23 @@ public sealed class SubmitCommands(
         "This paper needs no approval in the system."
     );
 
-    /// <param name="items">ids of work items; one case of a list selects the whole list</param>
+    /// <param name="items">ids of tasks; one case of a list selects the whole list</param>
     /// <returns>null if all papers were submitted; otherwise the refusal, and none was submitted</returns>
     public async Task<Refusal?> SubmitAsync(Viewer viewer, IReadOnlyList<string?> items)
     {
-        var (documents, wrongPick) = await waiting.PickAsync(viewer, items);
-        if (wrongPick is not null)
-            return wrongPick;
+        var (documents, pickRefusal) = await waiting.PickAsync(viewer, items);
+        if (pickRefusal is not null)
+            return pickRefusal;
 
         var obstacles = new PaperObstacles();
         var rows = new List<Call>();
         foreach (var document in documents)
         {
-            var (ofCases, refusal) = await DraftsAsync(viewer, document);
-            if (ofCases.Count == 0)
+            var (caseDrafts, refusal) = await DraftsAsync(viewer, document);
+            if (caseDrafts.Count == 0)
                 obstacles.Add(document, refusal ?? NeedsNone);
             else
-                rows.AddRange(await RowsAsync(viewer, document, ofCases));
+                rows.AddRange(await RowsAsync(viewer, document, caseDrafts));
         }
         if (obstacles.Refusal is null && rows.Count > 0)
             await database.WriteAsync(rows);
@@ -61,20 +61,24 @@ public sealed class SubmitCommands(
         return (found.FindAll(draft => draft.Signer.Person == found[0].Signer.Person), firstRefusal);
     }
 
-    private async Task<IEnumerable<Call>> RowsAsync(Viewer viewer, WaitingDocument document, List<PaperDraft> ofCases)
+    private async Task<IEnumerable<Call>> RowsAsync(
+        Viewer viewer,
+        WaitingDocument document,
+        List<PaperDraft> caseDrafts
+    )
     {
         var items = await signing.ItemsAsync(document.Keys.Select(key => key.Case));
-        var states = ofCases.Select(draft => ApprovalStates.Of(draft, items.GetValueOrDefault(draft.Ready.Work)));
+        var states = caseDrafts.Select(draft => ApprovalStates.Of(draft, items.GetValueOrDefault(draft.Ready.Work)));
         if (states.All(state => state is SigningStates.Waiting or SigningStates.Approved))
             return [];
 
-        var first = ofCases[0];
+        var first = caseDrafts[0];
         var previous = items.TryGetValue(first.Ready.Work, out var item) ? await signing.FindAsync(item.Request) : null;
-        var papers = await drafts.PrintAsync(viewer, ofCases);
+        var papers = await drafts.PrintAsync(viewer, caseDrafts);
         var earlier = previous is { State: not SigningStates.Waiting }
             ? previous.Draft.Papers
             : previous?.Draft.Earlier;
-        if (ofCases.Count == 1)
+        if (caseDrafts.Count == 1)
             earlier ??= await drafts.PrintAsVotedAsync(viewer, first);
         var submitted = new SubmittedDraft
         {
@@ -83,7 +87,7 @@ public sealed class SubmitCommands(
             Papers = papers,
             Earlier = earlier is null || earlier.SequenceEqual(papers) ? null : earlier,
 
-            Votes = ofCases.Count == 1 ? VotesOf(first) : null,
+            Votes = caseDrafts.Count == 1 ? VotesOf(first) : null,
             Form = first.Ready.Form,
             SubmittedBy = viewer.Name,
             Reason = previous?.Draft.Reason,
@@ -100,7 +104,7 @@ public sealed class SubmitCommands(
         return
         [
             signing.Adding(request),
-            .. ofCases.Select(draft => SigningStore.Linking(draft.Ready.Work, id, draft.Digest)),
+            .. caseDrafts.Select(draft => SigningStore.Linking(draft.Ready.Work, id, draft.Digest)),
         ];
     }
 

@@ -10,7 +10,7 @@ internal static class ItemRows
 {
     public static WorkItemKey Key(this AgendaItem item) => new(item.Case, item.WorkItem);
 
-    /// <summary>Returns the rows in order. A row without a work item gets the default key, which is on no agenda.</summary>
+    /// <summary>Returns the rows in order. A row without a task gets the default key, which is on no agenda.</summary>
     public static OrderedDictionary<WorkItemKey, JsonElement> In(JsonElement? form)
     {
         var rows = new OrderedDictionary<WorkItemKey, JsonElement>();

@@ -20,8 +20,8 @@ internal sealed record OpenVote(CaseState Case, WorkItem Item, Definition Defini
 }
 
 /// <summary>
-/// Reads the votes of a sitting. Ordinary votes are read as a person of the committee who is in no circle, so that nothing restricted can
-/// get into the sitting's case.
+/// Reads the votes of a sitting. Ordinary votes are read without access to restricted data, so that none can get into
+/// the sitting's case.
 /// </summary>
 public sealed class OpenVotes(WaitingVoteStore store, CaseStore cases, CaseDryRun dryRun, Views views)
 {

@@ -11,7 +11,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Sittings;
 
-/// <param name="Items">work items of votes that wait for the sitting's body</param>
+/// <param name="Items">tasks of votes that wait for the sitting's body</param>
 /// <param name="Reason">needed after the invitation</param>
 /// <param name="Before">for restricted items: the number of the item that follows them; null: they come last</param>
 public sealed record AddItemsRequest(IReadOnlyList<WorkItemKey>? Items, string? Reason, int? Before = null);
@@ -23,7 +23,7 @@ public sealed class SittingCommands(
     ItemCalls calls,
     CaseRunner runner,
     CaseDryRun dryRun,
-    Turns turns,
+    Turns locks,
     Views views
 )
 {
@@ -45,7 +45,7 @@ public sealed class SittingCommands(
         )
     );
 
-    /// <summary>What completing a work item does to the agenda.</summary>
+    /// <summary>What completing a task does to the agenda.</summary>
     /// <param name="Calls">null: the agenda stays as it is</param>
     /// <param name="Writes">no confirmation is outstanding, so the items are written into their cases</param>
     private sealed record Plan(ItemCall[]? Calls = null, bool Writes = false, Refusal? Refusal = null);
@@ -117,9 +117,9 @@ public sealed class SittingCommands(
 
     /// <summary>Adds ordinary items at the end of an agenda, and gives restricted ones a place in their own cases.</summary>
     public Task<Refusal?> AddAsync(Viewer viewer, CaseId id, AddItemsRequest request) =>
-        turns.TakeAsync($"agenda {id}", () => AddInTurnAsync(viewer, id, request));
+        locks.TakeAsync($"agenda {id}", () => AddUnderLockAsync(viewer, id, request));
 
-    private async Task<Refusal?> AddInTurnAsync(Viewer viewer, CaseId id, AddItemsRequest request)
+    private async Task<Refusal?> AddUnderLockAsync(Viewer viewer, CaseId id, AddItemsRequest request)
     {
         if (await sittings.FindAsync(viewer, id) is not { } sitting)
             return Refusals.NotFound;

@@ -11,7 +11,7 @@ public sealed record PackedItem(SittingItemView Item, DecisionView? Facts);
 
 public sealed class SittingPacks(SittingQueries sittings, ContentQueries contents, Views views)
 {
-    /// <summary>The pack goes to all members, so it contains only what a person outside every circle may read.</summary>
+    /// <summary>The pack goes to all members, so it contains nothing restricted.</summary>
     public async Task<SittingPackView?> OfAsync(Viewer viewer, CaseId id)
     {
         if (await sittings.AgendaAsync(viewer, id, Language.Vietnamese) is not { } agenda)

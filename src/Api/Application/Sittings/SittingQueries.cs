@@ -35,7 +35,7 @@ public sealed class SittingQueries(
             sitting.IsRecorded || sitting.Case.IsClosed
                 ? null
                 : votes.StillOpenIn(await votes.CasesOfAsync(sitting, seat));
-        var typed = sitting.HasResults && open is not null ? await TypedAsync(sitting, open, context) : [];
+        var typed = sitting.HasResults && open is not null ? await EnteredValuesAsync(sitting, open, context) : [];
         var known = await votes.RestrictedCasesAsync(viewer, seat, sitting.Day ?? context.Today);
 
         return new(
@@ -51,7 +51,7 @@ public sealed class SittingQueries(
             MayAdd =
                 sitting.TakesItems
                 && (
-                    await KeepsAgendaAsync(sitting, context)
+                    await MayChangeAgendaAsync(sitting, context)
                     || (await votes.RestrictedAsync(viewer, sitting, seat)).Count > 0
                 ),
         };
@@ -81,7 +81,7 @@ public sealed class SittingQueries(
         if (await FindAsync(viewer, id) is not { } sitting)
             return null;
         var context = views.Context(viewer, language);
-        var waiting = await KeepsAgendaAsync(sitting, context) ? await WaitingAsync(sitting, context) : [];
+        var waiting = await MayChangeAgendaAsync(sitting, context) ? await WaitingAsync(sitting, context) : [];
         if (!sitting.TakesItems)
             return new(waiting, []);
 
@@ -90,7 +90,7 @@ public sealed class SittingQueries(
             .Where(item => item.Bodies.Contains(seat.Body))
             .ExceptBy(sitting.Items.Select(ItemRows.Key), item => item.Id);
         var restricted = await votes.RestrictedAsync(viewer, sitting, seat);
-        return new([.. others], [.. restricted.Select(vote => Nameless(vote.Case, vote.Item.Id, context))]);
+        return new([.. others], [.. restricted.Select(vote => AnonymousItem(vote.Case, vote.Item.Id, context))]);
     }
 
     internal async Task<IReadOnlyList<SittingItemView>> WaitingAsync(Sitting sitting, ViewContext context)
@@ -112,7 +112,7 @@ public sealed class SittingQueries(
     }
 
     /// <summary>Returns the typed values of each item that has its own count, for the second person to confirm.</summary>
-    private async Task<Dictionary<WorkItemKey, string>> TypedAsync(
+    private async Task<Dictionary<WorkItemKey, string>> EnteredValuesAsync(
         Sitting sitting,
         Dictionary<WorkItemKey, OpenVote> open,
         ViewContext context
@@ -130,23 +130,23 @@ public sealed class SittingQueries(
             var fields = vote.Step.Fields.RemoveAll(field =>
                 field.Private || SittingFields.OfAllItems.Contains(field.Id)
             );
-            var strangers = FormMembers.WithoutKnownName([(fields, entry)], context).ToArray();
-            var naming =
-                strangers.Length == 0
+            var unnamed = FormMembers.WithoutKnownName([(fields, entry)], context).ToArray();
+            var withNames =
+                unnamed.Length == 0
                     ? context
                     : context with
                     {
-                        Members = await members.NamesAsync(context.Viewer.ForReads(), strangers),
+                        Members = await members.NamesAsync(context.Viewer.ForReads(), unnamed),
                     };
             var filled = FieldViews
-                .Of(fields, FormSources.None with { Values = entry }, naming)
+                .Of(fields, FormSources.None with { Values = entry }, withNames)
                 .Where(field => field.ValueWords is { Length: > 0 });
             typed[item.Key()] = string.Join("; ", filled.Select(field => $"{field.Label}: {field.ValueWords}"));
         }
         return typed;
     }
 
-    private async Task<bool> KeepsAgendaAsync(Sitting sitting, ViewContext context)
+    private async Task<bool> MayChangeAgendaAsync(Sitting sitting, ViewContext context)
     {
         var by = Actors.At(context.Viewer, sitting.Case.Organisation, context);
         return await dryRun.RefusalOfAsync(
@@ -160,14 +160,14 @@ public sealed class SittingQueries(
     private IEnumerable<SittingItemView> PlacedIn(CaseState state, Sitting sitting, ViewContext context)
     {
         foreach (var item in state.WorkItems.Values.Where(item => item.Sitting?.Case == sitting.Case.Id))
-            yield return Nameless(state, item.Id, context) with
+            yield return AnonymousItem(state, item.Id, context) with
             {
                 Position = item.Sitting!.Item,
             };
         if (sitting.Items.Any(item => item.Case == state.Id))
             yield break;
         foreach (var visit in state.Visits.Values.Where(visit => visit.Sitting?.Case == sitting.Case.Id))
-            yield return Nameless(state, 0, context) with
+            yield return AnonymousItem(state, 0, context) with
             {
                 Position = visit.Sitting!.Item,
                 Result = context.Say("Đã ghi ở biên bản riêng", "Recorded in its own minutes"),
@@ -175,7 +175,7 @@ public sealed class SittingQueries(
     }
 
     /// <summary>An agenda is often on a shared screen, so a restricted item shows only its number.</summary>
-    private SittingItemView Nameless(CaseState state, int workItem, ViewContext context) =>
+    private SittingItemView AnonymousItem(CaseState state, int workItem, ViewContext context) =>
         new(
             new(state.Id, workItem),
             state.Number,

@@ -7,7 +7,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Sittings;
 
 /// <summary>A vote that is on an agenda, or may be put on one.</summary>
-/// <param name="Id">of its work item</param>
+/// <param name="Id">of its task</param>
 /// <param name="Number">of its case</param>
 /// <param name="Matter">the name of its procedure</param>
 public sealed record SittingItemView(WorkItemKey Id, string Number, string Matter, string Name)
@@ -40,7 +40,7 @@ public sealed record SittingItemView(WorkItemKey Id, string Number, string Matte
 }
 
 /// <summary>The agenda of a sitting, as far as the viewer may know it.</summary>
-/// <param name="Restricted">the restricted items whose circle includes the viewer</param>
+/// <param name="Restricted">the restricted items to which the viewer has access</param>
 public sealed record SittingAgendaView(
     CaseReference Case,
     string Body,
@@ -63,7 +63,7 @@ public sealed record SittingAgendaView(
 public sealed record WaitingVotesView(IReadOnlyList<SittingItemView> Items, IReadOnlyList<SittingItemView> Restricted);
 
 /// <summary>What the forms of a sitting show beside their fields.</summary>
-/// <param name="Body">the body that the drawing names</param>
+/// <param name="Body">the body that the workflow names</param>
 /// <param name="Typed">the rows of items in the viewer's draft; null: there are none</param>
 public sealed record SittingFormView(string Body, JsonElement? Typed)
 {

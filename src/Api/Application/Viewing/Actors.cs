@@ -19,13 +19,19 @@ public static class Actors
     }
 
     /// <summary>
-    /// Returns the viewer as the actor of a work item. The post is the one through which the work was assigned, or else (on behalf) the
+    /// Returns the viewer as the actor of a task. The post is the one through which the work was assigned, or else (on behalf) the
     /// viewer's own nearest post.
     /// </summary>
     public static Actor For(Viewer viewer, CaseState @case, WorkItem item, ViewContext context)
     {
-        if (item.Assignees.FirstOrDefault(assignee => assignee.Person == viewer.Person) is { } mine)
-            return new Actor(viewer.Person, viewer.Name, mine.Role, mine.Organisation, viewer.Administrator);
+        if (item.Assignees.FirstOrDefault(assignee => assignee.Person == viewer.Person) is { } assignment)
+            return new Actor(
+                viewer.Person,
+                viewer.Name,
+                assignment.Role,
+                assignment.Organisation,
+                viewer.Administrator
+            );
         var officer = viewer.Posts.FirstOrDefault(post => post.Role == Roles.OrganisationOfficer);
         return officer is null
             ? At(viewer, @case.Organisation, context)

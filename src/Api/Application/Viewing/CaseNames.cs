@@ -45,8 +45,8 @@ internal static class CaseNames
     {
         if (language != Language.English)
             return stored;
-        if (stored.Split(Meets) is [var body, var day] && EnglishBody(body, directory) is { } sits)
-            return $"{sits} meets on {day}";
+        if (stored.Split(Meets) is [var body, var day] && EnglishBody(body, directory) is { } bodyName)
+            return $"{bodyName} meets on {day}";
         var period = PeriodsEnding(stored).FirstOrDefault(candidate => EndsWith(stored, candidate));
         var subject = period is null ? stored : stored[..^(Separator + period.Name.Vi).Length];
         return InEnglish(subject, period, directory.LabelOf(organisation));

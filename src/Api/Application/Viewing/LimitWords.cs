@@ -12,7 +12,9 @@ internal static class LimitWords
         if (limit.Kind == LimitKind.WrittenVote)
             return new("Hạn cho ý kiến bằng văn bản", "Deadline for written answers");
         Text kind = limit.Statutory ? new("Hạn pháp định", "Statutory deadline") : new("Hạn", "Deadline");
-        var span = definition?.Spans.FirstOrDefault(drawn => limit.Kind == LimitKind.Span && drawn.Id == limit.Of);
+        var span = definition?.Spans.FirstOrDefault(candidate =>
+            limit.Kind == LimitKind.Span && candidate.Id == limit.Of
+        );
         return span is null ? kind : new($"{kind.Vi} “{span.Name.Vi}”", $"{kind.En} “{span.Name.En}”");
     }
 

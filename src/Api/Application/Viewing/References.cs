@@ -10,7 +10,7 @@ public sealed record OrganisationReference(int Id, string Name, string Type)
     public string Label { get; init; } = Name;
 }
 
-/// <summary>Somebody who has a work item, and through which post. <c>How</c>: holder, substitute, deputy, on-behalf, person or colleague.</summary>
+/// <summary>An assignee of a task, with their post. <c>How</c>: holder, substitute, deputy, on-behalf, person or colleague.</summary>
 public sealed record AssigneeView(
     string? UserName,
     string Name,
@@ -21,7 +21,7 @@ public sealed record AssigneeView(
 );
 
 /// <summary>Whom a case is about. <c>Id</c> is the person's (or the organisation's) and stays the same when an applicant becomes a member.</summary>
-/// <param name="Name">the case's name: the subject's name, or the title that the drawing gives it</param>
+/// <param name="Name">the case's name: the subject's name, or the title that the workflow gives it</param>
 public sealed record SubjectView(string Kind, int? Id, string Name)
 {
     /// <summary>The subject's own name, if the case is named by a title.</summary>
@@ -55,8 +55,8 @@ public sealed record StepReference(string Id, string Kind, string Name)
 /// <param name="Id">number within the case, for an extension</param>
 /// <param name="Of">id of the step or span</param>
 /// <param name="State">running, soon (two working days or fewer), late, paused, waiting or reached</param>
-/// <param name="DaysLeft">working days left; negative when late; what was left when paused</param>
-/// <param name="DaysAllowed">working days from the start to the due day; <paramref name="DaysUsed"/> of them have passed</param>
+/// <param name="DaysLeft">working days left; negative when overdue; what was left when paused</param>
+/// <param name="DaysAllowed">working days from the start to the due date; <paramref name="DaysUsed"/> of them have passed</param>
 /// <param name="Words">"Còn 3 ngày làm việc", "Quá hạn 1 ngày làm việc", "Tạm dừng"</param>
 public sealed record DeadlineView(
     int Id,

@@ -42,7 +42,7 @@ public sealed record ViewContext(
 
     public string OrganisationName(OrganisationId id) => Say(Organisations.LabelOf(id));
 
-    /// <summary>Says a text with today's rule values filled in.</summary>
+    /// <summary>Translates a text and fills in today's rule values.</summary>
     public string SayWithRuleValues(Text text) =>
         Say(
             Merge.FillRules(text, id =>
@@ -100,8 +100,11 @@ public sealed record ViewContext(
         if (!SeesSeveralCommunes)
             return [name];
         var commune = OrganisationName(CommuneOf(id));
-        var saysIt = name.EndsWith(commune.Replace("Đảng bộ ", "", StringComparison.Ordinal), StringComparison.Ordinal);
-        return saysIt ? [name] : [name, commune];
+        var namesCommune = name.EndsWith(
+            commune.Replace("Đảng bộ ", "", StringComparison.Ordinal),
+            StringComparison.Ordinal
+        );
+        return namesCommune ? [name] : [name, commune];
     }
 
     /// <summary>Returns the organisation directly below the province that contains the given one.</summary>

@@ -44,7 +44,7 @@ public sealed record Viewer(
     /// <summary>The case clock's time of the request. If it is not set, the end of the day is used.</summary>
     public Instant Now { get; init; }
 
-    /// <summary>Hides all need-to-know data, even if the viewer is in the circle. Used for exported lists.</summary>
+    /// <summary>Hides all restricted data, even if the viewer has access. Used for exported lists.</summary>
     public bool IsOpenOnly
     {
         get => field || IsUnconfirmed || ReadsCopy;
@@ -126,7 +126,7 @@ public sealed record Viewer(
 
     public bool Sees(string path) => Posts.Any(post => path.StartsWith(post.Path, StringComparison.Ordinal));
 
-    /// <summary>Holds one of the roles at the organisation itself.</summary>
+    /// <summary>Whether the viewer holds the role at exactly this organisation.</summary>
     public bool Holds(string role, OrganisationId organisation) =>
         Posts.Any(post => post.Role == role && post.Organisation == organisation);
 

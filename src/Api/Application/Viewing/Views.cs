@@ -38,7 +38,7 @@ public sealed class Views(
 
     public Viewer ProvinceReader() => ReaderOf(referenceData.Current.Directory.Root);
 
-    /// <summary>Returns a viewer who sees a unit and all below it, and belongs to no circle.</summary>
+    /// <summary>Returns a viewer who sees a unit and all below it, but no restricted case.</summary>
     public Viewer ReaderOf(OrganisationId unit)
     {
         var post = new ViewerPost("", unit, referenceData.Current.Directory.ReachAt(unit, clock.Today));

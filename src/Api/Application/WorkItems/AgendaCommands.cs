@@ -11,7 +11,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>The result of completing a work item, with the lines of its agenda that could not be recorded.</summary>
+/// <summary>The result of completing a task, with the lines of its agenda that could not be recorded.</summary>
 public sealed record Completion(ActResult Result, IReadOnlyList<UnrecordedLine> Unrecorded);
 
 /// <summary>
@@ -20,7 +20,7 @@ public sealed record Completion(ActResult Result, IReadOnlyList<UnrecordedLine> 
 /// </summary>
 public sealed class AgendaCommands(
     WorkItemQueries work,
-    WorkItemCommands acts,
+    WorkItemCommands commands,
     StepPreviews previews,
     RowPreviews rowPreviews
 )
@@ -34,7 +34,7 @@ public sealed class AgendaCommands(
     )
     {
         var (lines, unrecorded) = await LinesAsync(viewer, key, request, language);
-        var (result, refusals) = await acts.CompleteWithAsync(
+        var (result, refusals) = await commands.CompleteWithAsync(
             viewer,
             key,
             request,
@@ -76,7 +76,7 @@ public sealed class AgendaCommands(
         int draftVersion,
         Language language
     ) =>
-        await acts.DraftedAsync(viewer, key, draftVersion) is { } request
+        await commands.DraftedAsync(viewer, key, draftVersion) is { } request
             ? await CompleteAsync(viewer, key, request, language)
             : new(ActResult.No(Refusal.StaleVersion), []);
 
@@ -88,13 +88,14 @@ public sealed class AgendaCommands(
         Language language
     )
     {
-        var wrong = new List<(string, Text)>();
-        foreach (var (row, line, note) in Ticked(meeting, data))
+        var errors = new List<(string, Text)>();
+        foreach (var (row, line, note) in TickedLines(meeting, data))
             if (
                 await work.WorkItemAsync(viewer, KeyOf(line), language) is { Mine: true } open
-                && await acts.CheckAsync(viewer, KeyOf(line), AgendaLines.Completion(open, data, note)) is { } refusal
+                && await commands.CheckAsync(viewer, KeyOf(line), AgendaLines.Completion(open, data, note))
+                    is { } refusal
             )
-                wrong.AddRange(
+                errors.AddRange(
                     refusal.Errors.Count == 0
                         ? [(PathOf(row), refusal.Sentence)]
                         : refusal
@@ -102,7 +103,7 @@ public sealed class AgendaCommands(
                             .Distinct()
                             .Select(sentence => (PathOf(row), sentence))
                 );
-        return wrong;
+        return errors;
     }
 
     /// <summary>Prefills the draft of work that has its own page with the meeting's data. An existing draft is not changed.</summary>
@@ -121,10 +122,14 @@ public sealed class AgendaCommands(
                 is { Value: > 0 } present
         )
             start[VoteSheetFields.Present] = present.Value;
-        await acts.SaveDraftAsync(viewer, KeyOf(line), new DraftRequest(JsonSerializer.SerializeToElement(start), 0));
+        await commands.SaveDraftAsync(
+            viewer,
+            KeyOf(line),
+            new DraftRequest(JsonSerializer.SerializeToElement(start), 0)
+        );
     }
 
-    private static IEnumerable<(int Row, AgendaLineView Line, string? Note)> Ticked(
+    private static IEnumerable<(int Row, AgendaLineView Line, string? Note)> TickedLines(
         WorkItemView meeting,
         JsonElement data
     )
@@ -176,7 +181,7 @@ public sealed class AgendaCommands(
             || await work.WorkItemAsync(viewer, key, language) is not { } meeting
         )
             return (lines, unrecorded);
-        foreach (var (_, line, note) in Ticked(meeting, data).DistinctBy(ticked => ticked.Line.Id))
+        foreach (var (_, line, note) in TickedLines(meeting, data).DistinctBy(ticked => ticked.Line.Id))
         {
             if (await work.WorkItemAsync(viewer, KeyOf(line), language) is { Mine: true } open)
             {

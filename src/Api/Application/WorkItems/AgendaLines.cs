@@ -7,7 +7,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>Work of another case that waits for a meeting, as a line of its agenda.</summary>
-/// <param name="Id">of the work item</param>
+/// <param name="Id">of the task</param>
 /// <param name="Item">what the line is called; a row of the meeting's field "lines" with these words and "done" completes the work together with the meeting</param>
 /// <param name="Asks">the one field that the meeting does not supply, answered in the row's "note"; null if a tick is enough</param>
 /// <param name="IsAlone">the work is recorded on its own page, because it needs more input or must not appear in the meeting's case</param>
@@ -30,7 +30,7 @@ public sealed record AgendaLineView(string Id, string Item, FieldView? Asks, boo
     public bool IsPlain => this is { Asks: null, Paper: null, Answer: null };
 }
 
-/// <summary>A value that is already in the form of a work item on the agenda.</summary>
+/// <summary>A value that is already in the form of a task on the agenda.</summary>
 /// <param name="IsRead">it is a text, to be read out</param>
 public sealed record ToTellView(string Label, string Words, bool IsRead);
 
@@ -44,7 +44,7 @@ internal static class AgendaLines
     private const int MostInName = 200;
 
     // the fields that are copied from the meeting; every meeting has these ids
-    private static readonly string[] Same =
+    private static readonly string[] CopiedFields =
     [
         MeetingFields.Place,
         MeetingFields.Chair,
@@ -58,15 +58,17 @@ internal static class AgendaLines
 
     public static AgendaLineView Of(WorkItemView work)
     {
-        var left = work
+        var missing = work
             .Form.Fields.Where(field =>
-                field is { Required: true, Shown: true, ReadOnly: false, Value: null } && !IsSaid(work, field)
+                field is { Required: true, Shown: true, ReadOnly: false, Value: null } && !IsFromMeeting(work, field)
             )
             .ToArray();
-        var asks = left is [{ Type: FieldType.Text or FieldType.LongText or FieldType.Number } only] ? only : null;
-        var papers = Lacking(work);
-        // a meeting must not show what only a circle may know
-        FieldView[] known = work.IsRestricted
+        var noteField = missing is [{ Type: FieldType.Text or FieldType.LongText or FieldType.Number } only]
+            ? only
+            : null;
+        var papers = UncheckedPapers(work);
+        // a meeting must not show restricted data
+        FieldView[] readOnlyFields = work.IsRestricted
             ? []
             :
             [
@@ -82,30 +84,30 @@ internal static class AgendaLines
                 ),
             ];
         // a line about the cell itself is named by its topic, because the cell's own name would add nothing
-        var about =
+        var topic =
             work.Case.Subject is { Kind: Subject.OrganisationKind, About: null } own
             && own.Id == work.Case.Organisation.Id
-                ? known.FirstOrDefault(field => field is { Type: FieldType.Text, ValueWords.Length: <= MostInName })
+                ? readOnlyFields.FirstOrDefault(field =>
+                    field is { Type: FieldType.Text, ValueWords.Length: <= MostInName }
+                )
                 : null;
+        // a line takes one note or one paper, but not both
+        var fitsOnLine = (missing.Length == 0 || noteField is not null) && missing.Length + papers.Length <= 1;
+        var printedPaper = work.OwnPapers is [var printed, ..] ? printed : null;
         return new AgendaLineView(
             work.Id,
-            $"{work.Step.Name}: {about?.ValueWords ?? work.Case.Subject.Name} ({work.Case.Number})",
-            asks,
-            work.IsRestricted
-                || left.Length + papers.Length > (asks is null && left.Length > 0 ? 0 : 1)
-                || !IsStraight(work)
+            $"{work.Step.Name}: {topic?.ValueWords ?? work.Case.Subject.Name} ({work.Case.Number})",
+            noteField,
+            IsAlone: work.IsRestricted || !fitsOnLine || !HasDefaultOutcome(work)
         )
         {
             IsRestricted = work.IsRestricted,
-            Paper =
-                papers is [var paper] ? paper.Name
-                : work.OwnPapers is [var printed, ..] ? printed
-                : null,
+            Paper = papers is [var paper] ? paper.Name : printedPaper,
             Answer = work is { FindsOutcome: false, Outcomes: [var first, _, ..] } ? first.Label : null,
             ToTell =
             [
-                .. known
-                    .Where(field => field != about)
+                .. readOnlyFields
+                    .Where(field => field != topic)
                     .Select(field => new ToTellView(field.Label, field.ValueWords!, field.Type == FieldType.LongText)),
             ],
         };
@@ -117,7 +119,7 @@ internal static class AgendaLines
     {
         var data = new JsonObject();
         foreach (var field in work.Form.Fields.Where(field => !field.ReadOnly))
-            if ((Said(work, field, meeting) ?? field.Value) is { } value)
+            if ((ValueFromMeeting(work, field, meeting) ?? field.Value) is { } value)
                 data[field.Id] = JsonNode.Parse(value.GetRawText());
         // the work was done within another meeting
         if (work.Form.Fields.Any(field => field.Id == MeetingFields.Combined))
@@ -129,9 +131,10 @@ internal static class AgendaLines
     public static CompleteRequest Completion(WorkItemView work, JsonElement meeting, string? note)
     {
         var data = Fill(work, meeting);
-        if (Of(work).Asks is { } asks)
-            data[asks.Id] = note;
-        var papers = Lacking(work).ToDictionary(line => line.Code, _ => new DossierTickRequest(DossierState.Checked));
+        if (Of(work).Asks is { } noteField)
+            data[noteField.Id] = note;
+        var papers = UncheckedPapers(work)
+            .ToDictionary(line => line.Code, _ => new DossierTickRequest(DossierState.Checked));
         return new CompleteRequest(
             work.FindsOutcome ? null : work.Outcomes[0].Id,
             JsonSerializer.SerializeToElement(data),
@@ -145,26 +148,18 @@ internal static class AgendaLines
         };
     }
 
-    private static bool IsSaid(WorkItemView work, FieldView field) =>
-        field.Id == work.EventDate || field.Id == MeetingFields.Combined || Same.Contains(field.Id);
+    private static bool IsFromMeeting(WorkItemView work, FieldView field) =>
+        field.Id == work.EventDate || field.Id == MeetingFields.Combined || CopiedFields.Contains(field.Id);
 
-    private static JsonElement? Said(WorkItemView work, FieldView field, JsonElement meeting)
+    private static JsonElement? ValueFromMeeting(WorkItemView work, FieldView field, JsonElement meeting)
     {
-        var said =
-            field.Id == work.EventDate ? MeetingFields.MeetingDate
-            : Same.Contains(field.Id) ? field.Id
-            : null;
-        return
-            said is not null
-            && meeting.ValueKind == JsonValueKind.Object
-            && meeting.TryGetProperty(said, out var value)
-            && value.ValueKind != JsonValueKind.Null
-            ? value
-            : null;
+        if (field.Id == work.EventDate)
+            return FieldViews.At(meeting, MeetingFields.MeetingDate);
+        return CopiedFields.Contains(field.Id) ? FieldViews.At(meeting, field.Id) : null;
     }
 
     /// <summary>Returns the papers that the first outcome needs and that nobody has checked.</summary>
-    private static DossierLineView[] Lacking(WorkItemView work) =>
+    private static DossierLineView[] UncheckedPapers(WorkItemView work) =>
         work.FindsOutcome || work.Outcomes is not [var first, ..]
             ? []
             :
@@ -175,7 +170,7 @@ internal static class AgendaLines
             ];
 
     /// <summary>Whether the work has one normal outcome that needs neither a choice nor a reason.</summary>
-    private static bool IsStraight(WorkItemView work) =>
+    private static bool HasDefaultOutcome(WorkItemView work) =>
         work.FindsOutcome
         || work.Outcomes is [var first, ..]
             && (work.Outcomes.Count == 1 || !work.Decides)

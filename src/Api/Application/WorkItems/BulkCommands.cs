@@ -8,7 +8,7 @@ using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>One of many work items that are completed together.</summary>
+/// <summary>One of many tasks that are completed together.</summary>
 /// <param name="Data">the item's own fields; they override the shared ones, as its outcome and comment do</param>
 public sealed record BulkCompletionItem(
     [Required] string? Id,
@@ -42,10 +42,10 @@ public sealed record BulkRowView(
 public sealed record BulkView(IReadOnlyList<BulkRowView> Items);
 
 /// <summary>
-/// Runs the same command on many work items, each as an ordinary action in its own case. A refused item does not affect the others. A
+/// Runs the same command on many tasks, each as an ordinary action in its own case. A refused item does not affect the others. A
 /// request that is sent twice is done once.
 /// </summary>
-public sealed class BulkCommands(WorkItemCommands acts)
+public sealed class BulkCommands(WorkItemCommands commands)
 {
     /// <summary>Delegates the items to a colleague.</summary>
     public Task<BulkView> HandOverAsync(
@@ -55,7 +55,10 @@ public sealed class BulkCommands(WorkItemCommands acts)
         string? reason,
         Idempotency? idempotency,
         Language language
-    ) => EachAsync(items, idempotency, language, (key, _, own) => acts.DelegateAsync(viewer, key, to, reason, own));
+    ) =>
+        RunEachAsync(items, idempotency, language, (key, _, retryKey) =>
+            commands.DelegateAsync(viewer, key, to, reason, retryKey)
+        );
 
     /// <summary>Claims the items from the queue.</summary>
     public Task<BulkView> ClaimAsync(
@@ -63,7 +66,7 @@ public sealed class BulkCommands(WorkItemCommands acts)
         IReadOnlyList<string> items,
         Idempotency? idempotency,
         Language language
-    ) => EachAsync(items, idempotency, language, (key, _, own) => acts.ClaimAsync(viewer, key, own));
+    ) => RunEachAsync(items, idempotency, language, (key, _, retryKey) => commands.ClaimAsync(viewer, key, retryKey));
 
     /// <summary>
     /// Gives the viewer's items back to the queue or to the person who delegated them. Takes back items that the viewer delegated.
@@ -73,7 +76,7 @@ public sealed class BulkCommands(WorkItemCommands acts)
         IReadOnlyList<string> items,
         Idempotency? idempotency,
         Language language
-    ) => EachAsync(items, idempotency, language, (key, _, own) => acts.ReleaseAsync(viewer, key, own));
+    ) => RunEachAsync(items, idempotency, language, (key, _, retryKey) => commands.ReleaseAsync(viewer, key, retryKey));
 
     public Task<BulkView> CompleteAsync(
         Viewer viewer,
@@ -81,8 +84,11 @@ public sealed class BulkCommands(WorkItemCommands acts)
         Idempotency? idempotency,
         Language language
     ) =>
-        EachAsync([.. (request.Items ?? []).Select(item => item.Id ?? "")], idempotency, language, (key, at, own) =>
-            acts.CompleteAsync(viewer, key, Of(request, request.Items![at]), own)
+        RunEachAsync(
+            [.. (request.Items ?? []).Select(item => item.Id ?? "")],
+            idempotency,
+            language,
+            (key, at, retryKey) => commands.CompleteAsync(viewer, key, Of(request, request.Items![at]), retryKey)
         );
 
     /// <summary>Builds the ordinary completion request for one item.</summary>
@@ -102,17 +108,17 @@ public sealed class BulkCommands(WorkItemCommands acts)
     /// <summary>Merges an item's own fields over the shared fields.</summary>
     public static JsonElement? Over(JsonElement? shared, JsonElement? own)
     {
-        if (own is not { ValueKind: JsonValueKind.Object } mine)
+        if (own is not { ValueKind: JsonValueKind.Object } ownFields)
             return shared;
-        if (shared is not { ValueKind: JsonValueKind.Object } all)
+        if (shared is not { ValueKind: JsonValueKind.Object } sharedFields)
             return own;
-        var data = JsonNode.Parse(all.GetRawText())!.AsObject();
-        foreach (var field in mine.EnumerateObject())
+        var data = JsonNode.Parse(sharedFields.GetRawText())!.AsObject();
+        foreach (var field in ownFields.EnumerateObject())
             data[field.Name] = JsonNode.Parse(field.Value.GetRawText());
         return JsonSerializer.SerializeToElement(data);
     }
 
-    private static async Task<BulkView> EachAsync(
+    private static async Task<BulkView> RunEachAsync(
         IReadOnlyList<string> items,
         Idempotency? idempotency,
         Language language,

@@ -11,7 +11,7 @@ using Procedures.Votes.Grades;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>
-/// Steps of many cases on one sheet: either identical steps that somebody ticked, or steps whose drawings name the same shared sheet.
+/// Steps of many cases on one sheet: either identical steps that somebody ticked, or steps whose workflows name the same shared sheet.
 /// </summary>
 /// <param name="Steps">the names of the steps</param>
 /// <param name="Shared">fields typed once</param>
@@ -28,7 +28,7 @@ public sealed record BulkCompletionView(
     string? Trouble
 )
 {
-    /// <summary>The shared sheet that the drawing names; null if the work was ticked.</summary>
+    /// <summary>The shared sheet that the workflow names; null if the work was ticked.</summary>
     public SheetKey? Sheet { get; init; }
 
     /// <summary>The name of the campaign that the sheet belongs to; null if it belongs to none.</summary>
@@ -50,7 +50,7 @@ public sealed record BulkCompletionView(
         init
         {
             field = value;
-            places = null;
+            lineByRow = null;
         }
     } = [.. Rows.Select(row => new BulkLineView([row]))];
 
@@ -72,13 +72,13 @@ public sealed record BulkCompletionView(
     public bool HasPlace(BulkLineView line, string field) =>
         Own.Any(own => own.Id == field) || line.More.Any(more => more.Id == field);
 
-    private Dictionary<WorkItemKey, BulkLineView>? places;
+    private Dictionary<WorkItemKey, BulkLineView>? lineByRow;
 
     /// <summary>Returns the line that contains a row.</summary>
     public BulkLineView LineOf(BulkCompletionRowView row) =>
         (
-            places ??= Lines
-                .SelectMany(line => line.Rows.Select(otherRow => (otherRow.Key, line)))
+            lineByRow ??= Lines
+                .SelectMany(line => line.Rows.Select(ofLine => (ofLine.Key, line)))
                 .ToDictionary(entry => entry.Key, entry => entry.line)
         )[row.Key];
 }
@@ -88,7 +88,7 @@ public sealed record BulkCompletionView(
 /// <param name="Open">the number of cases that still wait on it</param>
 public sealed record SheetPartView(string Key, string Name, int All, int Open);
 
-/// <param name="Item">null if the viewer can no longer find the work item</param>
+/// <param name="Item">null if the viewer can no longer find the task</param>
 /// <param name="DoneBy">who has done it; null while it is open</param>
 public sealed record BulkCompletionRowView(WorkItemKey Key, WorkItemView? Item, PersonId? DoneBy)
 {
@@ -112,7 +112,7 @@ public sealed record BulkLineView(IReadOnlyList<BulkCompletionRowView> Rows)
     public WorkItemKey Key => Rows[0].Key;
     public bool IsOpen => Rows.Any(row => row.IsOpen);
 
-    /// <summary>The work item that the line shows. If it has several, the first open one.</summary>
+    /// <summary>The task that the line shows. If it has several, the first open one.</summary>
     public WorkItemView? Item =>
         (Rows.FirstOrDefault(row => row.IsOpen) ?? Rows.FirstOrDefault(row => row.Item is not null))?.Item;
 
@@ -124,11 +124,7 @@ public sealed record BulkLineView(IReadOnlyList<BulkCompletionRowView> Rows)
 
     /// <summary>The default outcome when the line chooses none: the first outcome, unless the work is a decision.</summary>
     public OutcomeView? Straight =>
-        Item is { FindsOutcome: false, Decides: false }
-            ? Outcomes is [var first, ..]
-                ? first
-                : null
-            : null;
+        Item is { FindsOutcome: false, Decides: false } && Outcomes is [var first, ..] ? first : null;
 
     /// <summary>The work needs more input than fits on a sheet, so it is done on its own page.</summary>
     public bool IsAlone { get; init; }
@@ -136,11 +132,11 @@ public sealed record BulkLineView(IReadOnlyList<BulkCompletionRowView> Rows)
     public FieldView? Field(string id) => Item?.Form.Fields.FirstOrDefault(field => field.Id == id && field.Shown);
 }
 
-/// <summary>The steps among ticked work items.</summary>
+/// <summary>The steps among ticked tasks.</summary>
 public sealed record BulkStepView(string Name, IReadOnlyList<WorkItemKey> Items);
 
 /// <summary>
-/// Reads work items as one sheet. If the drawing gives no layout, each field about the single case (a number, a name, a person) gets a
+/// Reads tasks as one sheet. If the workflow gives no layout, each field about the single case (a number, a name, a person) gets a
 /// column. A date, a choice or a longer text applies to all rows. Votes, numbered papers and forms with rows then have their own sheets.
 /// </summary>
 public sealed class BulkCompletionQueries(
@@ -172,7 +168,7 @@ public sealed class BulkCompletionQueries(
             .GroupBy(row => (row.Item!.Case.Procedure, row.Item.Step.Id))
             .Select(group => new BulkStepView(group.First().Item!.Step.Name, [.. group.Select(row => row.Key)]))
             .ToArray();
-        return (steps, steps.Length == 1 ? Sheet(rows, language) : null);
+        return (steps, steps.Length == 1 ? DefaultLayout(rows, language) : null);
     }
 
     /// <summary>Reads a shared sheet of one organisation, with only the viewer's rows.</summary>
@@ -188,7 +184,7 @@ public sealed class BulkCompletionQueries(
         var readingParts = PartsAsync(viewer, sheet, language);
         var readingCampaign = inbox.CampaignNamesAsync(sheet.Campaign is { } campaign ? [campaign] : []);
         var open = (await readingOpen).ToDictionary(item => WorkItemKey.Parse(item.Id, null));
-        var gone = await GoneAsync(viewer, [.. items.Where(key => !open.ContainsKey(key))], language);
+        var gone = await DepartedRowsAsync(viewer, [.. items.Where(key => !open.ContainsKey(key))], language);
         BulkCompletionRowView[] rows =
             items.Count > 0
                 ? [.. items.Select(key => gone.GetValueOrDefault(key) ?? new(key, open[key], null))]
@@ -211,8 +207,8 @@ public sealed class BulkCompletionQueries(
     {
         var procedures = rows.Select(row => row.Item?.Case.Procedure).ToHashSet();
         var names = definitions
-            .Published.Where(drawn => procedures.Contains(drawn.Id))
-            .SelectMany(drawn => drawn.Nodes.Values.OfType<HumanStep>())
+            .Published.Where(definition => procedures.Contains(definition.Id))
+            .SelectMany(definition => definition.Nodes.Values.OfType<HumanStep>())
             .Where(step => step.Together?.Sheet == sheet.Sheet)
             .Select(step => step.Together!.Name)
             .OfType<Text>()
@@ -230,7 +226,7 @@ public sealed class BulkCompletionQueries(
             return [];
         var context = views.Context(viewer, language);
         var names = definitions
-            .Published.SelectMany(drawn => drawn.Nodes.Values.OfType<HumanStep>())
+            .Published.SelectMany(definition => definition.Nodes.Values.OfType<HumanStep>())
             .Where(step => step.Together is not null)
             .GroupBy(step => step.Together!.Sheet)
             .ToDictionary(
@@ -307,7 +303,7 @@ public sealed class BulkCompletionQueries(
     /// Reads the rows that have left the sheet since it was sent. Rows that are done or wait for a second person are read in one query. The
     /// others need more detail and are read one by one.
     /// </summary>
-    private async Task<Dictionary<WorkItemKey, BulkCompletionRowView>> GoneAsync(
+    private async Task<Dictionary<WorkItemKey, BulkCompletionRowView>> DepartedRowsAsync(
         Viewer viewer,
         IReadOnlyList<WorkItemKey> items,
         Language language
@@ -355,7 +351,7 @@ public sealed class BulkCompletionQueries(
         return rows;
     }
 
-    private static BulkCompletionView Sheet(List<BulkCompletionRowView> rows, Language language)
+    private static BulkCompletionView DefaultLayout(List<BulkCompletionRowView> rows, Language language)
     {
         var open = rows.Where(row => row.IsOpen).Select(row => row.Item!).ToArray();
         var first = open.FirstOrDefault() ?? rows.First(row => row.Item is not null).Item!;
@@ -373,7 +369,7 @@ public sealed class BulkCompletionQueries(
             open.Length > 1 && Values(field) is [not null, ..] values && values.Distinct().Count() == 1;
         string?[] Values(FieldView field) =>
             [.. open.Select(item => item.Form.Fields.First(same => same.Id == field.Id).Value?.GetRawText())];
-        FieldView Once(FieldView field) =>
+        FieldView WithCommonValue(FieldView field) =>
             field with
             {
                 Value = Values(field).OfType<string>().Distinct().ToArray() is [var only]
@@ -392,24 +388,24 @@ public sealed class BulkCompletionQueries(
                 && open.All(item => item.Outcomes.Any(same => same.Id == outcome.Id))
             ),
         ];
-        var alone =
+        var needsOwnPage =
             first.StandsAlone
             || first.Sheet?.Part is not null
             || own.Length > MostColumns
             || fields.Any(field => field.Required && field.Type is FieldType.Repeat or FieldType.File)
             || (first.Outcomes.Count > 0 && outcomes.Length == 0);
-        var trouble =
-            alone && open.Length > 0
+        var problem =
+            needsOwnPage && open.Length > 0
                 ? new Text("Bước này phải ghi riêng từng hồ sơ.", "This step is done case by case.").In(language)
                 : null;
         return new(
             [first.Step.Name],
-            [.. usable.Except(own).Select(Once)],
+            [.. usable.Except(own).Select(WithCommonValue)],
             own,
             outcomes,
             open.Select(item => item.Draft).FirstOrDefault(draft => draft is not null),
             rows,
-            trouble
+            problem
         );
     }
 }

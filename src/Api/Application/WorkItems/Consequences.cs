@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Describes what happens when an outcome is chosen. It uses the drawing's own sentence, or else derives one from the paths.</summary>
+/// <summary>Describes what happens when an outcome is chosen. It uses the workflow's own sentence, or else derives one from the paths.</summary>
 internal static class Consequences
 {
     public static string Of(
@@ -15,16 +15,16 @@ internal static class Consequences
         ViewContext context
     )
     {
-        var sentence = outcome.Consequence is { } drawn
-            ? context.Say(drawn)
-            : Read(step, outcome, definition, hidden, context);
+        var sentence = outcome.Consequence is { } text
+            ? context.Say(text)
+            : Derive(step, outcome, definition, hidden, context);
         if (outcome.Lapse.IsEmpty || outcome.Consequence is not null)
             return sentence;
         var codes = string.Join(", ", outcome.Lapse);
         return $"{sentence} {context.Say($"Hết hiệu lực: {codes}.", $"Lapses: {codes}.")}";
     }
 
-    private static string Read(
+    private static string Derive(
         HumanStep step,
         Outcome outcome,
         Definition definition,
@@ -43,16 +43,16 @@ internal static class Consequences
                 ? context.Say($"Hồ sơ trở lại bước “{Name(only)}”.", $"The case goes back to “{Name(only)}”.")
                 : context.Say("Hồ sơ trở lại bước được chọn.", "The case goes back to the step you choose.");
 
-        var ends = new Ends();
+        var reached = new Destinations();
         foreach (var line in lines)
-            Follow(line.To, ends, [], definition, hidden, context);
+            Follow(line.To, reached, [], definition, hidden, context);
         var parts = new List<string>();
-        if (ends.Steps.Count > 0)
+        if (reached.Steps.Count > 0)
         {
-            var names = ends.Steps.Select(name => $"“{name}”").ToArray();
+            var names = reached.Steps.Select(name => $"“{name}”").ToArray();
             parts.Add(
                 names.Length == 1 ? context.Say($"Hồ sơ chuyển đến bước {names[0]}.", $"The case goes to {names[0]}.")
-                : ends.Choice
+                : reached.Choice
                     ? context.Say(
                         $"Hồ sơ chuyển đến bước {string.Join(" hoặc ", names)}, tùy trường hợp.",
                         $"The case goes to {string.Join(" or ", names)}, as the case may be."
@@ -63,17 +63,17 @@ internal static class Consequences
                 )
             );
         }
-        if (ends.Joins)
+        if (reached.Joins)
             parts.Add(
                 context.Say("Các nhánh khác còn đang làm thì hồ sơ chờ.", "The case waits for the other branches.")
             );
-        if (ends.Sends)
+        if (reached.Sends)
             parts.Add(context.Say("Thông tin được gửi sang hệ thống khác.", "Data goes to another system."));
-        if (ends.Register)
+        if (reached.Register)
             parts.Add(context.Say("Danh sách được cập nhật.", "The register is updated."));
-        foreach (var finish in ends.Finishes)
+        foreach (var finish in reached.Finishes)
             parts.Add(
-                ends.Steps.Count == 0 && ends.Finishes.Count == 1
+                reached.Steps.Count == 0 && reached.Finishes.Count == 1
                     ? context.Say($"Hồ sơ kết thúc: {finish}.", $"The case ends: {finish}.")
                     : context.Say($"Có thể kết thúc: {finish}.", $"It may end: {finish}.")
             );
@@ -82,7 +82,7 @@ internal static class Consequences
         string Name(string id) => context.Say(definition[id].Label);
     }
 
-    private sealed class Ends
+    private sealed class Destinations
     {
         public List<string> Steps { get; } = [];
         public List<string> Finishes { get; } = [];
@@ -94,7 +94,7 @@ internal static class Consequences
 
     private static void Follow(
         string id,
-        Ends ends,
+        Destinations reached,
         HashSet<string> seen,
         Definition definition,
         IReadOnlySet<string> hidden,
@@ -104,26 +104,26 @@ internal static class Consequences
         if (!seen.Add(id) || hidden.Contains(id))
             return;
         var node = definition[id];
-        ends.Sends |= node is ISendingStep;
+        reached.Sends |= node is ISendingStep;
         switch (node)
         {
             case { Holds: true }:
-                ends.Steps.Add(context.Say(node.Label));
+                reached.Steps.Add(context.Say(node.Label));
                 return;
             case FinishNode:
-                ends.Finishes.Add(context.Say(node.Label));
+                reached.Finishes.Add(context.Say(node.Label));
                 return;
             case FlowDecision or FlowSwitch:
-                ends.Choice = true;
+                reached.Choice = true;
                 break;
             case FlowJoin:
-                ends.Joins = true;
+                reached.Joins = true;
                 break;
             case { ChangesRegister: true }:
-                ends.Register = true;
+                reached.Register = true;
                 break;
         }
         foreach (var line in definition.Lines.Where(line => line.From == id))
-            Follow(line.To, ends, seen, definition, hidden, context);
+            Follow(line.To, reached, seen, definition, hidden, context);
     }
 }

@@ -30,8 +30,8 @@ public sealed record DevicePermit(IReadOnlyList<string> PrivateFields, bool MayP
         var isRestricted =
             Projection.ClassOf(step.Id, @case.Class, definition).IsNeedToKnow()
             || step.Outcomes.Any(outcome => outcome.Class.IsNeedToKnow());
-        var asked = step.Fields.Where(field => field.ShownWhen is not null && !offer.NotAsked.Contains(field.Id));
-        if (isRestricted || asked.Any(field => SanctionWords.Neutral(field, definition) != field))
+        var conditional = step.Fields.Where(field => field.ShownWhen is not null && !offer.NotAsked.Contains(field.Id));
+        if (isRestricted || conditional.Any(field => SanctionWords.Neutral(field, definition) != field))
             return null;
         var own = PrivateIn(step.Fields);
         var ofProcedure = OfProcedure(definition);
@@ -39,9 +39,9 @@ public sealed record DevicePermit(IReadOnlyList<string> PrivateFields, bool MayP
     }
 
     /// <summary>Leaves out the private fields of all steps.</summary>
-    internal static DevicePermit OfProcedure(Definition definition) => ByProcedure.GetValue(definition, drawn =>
+    internal static DevicePermit OfProcedure(Definition definition) => ByProcedure.GetValue(definition, version =>
         {
-            var steps = drawn.Nodes.Values.OfType<HumanStep>().ToArray();
+            var steps = version.Nodes.Values.OfType<HumanStep>().ToArray();
             var ids = PrivateIn(steps.SelectMany(step => step.Fields));
             // later pages show what a ranking computes from private marks
             return new(ids, MayPrintPrivate: ids.Length > 0, MayCopy: !steps.Any(step => step.HasPrivateRecord));

@@ -5,13 +5,13 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>The layout of a work item on a shared sheet, as its step defines it.</summary>
+/// <summary>The layout of a task on a shared sheet, as its step defines it.</summary>
 /// <param name="Key">the sheet's key in URLs</param>
 /// <param name="Header">fields typed once for all rows</param>
 /// <param name="Columns">fields beside the row's name</param>
 /// <param name="List">one answer applies to all rows, except those that have their own answer</param>
 /// <param name="Group">rows with the same value here are completed together</param>
-/// <param name="PutOff">the day to which it was put off</param>
+/// <param name="PutOff">the date to which it was put off</param>
 public sealed record SharedRowView(
     string Key,
     IReadOnlyList<string> Header,
@@ -46,168 +46,137 @@ internal static class DrawnSheet
 {
     public static BulkCompletionView Of(SheetKey sheet, IReadOnlyList<BulkCompletionRowView> rows, Language language)
     {
-        rows =
-        [
-            .. rows.Select(row =>
-                row.Item?.Together is { PutOff: { } day } now && now.Key != sheet.ToString()
-                    ? row with
-                    {
-                        PutOff = day,
-                    }
-                    : row
-            ),
-        ];
-        rows = Named(rows);
-        rows =
-        [
-            .. rows.Select(row =>
-                row.Item is { } item
-                    ? row with
-                    {
-                        Item = item with { Form = new([.. item.Form.Fields.Select(field => Offered(field, item))]) },
-                    }
-                    : row
-            ),
-        ];
-        BulkCompletionRowView[] sorted =
-        [
-            .. rows.OrderBy(row => row.Item?.Together?.Order ?? "", StringComparer.Ordinal),
-        ];
-        var open = sorted.Where(row => row.IsOpen && !IsAlone(row.Item!)).Select(row => row.Item!).ToArray();
-        var drawn = open.FirstOrDefault(item => item.Together is not null)?.Together;
-        var list = drawn?.List == true;
-        string[] columns = [.. open.SelectMany(item => ColumnsOf(item)).Distinct()];
-        FieldView[] all =
-        [
-            .. open.SelectMany(item => item.Form.Fields)
-                .Where(field => field.Shown && (!field.ReadOnly || columns.Contains(field.Id)) && !IsWide(field))
-                .DistinctBy(field => field.Id),
-        ];
-        FieldView[] shared =
-        [
-            .. all.Where(field => drawn!.Header.Contains(field.Id)),
-            .. list
-                ? all.Where(field =>
-                    !field.ReadOnly && !drawn!.Header.Contains(field.Id) && !columns.Contains(field.Id)
-                )
-                : [],
-        ];
-        // a list shows the answer for all rows above the rows
-        OutcomeView[] outcomes = list
-            ? [.. Chosen(open[0]).Where(outcome => open.All(item => item.Outcomes.Any(same => same.Id == outcome.Id)))]
-            : [];
-        var lines = sorted
-            .GroupBy(row => row.Item?.Together?.Group is { } group ? group : row.Key.ToString())
-            .Select(group => Line([.. group]))
+        rows = [.. rows.Select(row => WithPostponement(row, sheet))];
+        rows = [.. WithoutCommonSuffix(rows).Select(WithConditionalFields)];
+        var sorted = rows.OrderBy(row => row.Item?.Together?.Order ?? "", StringComparer.Ordinal).ToArray();
+        var open = sorted.Where(row => row.IsOpen).Select(row => row.Item!).ToArray();
+        var editable = open.Where(item => !IsAlone(item)).ToArray();
+        var layout = editable.FirstOrDefault(item => item.Together is not null)?.Together;
+        var isList = layout?.List == true;
+
+        var columnIds = editable.SelectMany(ColumnsOf).Distinct().ToArray();
+        var fields = editable
+            .SelectMany(item => item.Form.Fields)
+            .Where(field => field.Shown && (!field.ReadOnly || columnIds.Contains(field.Id)) && !IsWide(field))
+            .DistinctBy(field => field.Id)
             .ToArray();
+        var columns = columnIds.SelectMany(id => fields.Where(field => field.Id == id));
+        var header = fields.Where(field => layout!.Header.Contains(field.Id));
+        // a list shows the answer for all rows above the rows
+        var listFields = fields.Where(field => isList && IsOtherInput(field, layout!, columnIds));
+        var lines = sorted.GroupBy(row => row.Item?.Together?.Group ?? row.Key.ToString());
         return new BulkCompletionView(
-            [.. sorted.Where(row => row.IsOpen).Select(row => row.Item!.Step.Name).Distinct()],
-            [.. shared.Select(Once)],
-            [.. columns.Select(id => all.FirstOrDefault(field => field.Id == id)).OfType<FieldView>()],
-            outcomes,
-            null,
-            rows,
-            null
+            Steps: [.. open.Select(item => item.Step.Name).Distinct()],
+            Shared: [.. header.Concat(listFields).Select(field => AsSharedField(field, editable, isList))],
+            Own: [.. columns],
+            Outcomes: isList ? CommonOutcomes(editable) : [],
+            Draft: null,
+            Rows: rows,
+            Trouble: null
         )
         {
             Sheet = sheet,
-            Lines = lines,
+            Lines = [.. lines.Select(group => Line([.. group]))],
         };
+    }
 
-        FieldView Once(FieldView field)
+    private static BulkCompletionRowView WithPostponement(BulkCompletionRowView row, SheetKey sheet)
+    {
+        if (row.Item?.Together is not { PutOff: { } date } layout || layout.Key == sheet.ToString())
+            return row;
+        return row with { PutOff = date };
+    }
+
+    private static BulkCompletionRowView WithConditionalFields(BulkCompletionRowView row)
+    {
+        if (row.Item is not { } item)
+            return row;
+        var fields = item.Form.Fields.Select(field => ShowIfConditional(field, item));
+        return row with { Item = item with { Form = new([.. fields]) } };
+    }
+
+    /// <summary>Whether the field is editable, and neither in the header nor a column.</summary>
+    private static bool IsOtherInput(FieldView field, SharedRowView layout, string[] columnIds) =>
+        !field.ReadOnly && !layout.Header.Contains(field.Id) && !columnIds.Contains(field.Id);
+
+    private static OutcomeView[] CommonOutcomes(WorkItemView[] items) =>
+        [
+            .. SimpleOutcomes(items[0])
+                .Where(outcome => items.All(item => item.Outcomes.Any(own => own.Id == outcome.Id))),
+        ];
+
+    private static FieldView AsSharedField(FieldView field, WorkItemView[] items, bool isList)
+    {
+        // rows of a long list share their field objects
+        var copies = items
+            .Select(item => item.Form.Fields.FirstOrDefault(copy => copy.Id == field.Id))
+            .OfType<FieldView>()
+            .Distinct<FieldView>(ReferenceEqualityComparer.Instance);
+        var values = copies.Select(copy => copy.Value?.GetRawText()).OfType<string>().Distinct().ToArray();
+        var isVotesForList = isList && field.Id == GradedFields.ListFor;
+        return field with
         {
-            // rows of a long list share their field objects
-            var seen = new HashSet<FieldView>(ReferenceEqualityComparer.Instance);
-            var values = open.Select(item => item.Form.Fields.FirstOrDefault(same => same.Id == field.Id))
-                .OfType<FieldView>()
-                .Where(seen.Add)
-                .Select(same => same.Value?.GetRawText())
-                .OfType<string>()
-                .Distinct()
-                .ToArray();
-            return field with
-            {
-                // a list always needs the number of votes for the whole list
-                Required = field.Required || list && field.Id == GradedFields.ListFor,
-                Value = values is [var only] ? JsonDocument.Parse(only).RootElement : null,
-            };
-        }
+            Required = field.Required || isVotesForList,
+            Value = values is [var only] ? JsonDocument.Parse(only).RootElement : null,
+        };
     }
 
     /// <summary>Removes an ending that all names share ("…, năm 2026"), because it does not distinguish them.</summary>
-    private static IReadOnlyList<BulkCompletionRowView> Named(IReadOnlyList<BulkCompletionRowView> rows)
+    private static IReadOnlyList<BulkCompletionRowView> WithoutCommonSuffix(IReadOnlyList<BulkCompletionRowView> rows)
     {
         string[] names = [.. rows.Select(row => row.Item?.Case.Subject.Name).OfType<string>()];
         if (names.Length < 2 || names[0].LastIndexOf(", ", StringComparison.Ordinal) is not (> 0 and var at))
             return rows;
-        var end = names[0][at..];
-        if (names.Any(name => !name.EndsWith(end, StringComparison.Ordinal)))
+        var suffix = names[0][at..];
+        if (names.Any(name => !name.EndsWith(suffix, StringComparison.Ordinal)))
             return rows;
-        return
-        [
-            .. rows.Select(row =>
-                row.Item is { } item
-                    ? row with
-                    {
-                        Item = item with
-                        {
-                            Case = item.Case with
-                            {
-                                Subject = item.Case.Subject with { Name = item.Case.Subject.Name[..^end.Length] },
-                            },
-                        },
-                    }
-                    : row
-            ),
-        ];
+        return [.. rows.Select(Shorten)];
+
+        BulkCompletionRowView Shorten(BulkCompletionRowView row)
+        {
+            if (row.Item is not { } item)
+                return row;
+            var subject = item.Case.Subject with { Name = item.Case.Subject.Name[..^suffix.Length] };
+            return row with { Item = item with { Case = item.Case with { Subject = subject } } };
+        }
     }
 
     private static BulkLineView Line(IReadOnlyList<BulkCompletionRowView> rows)
     {
         var line = new BulkLineView(rows);
-        if (!line.IsOpen || line.Item is not { Together: { } drawn } item)
+        if (!line.IsOpen || line.Item is not { Together: { } layout } item)
             return line;
         if (IsAlone(item))
             return line with { IsAlone = true };
         var columns = ColumnsOf(item).ToArray();
-        var below = item
-            .Form.Fields.Where(field =>
-                field.Shown && !field.ReadOnly && !drawn.Header.Contains(field.Id) && !columns.Contains(field.Id)
-            )
-            .ToArray();
-        var own = Chosen(item).ToArray();
+        var below = item.Form.Fields.Where(field =>
+            field.Shown && IsOtherInput(field, layout, columns) && !IsWide(field)
+        );
+        var outcomes = SimpleOutcomes(item).ToArray();
         return line with
         {
             // a row that is taken out of a list gets its own answer; until then its fields are empty
-            More =
-            [
-                .. below
-                    .Where(field => !IsWide(field))
-                    .Select(field => drawn.List ? field with { Value = null, Required = false } : field),
-            ],
-            Outcomes = own.Length > 1 || item.FindsOutcome ? own : [],
+            More = [.. below.Select(field => layout.List ? field with { Value = null, Required = false } : field)],
+            Outcomes = outcomes.Length > 1 || item.FindsOutcome ? outcomes : [],
         };
     }
 
     /// <summary>
     /// Returns the outcomes that need no further choice. An outcome that can return to several steps is chosen on the work's own page.
     /// </summary>
-    private static IEnumerable<OutcomeView> Chosen(WorkItemView item) =>
+    private static IEnumerable<OutcomeView> SimpleOutcomes(WorkItemView item) =>
         item.Outcomes.Where(outcome => outcome.Id != OutcomeView.Found && outcome.ReturnsTo.Count < 2);
 
     /// <summary>
     /// Shows conditional fields from the start, because a sheet is filled in at once. A missing value is reported when the sheet is sent.
     /// </summary>
-    private static FieldView Offered(FieldView field, WorkItemView item) =>
+    private static FieldView ShowIfConditional(FieldView field, WorkItemView item)
+    {
         // a row of a list is not asked for its own votes until it is taken out of the list
-        field is { Conditional: true, Shown: false }
-        && !(item.Together is { List: true } row && row.Own.Contains(field.Id))
-            ? field with
-            {
-                Shown = true,
-                Required = false,
-            }
-            : field;
+        var isAnsweredByList = item.Together is { List: true } layout && layout.Own.Contains(field.Id);
+        var isHidden = field is { Conditional: true, Shown: false };
+        return isHidden && !isAnsweredByList ? field with { Shown = true, Required = false } : field;
+    }
 
     /// <summary>Whether the work is done in parts, or requires rows or files that are still missing.</summary>
     private static bool IsAlone(WorkItemView item) =>
@@ -220,7 +189,7 @@ internal static class DrawnSheet
     private static bool IsWide(FieldView field) =>
         field.Type == FieldType.File || field is { Type: FieldType.Repeat, Ballot: null, IsShortList: false };
 
-    /// <summary>Returns a row's columns: those that the drawing names, and those that the step's kind asks of each case.</summary>
+    /// <summary>Returns a row's columns: those that the workflow names, and those that the step's kind asks of each case.</summary>
     private static IEnumerable<string> ColumnsOf(WorkItemView item) =>
         [
             .. item.Together?.Columns ?? [],

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
@@ -19,6 +20,7 @@ public sealed record ReceiverView(int Id, string Name, string Post, int Items, i
 public sealed record HandOverRowView(string Id, string? Subject, string? Step, string? Due, string? Sentence);
 
 /// <param name="Given">items that are already with the receiver or in the queue</param>
+/// <param name="Will">tasks that would be handed over</param>
 public sealed record HandOverView(
     IReadOnlyList<HandOverRowView> Given,
     IReadOnlyList<HandOverRowView> Will,
@@ -92,7 +94,7 @@ public sealed class HandOver(
         IReadOnlyList<WorkItemKey> items,
         PersonId to,
         Language language
-    ) => SortAsync(viewer, items, language, async (@case, item, context) => item.DelegatedBy == viewer.Person
+    ) => ClassifyAsync(viewer, items, language, async (@case, item, context) => item.DelegatedBy == viewer.Person
             && item.ClaimedBy == to
                 ? (Fate.Given, null)
             // a dummy reason; the real one is asked for at the handover itself
@@ -101,12 +103,12 @@ public sealed class HandOver(
                 new Procedures.Running.Delegate(item.Id, to, "–") { By = Actors.For(viewer, @case, item, context) }
             )
                 is { } refusal
-                ? (Fate.Cannot, SentenceOf(refusal).In(language))
+                ? (Fate.Cannot, PaperObstacles.ReasonOf(refusal).In(language))
             : (Fate.Will, null));
 
     /// <summary>Previews giving the items back to the queue. Delegated work would go back to the colleague who delegated it.</summary>
     public Task<HandOverView> PreviewQueueAsync(Viewer viewer, IReadOnlyList<WorkItemKey> items, Language language) =>
-        SortAsync(viewer, items, language, (@case, item, context) => Task.FromResult<(Fate, string?)>(
+        ClassifyAsync(viewer, items, language, (@case, item, context) => Task.FromResult<(Fate, string?)>(
                 WorkItemViews.GoesBackTo(item, viewer.Person) switch
                 {
                     WorkItemViews.Lender => (
@@ -140,7 +142,7 @@ public sealed class HandOver(
     }
 
     /// <param name="fateOf">returns what would happen to an open item, and the sentence to show for it</param>
-    private async Task<HandOverView> SortAsync(
+    private async Task<HandOverView> ClassifyAsync(
         Viewer viewer,
         IReadOnlyList<WorkItemKey> items,
         Language language,
@@ -188,10 +190,7 @@ public sealed class HandOver(
                 )
             );
         }
-        var byFate = sorted.ToLookup(each => each.Fate, each => each.Row);
+        var byFate = sorted.ToLookup(pair => pair.Fate, pair => pair.Row);
         return new([.. byFate[Fate.Given]], [.. byFate[Fate.Will]], [.. byFate[Fate.Cannot]]);
     }
-
-    private static Text SentenceOf(Refusal refusal) =>
-        refusal.Errors.Values.SelectMany(sentences => sentences).FirstOrDefault() ?? refusal.Sentence;
 }

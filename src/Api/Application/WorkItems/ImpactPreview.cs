@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>
 /// Describes, before anybody decides, whom a later step of the case will affect: members by their new cell, posts, organisations, and what
-/// is open in a cell that is dissolved. Need-to-know cases are never counted.
+/// is open in a cell that is dissolved. Restricted cases are never counted.
 /// </summary>
 public sealed class ImpactPreview(OpenCaseStore openCases)
 {
@@ -24,8 +24,8 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
                 : context.OrganisationName(moved.Key);
             sentences.Add(
                 new(
-                    $"{Written(moved.Count())} đảng viên về {to} từ {moved.First().From.Print()}.",
-                    $"{Written(moved.Count())} members go to {to} on {moved.First().From.Print()}."
+                    $"{Number(moved.Count())} đảng viên về {to} từ {moved.First().From.Print()}.",
+                    $"{Number(moved.Count())} members go to {to} on {moved.First().From.Print()}."
                 )
             );
         }
@@ -44,7 +44,7 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
         return [.. sentences.Select(sentence => context.Say(sentence))];
     }
 
-    private async Task<IEnumerable<Text>> OpenInAsync(
+    private async Task<List<Text>> OpenInAsync(
         OrganisationId organisation,
         OrganisationDissolved ended,
         ViewContext context
@@ -52,25 +52,20 @@ public sealed class ImpactPreview(OpenCaseStore openCases)
     {
         var (open, ofCampaigns) = await openCases.CountAtAsync(organisation);
         var posts = context.Organisations.AllPostsAt(organisation).Count(post => post.IsOpenAt(ended.From));
-        return
-        [
-            .. posts == 0
-                ? Array.Empty<Text>()
-                : [new($"{Written(posts)} chức danh ở đó kết thúc.", $"{Written(posts)} posts there end.")],
-            .. open == 0
-                ? Array.Empty<Text>()
-                : [new($"{Written(open)} hồ sơ đang mở chuyển theo.", $"{Written(open)} open cases go along.")],
-            .. ofCampaigns == 0
-                ? Array.Empty<Text>()
-                :
-                [
-                    new(
-                        $"{Written(ofCampaigns)} hồ sơ thuộc các đợt đang chạy; nơi phát động được đề nghị điều chỉnh phạm vi.",
-                        $"{Written(ofCampaigns)} of them belong to campaigns; whoever launched these is asked to adjust the scope."
-                    ),
-                ],
-        ];
+        var sentences = new List<Text>();
+        if (posts > 0)
+            sentences.Add(new($"{Number(posts)} chức danh ở đó kết thúc.", $"{Number(posts)} posts there end."));
+        if (open > 0)
+            sentences.Add(new($"{Number(open)} hồ sơ đang mở chuyển theo.", $"{Number(open)} open cases go along."));
+        if (ofCampaigns > 0)
+            sentences.Add(
+                new(
+                    $"{Number(ofCampaigns)} hồ sơ thuộc các đợt đang chạy; nơi phát động được đề nghị điều chỉnh phạm vi.",
+                    $"{Number(ofCampaigns)} of them belong to campaigns; whoever launched these is asked to adjust the scope."
+                )
+            );
+        return sentences;
     }
 
-    private static string Written(long number) => Procedures.Api.Application.Shared.Written.Number((int)number);
+    private static string Number(long number) => Procedures.Api.Application.Shared.Written.Number((int)number);
 }

@@ -5,14 +5,13 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>
-/// The sort position of a row in an inbox: by due day, newest first, or by name. The next page starts after the position of the last row
+/// The sort position of a row in an inbox: by due date, newest first, or by name. The next page starts after the position of the last row
 /// shown, so no row is skipped when earlier rows are completed in the meantime.
 /// </summary>
 internal readonly record struct InboxPlace(long First, long Second, string Name, Guid Case, int Item)
     : IComparable<InboxPlace>
 {
-    public const string ByDue = "due",
-        ByNew = "new",
+    public const string ByNew = "new",
         ByName = "name";
 
     public static InboxPlace Of(InboxEntry row, string? sort) =>
@@ -55,10 +54,10 @@ internal readonly record struct InboxPlace(long First, long Second, string Name,
     public static InboxPlace? Read(string? cursor) =>
         Cursor.Read(cursor, 4) is [var first, var second, var id, var item]
         && long.TryParse(first, CultureInfo.InvariantCulture, out var firstNumber)
-        && long.TryParse(second, CultureInfo.InvariantCulture, out var two)
+        && long.TryParse(second, CultureInfo.InvariantCulture, out var secondNumber)
         && Guid.TryParse(id, out var @case)
         && int.TryParse(item, CultureInfo.InvariantCulture, out var number)
-            ? new(firstNumber, two, "", @case, number)
+            ? new(firstNumber, secondNumber, "", @case, number)
             : null;
 
     public InboxPlace Named(string name) => this with { Name = NameOrder.Of(name) };

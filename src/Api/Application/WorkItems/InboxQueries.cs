@@ -132,8 +132,8 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
         )
         {
             BindingDeadline = BindingDeadlineOf(first, context),
-            OfMeeting = definitions.Published.Any(drawn =>
-                drawn.Nodes.Values.OfType<HumanStep>().Any(step => step.Agenda == key.Sheet)
+            OfMeeting = definitions.Published.Any(definition =>
+                definition.Nodes.Values.OfType<HumanStep>().Any(step => step.Agenda == key.Sheet)
             ),
         };
     }

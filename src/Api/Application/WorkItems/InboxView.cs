@@ -59,7 +59,7 @@ public sealed record InboxView(
 /// <param name="Name">the name of the work on the sheet</param>
 /// <param name="Count">rows that wait</param>
 /// <param name="Deadline">that of its most urgent row</param>
-/// <param name="On">the day to which these rows were put off</param>
+/// <param name="On">the date to which these rows were put off</param>
 public sealed record InboxSheetView(
     string Key,
     string Name,
@@ -69,7 +69,7 @@ public sealed record InboxSheetView(
     DateOnly? On
 )
 {
-    /// <summary>The earliest of all limits over the work: the step's own, those over several steps, and that of a written vote.</summary>
+    /// <summary>The earliest deadline of the task: the step's own, those over several steps, and that of a written vote.</summary>
     public DeadlineView? BindingDeadline { get; init; }
 
     /// <summary>The name of the campaign that the rows belong to; null if they belong to none.</summary>
@@ -87,7 +87,7 @@ public sealed record InboxOnlyView(int Late, int Week, int Returned, int Draft);
 /// <param name="Count">items of the group on all pages</param>
 public sealed record InboxGroupView(string Key, string Name, int Count);
 
-/// <summary>One row of the inbox. It has the properties of a work item, without the form.</summary>
+/// <summary>One row of the inbox. It has the properties of a task, without the form.</summary>
 /// <param name="State">open, claimed, confirm, done or closed</param>
 /// <param name="DoneOn">when it was done, in the box "done"</param>
 /// <param name="DraftOn">the day on which the viewer last saved a draft of it</param>
@@ -107,10 +107,10 @@ public sealed record InboxRowView(
     DateOnly? DraftOn = null
 )
 {
-    /// <summary>The earliest of all limits over the work: the step's own, those over several steps, and that of a written vote.</summary>
+    /// <summary>The earliest deadline of the task: the step's own, those over several steps, and that of a written vote.</summary>
     public DeadlineView? BindingDeadline { get; init; }
 
-    /// <summary>The viewer has the work in place of somebody else or by name, not through a post of their own.</summary>
+    /// <summary>The viewer has the task in place of somebody else or by name, not through a post of their own.</summary>
     public bool InPlace { get; init; }
 
     /// <summary>

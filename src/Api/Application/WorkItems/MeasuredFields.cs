@@ -12,14 +12,14 @@ namespace Procedures.Api.Application.WorkItems;
 /// </summary>
 internal static class MeasuredFields
 {
-    public static FieldView Of(FieldView field, Offer offer, ViewContext context) =>
-        offer.Scores.TryGetValue(field.Id, out var scores) ? field with { Scores = Scores(scores, context) }
-        : field is { Id: GradedFields.Votes, Type: FieldType.Repeat } && offer.Sheet?.Ballot is { } ballot
-            ? field with
-            {
-                Ballot = WithUsualGrade(Ballot(ballot, context), ballot.Proposed),
-            }
-        : field;
+    public static FieldView Of(FieldView field, Offer offer, ViewContext context)
+    {
+        if (offer.Scores.TryGetValue(field.Id, out var scores))
+            return field with { Scores = Scores(scores, context) };
+        if (field is { Id: GradedFields.Votes, Type: FieldType.Repeat } && offer.Sheet?.Ballot is { } ballot)
+            return field with { Ballot = WithUsualGrade(Ballot(ballot, context), ballot.Proposed) };
+        return field;
+    }
 
     private static BallotView WithUsualGrade(BallotView ballot, string? proposed) =>
         ballot with

@@ -11,7 +11,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Builds the view of one open work item for one viewer, part by part.</summary>
+/// <summary>Builds the view of one open task for one viewer, part by part.</summary>
 internal sealed class OpenWorkItem(
     CaseState @case,
     WorkItem item,
@@ -29,7 +29,7 @@ internal sealed class OpenWorkItem(
     );
 
     /// <summary>The values with which the form starts.</summary>
-    private readonly JsonElement start = BulkCommands.Over(offer.AsLastMeeting, offer.Prefill) ?? offer.Prefill;
+    private readonly JsonElement initialValues = BulkCommands.Over(offer.AsLastMeeting, offer.Prefill) ?? offer.Prefill;
 
     private PersonId Viewer => context.Viewer.Person;
 
@@ -65,9 +65,9 @@ internal sealed class OpenWorkItem(
             ClaimedBy = CaseViews.Claimed(item, context),
             Returned = CaseViews.Returned(item, definition, context),
             GoesBackTo = WorkItemViews.GoesBackTo(item, Viewer),
-            Instructions = Say(step.Instructions),
+            Instructions = Translate(step.Instructions),
             Basis = Words.Basis(step.Basis, offer.BasisOn ?? context.Today, context),
-            Trouble = Say(offer.Trouble),
+            Trouble = Translate(offer.Trouble),
             EmptyBody = offer.EmptyBody,
             Warnings = [.. offer.Warnings.Select(warning => context.Say(warning))],
             Obstacles = MayDoWork && !context.Viewer.ReadsCopy ? offer.Obstacles : [],
@@ -88,7 +88,7 @@ internal sealed class OpenWorkItem(
             FindsOutcome = offer.FindsOutcome,
             StandsAlone = step.StandsAlone && offer.Part?.Act is null,
             Decides = step.Decides,
-            Act = Say(ButtonLabel),
+            Act = Translate(ButtonLabel),
             Together = SharedRow(),
             ToConfirm = EnteredByFirstPerson(sources),
             Prints = definition.Papers.Any(paper => paper.Of.Contains(step.Id)),
@@ -132,7 +132,7 @@ internal sealed class OpenWorkItem(
 
     private FormSources Sources(FormDraft? draft, bool demo) =>
         new(
-            Values: draft?.Data ?? start,
+            Values: draft?.Data ?? initialValues,
             Examples: demo && !AwaitsConfirmation ? offer.Examples : null,
             OptionsOf: Options,
             Shown: field => !offer.NotAsked.Contains(field.Id)
@@ -140,7 +140,7 @@ internal sealed class OpenWorkItem(
         {
             Demanded = field => offer.Demanded.Contains(field.Id),
             MayBeDemanded = offer.MayBeDemanded.Contains,
-            Given = start,
+            Given = initialValues,
             OriginOf = OriginOf,
         };
 
@@ -160,8 +160,8 @@ internal sealed class OpenWorkItem(
         if (offer.Meeting is not { } meeting || context.Viewer.ReadsCopy)
             return null;
         var isUnchanged =
-            meeting.Sheet.TryGetProperty(field, out var taken)
-            && Value.From(taken).Print() == Value.From(shown).Print();
+            meeting.Sheet.TryGetProperty(field, out var copied)
+            && Value.From(copied).Print() == Value.From(shown).Print();
         return isUnchanged
             ? context.Say(
                 $"Lấy từ phiên họp cùng ngày, hồ sơ {meeting.CaseNumber}",
@@ -181,12 +181,12 @@ internal sealed class OpenWorkItem(
 
     private FieldView WithRules(FieldView field)
     {
-        var drawn = step.Field(field.Id);
+        var defined = step.Field(field.Id);
         return MeasuredFields.Of(field, offer, context) with
         {
-            OnlyWith = drawn is null ? null : step.OnlyWith(drawn),
-            RequiredWithIt = drawn?.RequiredWhen is not null,
-            IsExpected = offer.Expected.Contains(field.Id) || drawn?.Key == true,
+            OnlyWith = defined is null ? null : step.OnlyWith(defined),
+            RequiredWithIt = defined?.RequiredWhen is not null,
+            IsExpected = offer.Expected.Contains(field.Id) || defined?.Key == true,
             LikelyDays = [.. offer.LikelyDays.GetValueOrDefault(field.Id, []).Select(DayOption)],
         };
     }
@@ -225,7 +225,7 @@ internal sealed class OpenWorkItem(
         where needed.Outcomes.Any(outcome => definition.Makes(step, outcome, needed.Code))
         let line = definition.DossierLine(needed.Code)
         where line is not null
-        select Say(line.Name);
+        select Translate(line.Name);
 
     private IEnumerable<OutcomeView> Outcomes(IReadOnlySet<string> hidden)
     {
@@ -233,7 +233,7 @@ internal sealed class OpenWorkItem(
             yield return ComputedOutcome();
         foreach (var offered in offer.Outcomes)
         {
-            // only the person who does the step learns that it can end in a need-to-know way
+            // only the person who does the step learns that it can end in a restricted way
             if (!offered.Outcome.Class.IsNeedToKnow() || MayDoWork)
                 yield return OutcomeOf(offered, hidden);
         }
@@ -254,7 +254,7 @@ internal sealed class OpenWorkItem(
     private OutcomeView OutcomeOf(OfferedOutcome offered, IReadOnlySet<string> hidden)
     {
         var outcome = offered.Outcome;
-        // whoever does a secret step is in the circle of the other secret steps
+        // the assignee of a restricted step has access to the other restricted steps
         var isInCircle = step.Class.IsNeedToKnow() && MayDoWork;
         var returnsTo = offered
             .ReturnsTo.Where(to => isInCircle || !hidden.Contains(to))
@@ -328,5 +328,5 @@ internal sealed class OpenWorkItem(
         return officers.Any(officer => officer.Person == Viewer);
     }
 
-    private string? Say(Text? text) => text is { } given ? context.Say(given) : null;
+    private string? Translate(Text? text) => text is { } given ? context.Say(given) : null;
 }

@@ -8,7 +8,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>A submitted row of a shared sheet: its completion, or the day to which it is put off.</summary>
+/// <summary>A submitted row of a shared sheet: its completion, or the date to which it is put off.</summary>
 public sealed record SheetRowRequest(WorkItemKey Key, CompleteRequest? Completion, PutOffRequest? PutOff = null);
 
 /// <summary>
@@ -19,7 +19,7 @@ public sealed class SheetCommands(
     SheetStore sheets,
     CaseRunner runner,
     CaseDryRun dryRuns,
-    WorkItemCommands acts,
+    WorkItemCommands taskCommands,
     WorkGuards guards,
     Views views
 )
@@ -37,23 +37,23 @@ public sealed class SheetCommands(
             views.Context(viewer, Language.Vietnamese),
             async ofGuards =>
             {
-                var within = commands.Where((_, at) => ofGuards[at] is null).ToArray();
+                var allowed = commands.Where((_, at) => ofGuards[at] is null).ToArray();
                 var results = await runner.HandleInOrderAsync([
-                    .. within.Select(command => (command.Case.Id, command.Command)),
+                    .. allowed.Select(command => (command.Case.Id, command.Command)),
                 ]);
                 return commands
                     .Zip(ofGuards)
                     .Where(pair => pair.Second is not null)
-                    .Concat(within.Zip(results.Select(result => CaseCommands.Result(result).Refusal)));
+                    .Concat(allowed.Zip(results.Select(result => CaseCommands.Result(result).Refusal)));
             }
         );
         foreach (var (entry, refusal) in written)
             refusals[entry.At] = refusal;
         // these rows were done or claimed in the meantime; the single command reports what happened to each
         foreach (var at in Missing(refusals, commands))
-            refusals[at] = rows[at] is { PutOff: { } off } row
-                ? (await acts.PutOffAsync(viewer, row.Key, off)).Refusal
-                : (await acts.CompleteAsync(viewer, rows[at].Key, rows[at].Completion!)).Refusal;
+            refusals[at] = rows[at] is { PutOff: { } putOff } row
+                ? (await taskCommands.PutOffAsync(viewer, row.Key, putOff)).Refusal
+                : (await taskCommands.CompleteAsync(viewer, rows[at].Key, rows[at].Completion!)).Refusal;
         return refusals;
     }
 
@@ -65,11 +65,11 @@ public sealed class SheetCommands(
     )
     {
         var (refusals, commands) = await CommandsAsync(viewer, sheet, rows);
-        (CaseState, Command)[] asked = [.. commands.Select(command => (command.Case, command.Command))];
+        (CaseState, Command)[] batch = [.. commands.Select(command => (command.Case, command.Command))];
         foreach (
             var (entry, ofEngine, ofGuards) in commands.Zip(
-                await dryRuns.RefusalsOfAsync(asked),
-                await guards.CheckAsync(asked, views.Context(viewer, Language.Vietnamese))
+                await dryRuns.RefusalsOfAsync(batch),
+                await guards.CheckAsync(batch, views.Context(viewer, Language.Vietnamese))
             )
         )
             refusals[entry.At] = ofEngine ?? ofGuards;
@@ -106,8 +106,8 @@ public sealed class SheetCommands(
                 (
                     at,
                     found.State,
-                    row.PutOff is { } off
-                        ? WorkItemCommands.PutOffCommand(row.Key, off, by)
+                    row.PutOff is { } putOff
+                        ? WorkItemCommands.PutOffCommand(row.Key, putOff, by)
                         : StandingPassages.AddTo(CompleteRequests.ToCommand(row.Key, row.Completion!, by), found)
                 )
             );

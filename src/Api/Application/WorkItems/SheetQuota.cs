@@ -8,6 +8,7 @@ namespace Procedures.Api.Application.WorkItems;
 /// <param name="Refuses">true: the sheet cannot be decided while a row is over the quota; false: the quota is only shown</param>
 /// <param name="Grades">ids, best first</param>
 /// <param name="Field">the field that holds a row's grade; null if the votes determine the grade</param>
+/// <param name="Drawn">the quota as the workflow defines it</param>
 public sealed record SheetQuota(
     OfferedQuota Drawn,
     bool Refuses,
@@ -40,30 +41,28 @@ public sealed record SheetQuota(
         ];
         if (rows.FirstOrDefault()?.Item is not { } first)
             return null;
-        var drawn = first.Together!.Quota!;
-        var ballot = first
-            .Form.Fields.Select(field => field.Ballot)
-            .FirstOrDefault(otherBallot => otherBallot is not null);
+        var offered = first.Together!.Quota!;
+        var ballot = first.Form.Fields.Select(field => field.Ballot).FirstOrDefault(candidate => candidate is not null);
         // if there is no vote, the grade is chosen in a field
-        var field = first.Form.Fields.FirstOrDefault(otherField =>
-            otherField.Type == FieldType.Choice && otherField.Options?.Any(option => option.Id == drawn.Grade) == true
+        var field = first.Form.Fields.FirstOrDefault(candidate =>
+            candidate.Type == FieldType.Choice && candidate.Options?.Any(option => option.Id == offered.Grade) == true
         );
         OptionView[] grades = ballot is not null
             ? [.. ballot.Grades.Select(grade => new OptionView(grade.Id, grade.Short))]
             : [.. field?.Options ?? []];
-        if (grades.All(grade => grade.Id != drawn.Grade))
+        if (grades.All(grade => grade.Id != offered.Grade))
             return null;
         ImmutableArray<string> order = [.. grades.Select(grade => grade.Id)];
         var counted = rows.Select(row => RowOf(row, field?.Id, isDecided(row)));
         var groups = QuotaCounting.Count(
-            drawn.Cap,
+            offered.Cap,
             order,
-            drawn.Grade,
-            drawn.Groups,
+            offered.Grade,
+            offered.Groups,
             counted.Concat(others),
             ballot?.Needed ?? 0
         );
-        var quota = new SheetQuota(drawn, drawn.Refuses, grades, field?.Id, []);
+        var quota = new SheetQuota(offered, offered.Refuses, grades, field?.Id, []);
         var best = new Text(quota.Grade.Label);
         var lower = new Text(quota.Lower.Label);
         return quota with
@@ -93,18 +92,18 @@ public sealed record SheetQuota(
         return own with
         {
             Key = row.Key.ToString(),
-            Grade = Word(chosen) is { Length: > 0 } typed ? typed : own.Grade,
-            TieFor = int.TryParse(Word(GradedFields.TieFor), CultureInfo.InvariantCulture, out var votes)
+            Grade = TextOf(chosen) is { Length: > 0 } typed ? typed : own.Grade,
+            TieFor = int.TryParse(TextOf(GradedFields.TieFor), CultureInfo.InvariantCulture, out var votes)
                 ? votes
                 : null,
-            TakesNoPlace = Word(GradedFields.Down) == "true" || !isDecided,
+            TakesNoPlace = TextOf(GradedFields.Down) == "true" || !isDecided,
         };
 
-        string? Word(string? field) =>
-            field is null ? null
-            : row.Item.Form.Fields.FirstOrDefault(otherField => otherField.Id == field)?.Value is not { } value ? null
-            : value.ValueKind == JsonValueKind.String ? value.GetString()
-            : value.GetRawText();
+        string? TextOf(string? field)
+        {
+            var value = row.Item.Form.Fields.FirstOrDefault(candidate => candidate.Id == field)?.Value;
+            return value is { ValueKind: JsonValueKind.String } text ? text.GetString() : value?.GetRawText();
+        }
     }
 }
 

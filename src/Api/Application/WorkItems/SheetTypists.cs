@@ -9,12 +9,12 @@ namespace Procedures.Api.Application.WorkItems;
 public sealed class SheetTypists(SheetStore sheets, TimeProvider time)
 {
     /// <summary>A person who has not typed for this long is taken to have left.</summary>
-    private static readonly TimeSpan ASitting = TimeSpan.FromHours(4);
+    private static readonly TimeSpan IdleLimit = TimeSpan.FromHours(4);
 
     /// <summary>"Đồng chí Rơ Châm Bình cũng đang ghi phiếu này (20:11)."; null: nobody else is there.</summary>
-    public async Task<string?> SayAsync(PersonId but, SheetKey sheet, Language language)
+    public async Task<string?> SayAsync(PersonId except, SheetKey sheet, Language language)
     {
-        var others = await sheets.TypistsAsync(but, sheet, Instant.From(time.GetUtcNow() - ASitting));
+        var others = await sheets.TypistsAsync(except, sheet, Instant.From(time.GetUtcNow() - IdleLimit));
         if (others.Count == 0)
             return null;
         var names = string.Join(", ", others.Select(other => $"{other.Name} ({other.At.InVietnam:HH:mm})"));

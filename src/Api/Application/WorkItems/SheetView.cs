@@ -34,7 +34,7 @@ public sealed record SheetView(
                         done.By == default ? context.Say("Hệ thống", "System") : context.NameOf(done.By),
                         done.Number,
                         done.Words is { } words ? context.Say(words) : null,
-                        step.Parts.All(otherPart => otherPart.Id != done.Part || !otherPart.Stands)
+                        step.Parts.All(defined => defined.Id != done.Part || !defined.Stands)
                     )),
             ],
             [

@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.WorkItems;
 /// <summary>Builds the items that the forms of a sitting show.</summary>
 public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseDryRun dryRun)
 {
-    private static readonly ImmutableArray<Field> OfPuttingOff =
+    private static readonly ImmutableArray<Field> PostponementFields =
     [
         new(MeetingFields.Reason, FieldType.Text, new("Lý do hoãn", "Why it is put off")) { Required = true },
         new(MeetingFields.NewDate, FieldType.Date, new("Hoãn đến ngày", "Put off to")) { Required = true },
@@ -31,7 +31,10 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
         if (work.Step == sitting.Step.AgendaStep)
         {
             var chosen = view.Typed is null ? sitting.Case.Agenda?.Select(ItemRows.Key) : ItemRows.In(form).Keys;
-            return view with { Waiting = Chosen(await sittings.WaitingAsync(sitting, context), chosen?.ToList()) };
+            return view with
+            {
+                Waiting = WithPositions(await sittings.WaitingAsync(sitting, context), chosen?.ToList()),
+            };
         }
         return work == sitting.Holding && work.Pending is null
             ? view with
@@ -42,7 +45,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
     }
 
     /// <param name="chosen">null if nobody has chosen yet; the proposed items are then selected</param>
-    private static SittingItemView[] Chosen(IReadOnlyList<SittingItemView> waiting, List<WorkItemKey>? chosen)
+    private static SittingItemView[] WithPositions(IReadOnlyList<SittingItemView> waiting, List<WorkItemKey>? chosen)
     {
         chosen ??= [.. waiting.Where(item => item.IsProposed).Select(item => item.Id)];
         var positions = chosen.Index().ToDictionary(key => key.Item, key => (int?)key.Index + 1);
@@ -88,7 +91,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
                     ItemWays.Own => await WithCountsAsync(view, vote, ItemRows.OnDay(entry, day), by, context),
                     ItemWays.PutOff => view with
                     {
-                        Fields = FieldViews.Of(OfPuttingOff, FormSources.None with { Values = entry }, context),
+                        Fields = FieldViews.Of(PostponementFields, FormSources.None with { Values = entry }, context),
                     },
                     _ => view,
                 }
@@ -140,7 +143,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
             [
                 .. own.Select(field =>
                     field.Id == VoteSheetFields.Form
-                        ? FormsOfSitting(field, context)
+                        ? WithVotingMethods(field, context)
                         : field with
                         {
                             Value = field.Value ?? FieldViews.At(offer.Prefill, field.Id),
@@ -150,7 +153,7 @@ public sealed class SittingForms(SittingQueries sittings, OpenVotes votes, CaseD
         };
     }
 
-    private static FieldView FormsOfSitting(FieldView field, ViewContext context)
+    private static FieldView WithVotingMethods(FieldView field, ViewContext context)
     {
         OptionView[] all =
         [

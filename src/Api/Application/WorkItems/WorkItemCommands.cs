@@ -13,13 +13,13 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <param name="Version">the version of the work item that the user saw; null: the current one</param>
+/// <param name="Version">the version of the task that the user saw; null: the current one</param>
 public sealed record PutOffRequest(string? Reason, DateOnly? NewDate, int? Version = null);
 
 /// <summary>The saved draft, or else the refusal and the draft that another page has saved.</summary>
 public sealed record DraftSaving(Draft? Saved, Refusal? Refusal = null, Draft? Other = null);
 
-/// <summary>Runs commands on work items, for pages and the API.</summary>
+/// <summary>Runs commands on tasks, for pages and the API.</summary>
 public sealed class WorkItemCommands(
     CaseRunner runner,
     CaseDryRun dryRuns,
@@ -31,7 +31,7 @@ public sealed class WorkItemCommands(
 )
 {
     /// <summary>A page asks for the errors of a form, for the work that it ends and for its papers. One dry run answers all three.</summary>
-    private static readonly PageCache<(WorkItemKey, PersonId, CompleteRequest, Draft?), Decision> Tried = new();
+    private static readonly PageCache<(WorkItemKey, PersonId, CompleteRequest, Draft?), Decision> DryRunCache = new();
 
     public Task<ActResult> CompleteAsync(
         Viewer viewer,
@@ -39,11 +39,11 @@ public sealed class WorkItemCommands(
         CompleteRequest request,
         Idempotency? idempotency = null
     ) =>
-        CompleteRequests.Validate(request) is { } wrong
-            ? Task.FromResult(ActResult.No(wrong))
+        CompleteRequests.Validate(request) is { } invalid
+            ? Task.FromResult(ActResult.No(invalid))
             : DoAsync(viewer, key, by => CompleteRequests.ToCommand(key, request, by), idempotency);
 
-    /// <summary>Completes a work item and others with it, in one commit. When the first is refused, nothing is done.</summary>
+    /// <summary>Completes a task and others with it, in one commit. When the first is refused, nothing is done.</summary>
     /// <returns>the result of the first item, and the refusal of each other item (null if it was completed)</returns>
     internal async Task<(ActResult Result, IReadOnlyList<Refusal?> Refusals)> CompleteWithAsync(
         Viewer viewer,
@@ -112,8 +112,8 @@ public sealed class WorkItemCommands(
         CompleteRequest request
     )
     {
-        if (CompleteRequests.Validate(request) is { } wrong)
-            return (null, wrong);
+        if (CompleteRequests.Validate(request) is { } invalid)
+            return (null, invalid);
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open)
             return (null, Refusal.AlreadyDone);
         var context = views.Context(viewer, Language.Vietnamese);
@@ -122,7 +122,7 @@ public sealed class WorkItemCommands(
             request,
             Actors.For(viewer, open.State, open.Item, context)
         );
-        var decision = await Tried.GetAsync((key, viewer.Person, request, open.Draft), async () =>
+        var decision = await DryRunCache.GetAsync((key, viewer.Person, request, open.Draft), async () =>
             await guards.CheckBeforeApprovalAsync(open.State, command, context) is { } refusal
                 ? Decision.Refuse(refusal)
                 : await dryRuns.TryAsync(open.State, command)
@@ -259,7 +259,7 @@ public sealed class WorkItemCommands(
                 null,
                 await cases.FindAsync(viewer.ForReads(), key.Case) is null ? Refusals.NotFound : Refusal.AlreadyDone
             );
-        if (found.Item.ClaimedBy is { } holder && holder != viewer.Person)
+        if (found.Item.ClaimedBy is { } claimant && claimant != viewer.Person)
             return new(null, Refusal.ClaimedByAnother(found.Item));
         var passages = request.Passages ?? (found.Draft is { } before ? FormDraft.PassagesIn(before) : null);
         var data = FormDraft.Write(request with { Passages = passages }, found.Item.Version);
@@ -313,19 +313,19 @@ public sealed class WorkItemCommands(
         var context = views.Context(viewer, Language.Vietnamese);
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is { } open)
         {
-            var asked = command(Actors.For(viewer, open.State, open.Item, context));
-            if (asked is CompleteWorkItem sent)
-                asked = StandingPassages.AddTo(sent, open);
+            var toRun = command(Actors.For(viewer, open.State, open.Item, context));
+            if (toRun is CompleteWorkItem sent)
+                toRun = StandingPassages.AddTo(sent, open);
             if (
-                asked is CompleteWorkItem completion
+                toRun is CompleteWorkItem completion
                 && Sitting.Of(open.State, views.Definition(open.State)) is { } sitting
                 && sitting.HasItemsAt(open.Item)
             )
                 return await sittings.CompleteAsync(sitting, open.Item, completion, context, idempotency);
-            return await guards.WriteAsync([(open.State, asked)], context, async refusals =>
+            return await guards.WriteAsync([(open.State, toRun)], context, async refusals =>
                 refusals is [{ } refusal]
                     ? ActResult.No(refusal)
-                    : CaseCommands.Result(await runner.HandleAsync(key.Case, asked, idempotency))
+                    : CaseCommands.Result(await runner.HandleAsync(key.Case, toRun, idempotency))
             );
         }
         // The item is not open. If the viewer may know that it existed, the engine reports what happened to it.

@@ -13,7 +13,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Reads single work items for one viewer.</summary>
+/// <summary>Reads single tasks for one viewer.</summary>
 public sealed class WorkItemQueries(
     CaseStore cases,
     SheetStore sheets,
@@ -22,7 +22,7 @@ public sealed class WorkItemQueries(
     InboxQueries inbox,
     MemberStore members,
     DemoMode demo,
-    ImpactPreview foreseen,
+    ImpactPreview impacts,
     QuotaGuard quota,
     SittingForms sittingForms
 )
@@ -34,7 +34,7 @@ public sealed class WorkItemQueries(
     public const int LongList = 100;
 
     /// <summary>
-    /// Returns a work item, or null if the viewer may not see it. <paramref name="typed"/> holds the form's current values, which are shown
+    /// Returns a task, or null if the viewer may not see it. <paramref name="typed"/> holds the form's current values, which are shown
     /// instead of the draft.
     /// </summary>
     public async Task<WorkItemView?> WorkItemAsync(
@@ -66,7 +66,7 @@ public sealed class WorkItemQueries(
             {
                 Examples = await quota.WithinAsync(offer.Examples, found.State, found.Item, by, context),
             };
-        context = await NamingAsync(
+        context = await WithMemberNamesAsync(
             viewer,
             (offer.Step ?? definition.Step(found.Item.Step)).Fields,
             offer.Prefill,
@@ -93,7 +93,7 @@ public sealed class WorkItemQueries(
                 Sitting = await sittingForms.OfAsync(sitting, found.Item, draft?.Data ?? offer.Prefill, by, context),
             };
         if (!offer.Foreseen.IsEmpty)
-            item = item with { Foreseen = await foreseen.OfAsync(offer.Foreseen, context) };
+            item = item with { Foreseen = await impacts.OfAsync(offer.Foreseen, context) };
         if (readingAgenda is null)
             return item;
         var agenda = await readingAgenda;
@@ -110,18 +110,18 @@ public sealed class WorkItemQueries(
         var (ofMeeting, waiting) = await inbox.AgendaAsync(sheet, meeting.State.Organisation, context);
         var ownKey = new WorkItemKey(meeting.State.Id, meeting.Item.Id);
         var lines = waiting.Where(other => other.Key != ownKey).Take(MostLines).ToArray();
-        var works = new Dictionary<WorkItemKey, WorkItemView>();
+        var tasks = new Dictionary<WorkItemKey, WorkItemView>();
         foreach (var keys in lines.GroupBy(line => line.Sheet, line => line.Key))
         foreach (var work in await OnSheetAsync(context.Viewer, keys.Key, context.Language, keys.ToHashSet()))
-            works.Add(WorkItemKey.Parse(work.Id, null), work);
+            tasks.Add(WorkItemKey.Parse(work.Id, null), work);
         var open = lines
-            .Select(line => works.GetValueOrDefault(line.Key))
+            .Select(line => tasks.GetValueOrDefault(line.Key))
             .OfType<WorkItemView>()
             .Where(work => work is { Mine: true, State: "open" or "claimed" });
         return (ofMeeting, [.. open.Select(AgendaLines.Of)]);
     }
 
-    /// <summary>Returns the dossier lines of a work item with all their photos. Only the case's history has those.</summary>
+    /// <summary>Returns the dossier lines of a task with all their photos. Only the case's history has those.</summary>
     public async Task<IReadOnlyList<DossierLineView>> DossierWithScansAsync(Viewer viewer, WorkItemView item)
     {
         var found = await cases.FindAsync(viewer.ForReads(), WorkItemKey.Parse(item.Id, null).Case);
@@ -176,13 +176,13 @@ public sealed class WorkItemQueries(
     }
 
     /// <summary>In a demo, fills the rest of a started form with examples. Null if there are none for the viewer.</summary>
-    public async Task<JsonElement?> FillByExampleAsync(Viewer viewer, WorkItemKey key, CompleteRequest begun)
+    public async Task<JsonElement?> FillByExampleAsync(Viewer viewer, WorkItemKey key, CompleteRequest request)
     {
         if (!demo.On || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found)
             return null;
         var context = views.Context(viewer, Language.Vietnamese);
         var by = Actors.For(viewer, found.State, found.Item, context);
-        var form = await dryRuns.FillByExampleAsync(found.State, CompleteRequests.ToCommand(key, begun, by));
+        var form = await dryRuns.FillByExampleAsync(found.State, CompleteRequests.ToCommand(key, request, by));
         return await quota.WithinAsync(form, found.State, found.Item, by, context);
     }
 
@@ -216,7 +216,7 @@ public sealed class WorkItemQueries(
     /// Adds the names of the members in the form to the context. For ids that the viewer typed, it adds only names that the viewer could
     /// look up anyway.
     /// </summary>
-    private async Task<ViewContext> NamingAsync(
+    private async Task<ViewContext> WithMemberNamesAsync(
         Viewer viewer,
         ImmutableArray<Field> fields,
         JsonElement? given,
@@ -253,38 +253,68 @@ public sealed class WorkItemQueries(
             only is null ? null : (@case, item) => only.Contains(new(@case, item))
         );
         var context = await views.ContextAsync(viewer, language, rows.Select(row => row.State));
-        var found = rows.Select(row => new SheetRowFound(
+        var found = rows.Select(row => new LoadedRow(
                 row,
                 views.Definition(row.State),
                 Actors.For(viewer, row.State, row.Item, context)
             ))
             .ToArray();
         // among rows with the same questions, only the first one gets a full form
-        HashSet<SheetRowFound> brief =
+        HashSet<LoadedRow> brief =
             rows.Count <= LongList
                 ? []
                 :
                 [
                     .. found
                         .Where(row => row is { Work.Draft: null, Step: { Together.List: true, Dossier.IsEmpty: true } })
-                        .GroupBy(row => row.Asked)
+                        .GroupBy(row => row.FormKey)
                         .SelectMany(alike => alike.Skip(1)),
                 ];
-        SheetRowFound[] full = [.. found.Where(row => !brief.Contains(row))];
-        var drafts = full.Select(row => row.Work.Draft is { } kept ? FormDraft.Read(kept) : null).ToArray();
-        HashSet<SheetRowFound> like =
-            rows.Count <= LongList ? [] : [.. full.GroupBy(row => row.Asked).SelectMany(alike => alike.Skip(1))];
+        LoadedRow[] full = [.. found.Where(row => !brief.Contains(row))];
+        var items = await FullViewsAsync(full, isLongList: rows.Count > LongList, context);
+        if (brief.Count == 0)
+            return items;
+        var first = full.Zip(items)
+            .Where(pair => pair.First.Work.Draft is null)
+            .GroupBy(pair => pair.First.FormKey)
+            .ToDictionary(alike => alike.Key, alike => alike.First().Second);
+        LoadedRow[] others = [.. brief];
+        var shown = await dryRuns.RowsAsync([
+            .. others.Select(row => new SheetDryRun(row.Work.State, row.Work.Item, row.By)),
+        ]);
+        items.AddRange(
+            others.Select(
+                (row, at) =>
+                    WorkItemViews.Like(
+                        first[row.FormKey],
+                        row.Work.State,
+                        row.Work.Item,
+                        row.Definition,
+                        shown[at],
+                        context
+                    )
+            )
+        );
+        return items;
+    }
+
+    private async Task<List<WorkItemView>> FullViewsAsync(LoadedRow[] rows, bool isLongList, ViewContext context)
+    {
+        var drafts = rows.Select(row => row.Work.Draft is { } stored ? FormDraft.Read(stored) : null).ToArray();
+        HashSet<LoadedRow> similar = !isLongList
+            ? []
+            : [.. rows.GroupBy(row => row.FormKey).SelectMany(alike => alike.Skip(1))];
         var offers = await dryRuns.OfferManyAsync(
             [
-                .. full.Zip(drafts, (row, draft) =>
-                    new SheetDryRun(row.Work.State, row.Work.Item, row.By, draft?.Data, like.Contains(row))
+                .. rows.Zip(drafts, (row, draft) =>
+                    new SheetDryRun(row.Work.State, row.Work.Item, row.By, draft?.Data, similar.Contains(row))
                 ),
             ],
             withExamples: demo.On
         );
-        var secret = full.DistinctBy(row => row.Definition.VersionId)
+        var secret = rows.DistinctBy(row => row.Definition.VersionId)
             .ToDictionary(row => row.Definition.VersionId, row => row.Definition.SecretSteps());
-        WorkItemView Show(SheetRowFound row, int at) =>
+        WorkItemView Show(LoadedRow row, int at) =>
             WorkItemViews.Of(
                 row.Work.State,
                 row.Work.Item,
@@ -295,42 +325,19 @@ public sealed class WorkItemQueries(
                 secret[row.Definition.VersionId].Except([row.Step.Id]),
                 context
             );
-        var items = (like.Count == 0 ? full.Select(Show) : full.AsParallel().AsOrdered().Select(Show)).ToList();
-        if (like.Count > 0)
+        var items = (similar.Count == 0 ? rows.Select(Show) : rows.AsParallel().AsOrdered().Select(Show)).ToList();
+        if (similar.Count > 0)
         {
-            var whole = full.Zip(items)
-                .Where(pair => !like.Contains(pair.First))
-                .ToDictionary(pair => pair.First.Asked, pair => pair.Second);
+            var whole = rows.Zip(items)
+                .Where(pair => !similar.Contains(pair.First))
+                .ToDictionary(pair => pair.First.FormKey, pair => pair.Second);
             items =
             [
-                .. full.Zip(items, (row, item) =>
-                    like.Contains(row) ? WorkItemViews.ChoosingAs(whole[row.Asked], item) : item
+                .. rows.Zip(items, (row, item) =>
+                    similar.Contains(row) ? WorkItemViews.ChoosingAs(whole[row.FormKey], item) : item
                 ),
             ];
         }
-        if (brief.Count == 0)
-            return items;
-        var first = full.Zip(items)
-            .Where(pair => pair.First.Work.Draft is null)
-            .GroupBy(pair => pair.First.Asked)
-            .ToDictionary(alike => alike.Key, alike => alike.First().Second);
-        SheetRowFound[] others = [.. brief];
-        var shown = await dryRuns.RowsAsync([
-            .. others.Select(row => new SheetDryRun(row.Work.State, row.Work.Item, row.By)),
-        ]);
-        items.AddRange(
-            others.Select(
-                (row, at) =>
-                    WorkItemViews.Like(
-                        first[row.Asked],
-                        row.Work.State,
-                        row.Work.Item,
-                        row.Definition,
-                        shown[at],
-                        context
-                    )
-            )
-        );
         return items;
     }
 
@@ -345,7 +352,7 @@ public sealed class WorkItemQueries(
     {
         if (typed.Count == 0)
             return [];
-        var (rows, context) = await TypedAsync(viewer, sheet, typed, language);
+        var (rows, context) = await DryRunsAsync(viewer, sheet, typed, language);
         var lines = await dryRuns.RowsAsync([.. rows.Select(row => row.DryRun)]);
         return rows.Zip(lines)
             .Where(pair => pair.Second.Warnings.Length > 0)
@@ -368,7 +375,7 @@ public sealed class WorkItemQueries(
     {
         if (typed.Count == 0)
             return [];
-        var (rows, context) = await TypedAsync(viewer, sheet, typed, language);
+        var (rows, context) = await DryRunsAsync(viewer, sheet, typed, language);
         var offers = await dryRuns.OfferManyAsync([.. rows.Select(row => row.DryRun)], withExamples: false);
         return rows.Zip(offers)
             .ToDictionary(
@@ -382,7 +389,7 @@ public sealed class WorkItemQueries(
     }
 
     /// <summary>Returns a dry run with the typed values for each typed row.</summary>
-    private async Task<((WorkItemKey Key, SheetDryRun DryRun)[] Rows, ViewContext Context)> TypedAsync(
+    private async Task<((WorkItemKey Key, SheetDryRun DryRun)[] Rows, ViewContext Context)> DryRunsAsync(
         Viewer viewer,
         SheetKey sheet,
         IReadOnlyDictionary<WorkItemKey, JsonElement?> typed,
@@ -413,7 +420,7 @@ public sealed class WorkItemQueries(
         );
     }
 
-    private sealed class SheetRowFound(SheetWork work, Definition definition, Actor by)
+    private sealed class LoadedRow(SheetWork work, Definition definition, Actor by)
     {
         public SheetWork Work => work;
         public Definition Definition => definition;
@@ -421,11 +428,11 @@ public sealed class WorkItemQueries(
         public HumanStep Step { get; } = definition.Step(work.Item.Step);
 
         /// <summary>Rows with the same value have the same questions.</summary>
-        public (string Version, string Step, bool Confirms) Asked =>
+        public (string Version, string Step, bool Confirms) FormKey =>
             (definition.VersionId, Step.Id, work.Item.Pending is not null);
     }
 
-    /// <summary>Returns a work item that is no longer open, as far as the viewer may see the case.</summary>
+    /// <summary>Returns a task that is no longer open, as far as the viewer may see the case.</summary>
     private async Task<WorkItemView?> PastAsync(Viewer viewer, WorkItemKey key, Language language)
     {
         if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found)

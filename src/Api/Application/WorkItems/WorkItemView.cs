@@ -8,7 +8,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>A work item with its form. It is the response of GET /api/work-items/{id} and all the data of the step page.</summary>
+/// <summary>A task with its form. It is the response of GET /api/work-items/{id} and all the data of the step page.</summary>
 public sealed record WorkItemView
 {
     /// <summary>"{case}-{number}".</summary>
@@ -18,7 +18,7 @@ public sealed record WorkItemView
     public required StepReference Step { get; init; }
 
     /// <summary>
-    /// Why the viewer has the work: "vì đồng chí là bí thư chi bộ". For a substitute, a deputy or entry on behalf, it says in whose place.
+    /// Why the viewer has the task: "vì đồng chí là bí thư chi bộ". For a substitute, a deputy or entry on behalf, it says in whose place.
     /// </summary>
     public required string Why { get; init; }
 
@@ -71,7 +71,7 @@ public sealed record WorkItemView
     [JsonIgnore]
     public bool NeedsFacts { get; init; }
 
-    /// <summary>The viewer has the work in somebody's place.</summary>
+    /// <summary>The viewer has the task in somebody's place.</summary>
     [JsonIgnore]
     public bool InPlace { get; init; }
 
@@ -88,7 +88,7 @@ public sealed record WorkItemView
     public required IReadOnlyList<OutcomeView> Outcomes { get; init; }
     public required DeadlineView? Deadline { get; init; }
 
-    /// <summary>The earliest of all limits over the work: the step's own, those over several steps, and that of a written vote.</summary>
+    /// <summary>The earliest deadline of the task: the step's own, those over several steps, and that of a written vote.</summary>
     public DeadlineView? BindingDeadline { get; init; }
 
     /// <summary>Says that a statutory deadline over several steps is at risk or has passed.</summary>
@@ -123,7 +123,7 @@ public sealed record WorkItemView
     /// <summary>Some typed values may cause a warning.</summary>
     public bool MayWarn { get; init; }
 
-    /// <summary>The work is need-to-know, so no other case may mention it.</summary>
+    /// <summary>The work is restricted, so no other case may mention it.</summary>
     internal bool IsRestricted { get; init; }
 
     /// <summary>Null: a browser may store nothing of this work.</summary>
@@ -133,7 +133,7 @@ public sealed record WorkItemView
     /// <summary>Id of the date field that says on which day it happened; null: the day of typing.</summary>
     public string? EventDate { get; init; }
 
-    /// <summary>Null at steps that are no vote.</summary>
+    /// <summary>Null if the step is not a vote.</summary>
     public required VoteView? Vote { get; init; }
 
     /// <summary>For work in a sitting: the items shown beside its fields.</summary>
@@ -156,7 +156,7 @@ public sealed record WorkItemView
     [JsonIgnore]
     public bool Issues { get; init; }
 
-    /// <summary>The office's own words for the papers' free passages and blanks, by id: from the draft, or as the step was last sent.</summary>
+    /// <summary>The typed text for the papers' free passages and blanks, by id: from the draft, or as the step was last sent.</summary>
     public IReadOnlyDictionary<string, string> Passages { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>The outcome that most people choose; null if the step has none.</summary>

@@ -8,7 +8,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Shows a work item with its form to a viewer. Pure: state, drawing, the engine's offer and the viewer's draft go in.</summary>
+/// <summary>Shows a task with its form to a viewer. Pure: state, workflow, the engine's offer and the viewer's draft go in.</summary>
 public static class WorkItemViews
 {
     public static WorkItemView Of(
@@ -22,8 +22,8 @@ public static class WorkItemViews
         ViewContext context
     )
     {
-        var namingRows = WithNamesOfRows(offer, context);
-        return new OpenWorkItem(@case, item, definition, offer, namingRows).ToView(draft, demo, hidden);
+        var withNames = WithNamesOfRows(offer, context);
+        return new OpenWorkItem(@case, item, definition, offer, withNames).ToView(draft, demo, hidden);
     }
 
     private static ViewContext WithNamesOfRows(Offer offer, ViewContext context)
@@ -88,8 +88,8 @@ public static class WorkItemViews
             .ToDictionary(field => field.Id);
         FieldView Own(FieldView field)
         {
-            if (own.GetValueOrDefault(field.Id) is { } mine)
-                return mine with
+            if (own.GetValueOrDefault(field.Id) is { } ownField)
+                return ownField with
                 {
                     Options = field.Options,
                     Shown = field.Shown,
@@ -178,7 +178,7 @@ public static class WorkItemViews
             : past;
     }
 
-    /// <summary>A work item that is done or closed: what it was, without a form to fill in.</summary>
+    /// <summary>A task that is done or closed: what it was, without a form to fill in.</summary>
     public static WorkItemView Past(
         CaseState @case,
         WorkItem item,

@@ -7,7 +7,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <param name="Data">the vote's form without its day and its counts: chair, minutes taker, second person and drawn fields</param>
+/// <param name="Data">the vote's form without its day and its counts: chair, minutes taker, second person and the workflow's own fields</param>
 public sealed record AskInWritingRequest(JsonElement? Data);
 
 /// <param name="Answer"><c>agree</c>, <c>disagree</c> or <c>discuss</c></param>
@@ -27,7 +27,7 @@ public sealed record AskedMemberView(
 );
 
 /// <summary>A vote whose members are being asked in writing.</summary>
-/// <param name="Keeps">the viewer may enter answers from paper, and stop the asking</param>
+/// <param name="Keeps">the viewer may enter answers from paper, and cancel the request</param>
 public sealed record WrittenRoundView(
     string AskedBy,
     DateOnly Until,

@@ -7,24 +7,25 @@ internal static class Attention
 {
     public static IReadOnlyList<AttentionView> Of(Recorded recorded, FieldWords words, ViewContext context)
     {
-        var said = Saying
+        var opinions = Saying
             .In(recorded, words, context)
-            .Where(saying => saying.Own || !saying.Agrees && saying.Step?.Last.Straight != false)
-            .Select(saying => new AttentionView(
-                saying.Verdict is null ? saying.By : $"{saying.By} – {saying.Verdict}",
-                saying.Words,
-                saying.Entry.At.Day,
-                saying.Step?.Id
+            .Where(opinion => opinion.Own || !opinion.Agrees && opinion.Step?.Last.Straight != false)
+            .Select(opinion => new AttentionView(
+                opinion.Verdict is null ? opinion.By : $"{opinion.By} – {opinion.Verdict}",
+                opinion.Words,
+                opinion.Entry.At.Day,
+                opinion.Step?.Id
             ))
             .DistinctBy(item => (item.Words, item.Quote));
         return
         [
-            .. said.Concat(recorded.Steps.Select(step => Corrected(step, words, context)).OfType<AttentionView>())
+            .. opinions
+                .Concat(recorded.Steps.Select(step => DescribeCorrection(step, words, context)).OfType<AttentionView>())
                 .OrderByDescending(item => item.On),
         ];
     }
 
-    private static AttentionView? Corrected(RecordedStep step, FieldWords words, ViewContext context)
+    private static AttentionView? DescribeCorrection(RecordedStep step, FieldWords words, ViewContext context)
     {
         if (step.Rounds is not [.., var before, var last])
             return null;

@@ -16,7 +16,7 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
 {
     public async Task<ContentView?> OfAsync(Viewer viewer, CaseId id, Language language) =>
         await cases.FindAsync(viewer.ForReads(), id) is { } found
-            ? (await TellerAsync(found, views.Context(viewer, language))).All()
+            ? (await LoadContentAsync(found, views.Context(viewer, language))).All()
             : null;
 
     /// <summary>Returns the case and its content from one read, for the content tab of the case page.</summary>
@@ -25,7 +25,7 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found)
             return null;
         var context = await views.ContextAsync(viewer, language, found.State);
-        return (CaseViews.Of(found, context), (await TellerAsync(found, context)).All());
+        return (CaseViews.Of(found, context), (await LoadContentAsync(found, context)).All());
     }
 
     /// <summary>Returns the information needed for an open decision; null if the viewer sees no such work.</summary>
@@ -36,7 +36,7 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
             || !found.State.WorkItems.TryGetValue(key.Item, out var item)
         )
             return null;
-        return (await TellerAsync(found, views.Context(viewer, language))).Before(
+        return (await LoadContentAsync(found, views.Context(viewer, language))).Before(
             item.Step,
             DossierViews.Of(found.State, found.Drawing, views.Context(viewer, language))
         );
@@ -46,16 +46,16 @@ public sealed class ContentQueries(CaseStore cases, MemberStore members, FileSto
     public async Task<EarlierView?> EarlierAsync(Viewer viewer, WorkItemKey key, Language language) =>
         await cases.FindAsync(viewer.ForReads(), key.Case) is { } found
         && found.State.WorkItems.TryGetValue(key.Item, out var item)
-            ? (await TellerAsync(found, views.Context(viewer, language))).Earlier(item.Step)
+            ? (await LoadContentAsync(found, views.Context(viewer, language))).Earlier(item.Step)
             : null;
 
-    /// <summary>Returns what was sent with a finished work item; null if nothing was sent or the viewer may not see it.</summary>
+    /// <summary>Returns what was sent with a finished task; null if nothing was sent or the viewer may not see it.</summary>
     public async Task<ContentStepView?> SentAsync(Viewer viewer, WorkItemKey key, Language language) =>
         await cases.FindAsync(viewer.ForReads(), key.Case) is { } found
-            ? (await TellerAsync(found, views.Context(viewer, language))).Sent(key.Item)
+            ? (await LoadContentAsync(found, views.Context(viewer, language))).Sent(key.Item)
             : null;
 
-    private async Task<ContentViews> TellerAsync(FoundCase found, ViewContext context)
+    private async Task<ContentViews> LoadContentAsync(FoundCase found, ViewContext context)
     {
         var definition = found.Drawing;
         var recorded = Recorded.Of(found.Entries, definition, found.Drawings.Find);

@@ -70,7 +70,6 @@ public sealed record ContentFieldView(
 /// <param name="Before">the value before it was corrected</param>
 public sealed record ContentValueView(string Words, string? Before, IReadOnlyList<ContentFileView> Files)
 {
-    public static readonly ContentValueView Nothing = new("", null, []);
     public bool IsNothing => Words.Length == 0 && Before is null && Files.Count == 0;
 }
 

@@ -17,8 +17,8 @@ internal sealed class ContentViews(
     ILookup<int, PaperView> papers
 )
 {
-    private const int Opinions = 5,
-        Steps = 4;
+    private const int MaxOpinions = 5,
+        MaxRecentSteps = 4;
 
     public ContentView All()
     {
@@ -26,7 +26,7 @@ internal sealed class ContentViews(
         var byContent = recorded.Steps.Reverse().Where(step => step != opening).ToLookup(step => step.Says);
         return new ContentView(
             Attention.Of(recorded, words, context),
-            Person(),
+            SubjectSection(),
             [.. byContent[true].Select(step => Describe(step))],
             [
                 .. byContent[false]
@@ -41,38 +41,38 @@ internal sealed class ContentViews(
 
     private RecordedStep? Opening => recorded.Steps.LastOrDefault(step => step.Last.Node is { Opens: true });
 
-    private ContentSubjectView Person(bool brief = false) =>
-        new(Heading(), Register(Opening), Opening is { } opening ? Describe(opening, brief) : null);
+    private ContentSubjectView SubjectSection(bool brief = false) =>
+        new(Heading(), RegisterFields(Opening), Opening is { } opening ? Describe(opening, brief) : null);
 
-    /// <summary>Returns what was sent with one work item, without later changes.</summary>
+    /// <summary>Returns what was sent with one task, without later changes.</summary>
     public ContentStepView? Sent(int workItem) =>
         recorded.Steps.SelectMany(step => step.Rounds).LastOrDefault(round => round.WorkItem == workItem) is { } round
             ? Describe(new RecordedStep(round.Step, [round]))
             : null;
 
     /// <summary>Returns what a person should read before deciding at a step.</summary>
-    public DecisionView Before(string deciding, DossierView dossier)
+    public DecisionView Before(string decisionStep, DossierView dossier)
     {
-        var said = Saying
+        var opinions = Saying
             .In(recorded, words, context)
-            .Select(saying => new SaidView(saying.Words, saying.By, saying.Verdict, saying.Agrees))
+            .Select(opinion => new SaidView(opinion.Words, opinion.By, opinion.Verdict, opinion.Agrees))
             .Distinct()
             .ToArray();
         var last = recorded
-            .Steps.TakeLast(Steps)
+            .Steps.TakeLast(MaxRecentSteps)
             .Select(step =>
                 $"{Words.Step(step.Last.Step, step.Last.Drawn, context).Name} {step.Last.Entry.At.Day.Print()}"
             );
         var attached = recorded.Steps.SelectMany(step =>
-            step.Last.Fields.Where(asked => asked is { Type: FieldType.File, Private: false })
-                .SelectMany(asked => Describe(asked, step.Last.Data, step.Last, []).Files)
+            step.Last.Fields.Where(field => field is { Type: FieldType.File, Private: false })
+                .SelectMany(field => Describe(field, step.Last.Data, step.Last, []).Files)
         );
         return new DecisionView(
-            KeyFacts.Of(recorded, @case, deciding, words, context),
-            [.. said.Take(Opinions)],
+            KeyFacts.Of(recorded, @case, decisionStep, words, context),
+            [.. opinions.Take(MaxOpinions)],
             [
                 .. papers
-                    .SelectMany(made => made)
+                    .SelectMany(ofEntry => ofEntry)
                     .Where(paper => !paper.Lapsed)
                     .Reverse()
                     .DistinctBy(paper => (paper.Code, paper.Number)),
@@ -80,15 +80,15 @@ internal sealed class ContentViews(
             [.. attached],
             dossier.Checked,
             dossier.Required,
-            Person(brief: true),
-            KeyStepViews(deciding),
+            SubjectSection(brief: true),
+            KeyStepViews(decisionStep),
             string.Join(" → ", last)
         )
         {
-            MoreSaid = Math.Max(0, said.Length - Opinions),
+            MoreSaid = Math.Max(0, opinions.Length - MaxOpinions),
             SentBy = recorded
                 .Steps.Select(step => step.Last)
-                .LastOrDefault(round => round.Step != deciding && round.Entry.Person is not null)
+                .LastOrDefault(round => round.Step != decisionStep && round.Entry.Person is not null)
                 is { } sent
                 ? Describe(sent)
                 : null,
@@ -98,7 +98,7 @@ internal sealed class ContentViews(
     /// <summary>Returns what was filled in earlier, for a step that is not a decision. Null if nothing was filled in.</summary>
     public EarlierView? Earlier(string step)
     {
-        var subject = Person(brief: true);
+        var subject = SubjectSection(brief: true);
         var keySteps = KeyStepViews(step);
         // whoever fills in the opening form again already sees its values in the form
         if (subject.Opening?.Step.Id == step)
@@ -109,7 +109,7 @@ internal sealed class ContentViews(
     private IReadOnlyList<ContentStepView> KeyStepViews(string at) =>
         [.. ReturnsTo(at), .. KeySteps(at).Select(step => Describe(step, brief: true)).Where(step => !step.Lapsed)];
 
-    /// <summary>A step that returned the case counts as not done. Its form is still shown, because it says what to put right.</summary>
+    /// <summary>A step that returned the case counts as not done. Its form is still shown, because it says what to correct.</summary>
     private IEnumerable<ContentStepView> ReturnsTo(string at) =>
         StepsBefore(at)
             .Where(step => step.Last.ReturnTo == at)
@@ -117,20 +117,20 @@ internal sealed class ContentViews(
             .Where(step => step is { Lapsed: true, Fields.Count: > 0 });
 
     /// <summary>
-    /// Returns the steps on which the decision is based: those that the drawing marks as key, or that have a key field. If the drawing
+    /// Returns the steps on which the decision is based: those that the workflow marks as key, or that have a key field. If the workflow
     /// marks none, returns all earlier steps.
     /// </summary>
     private IEnumerable<RecordedStep> KeySteps(string at) =>
-        Marks(at) is var marked && marked.Any(step => step.Last.Node is not HumanStep { AsksUnits: true })
+        MarkedSteps(at) is var marked && marked.Any(step => step.Last.Node is not HumanStep { AsksUnits: true })
             ? marked
             : StepsBefore(at);
 
-    private IEnumerable<RecordedStep> Marks(string at) =>
+    private IEnumerable<RecordedStep> MarkedSteps(string at) =>
         StepsBefore(at)
             .Where(step =>
                 step.Last.Node is HumanStep { AsksUnits: true }
                 || step.Last.Node!.Key
-                || step.Last.Fields.Any(asked => asked.Key)
+                || step.Last.Fields.Any(field => field.Key)
             );
 
     private IEnumerable<RecordedStep> StepsBefore(string at) =>
@@ -239,16 +239,13 @@ internal sealed class ContentViews(
     /// <param name="before">the values in earlier rounds, newest first</param>
     private ContentValueView Describe(Field field, JsonElement data, Round round, IEnumerable<string> before)
     {
-        var said = words.Of(field, data, round);
-        var old = before.FirstOrDefault(earlier => earlier != said);
+        var text = words.Of(field, data, round);
+        var old = before.FirstOrDefault(earlier => earlier != text);
         if (field.Type != FieldType.File)
-            return new(said, old is { Length: > 0 } ? old : null, []);
-        var ids =
-            data.ValueKind == JsonValueKind.Object
-            && data.TryGetProperty(field.Id, out var value)
-            && value.ValueKind == JsonValueKind.Array
-                ? value.EnumerateArray().Select(id => id.ToString())
-                : [];
+            return new(text, old is { Length: > 0 } ? old : null, []);
+        var ids = FieldViews.At(data, field.Id) is { ValueKind: JsonValueKind.Array } value
+            ? value.EnumerateArray().Select(id => id.ToString())
+            : [];
         return new(
             "",
             null,
@@ -273,24 +270,25 @@ internal sealed class ContentViews(
         foreach (var (row, index) in RowsAt(repeat, last).Select((row, index) => (row, index)))
         {
             var cells = repeat.Fields.Select(column => words.Of(column, row, last)).ToArray();
-            var was = old.Select(entry =>
+            var closest = old.Select(entry =>
                     (
-                        One: entry,
+                        OldRow: entry,
                         Same: entry.Cells.Zip(cells).Count(pair => pair.First.Length > 0 && pair.First == pair.Second)
                     )
                 )
                 .Where(pair => pair.Same > 0)
                 .OrderByDescending(pair => pair.Same)
-                .ThenByDescending(pair => pair.One.Index == index)
-                .Select(pair => pair.One)
+                .ThenByDescending(pair => pair.OldRow.Index == index)
+                .Select(pair => pair.OldRow)
                 .FirstOrDefault();
-            if (was.Cells is not null)
-                old.Remove(was);
+            if (closest.Cells is not null)
+                old.Remove(closest);
             views.Add(
                 new ContentRowView(
                     [
                         .. repeat.Fields.Select(
-                            (column, at) => Describe(column, row, last, was.Cells is null ? [] : [was.Cells[at]])
+                            (column, at) =>
+                                Describe(column, row, last, closest.Cells is null ? [] : [closest.Cells[at]])
                         ),
                     ],
                     false
@@ -318,7 +316,7 @@ internal sealed class ContentViews(
         };
 
     /// <summary>Returns the subject's dates from the register, except those that the opening form already has.</summary>
-    private IReadOnlyList<ContentFieldView> Register(RecordedStep? opening)
+    private IReadOnlyList<ContentFieldView> RegisterFields(RecordedStep? opening)
     {
         var facts = @case.Subject.Facts;
         (string Id, string Label, DateOnly? Day)[] days =

@@ -34,5 +34,6 @@ public sealed record EarlierView(ContentSubjectView Subject, IReadOnlyList<Conte
 /// <param name="Note">when, or at which step</param>
 public sealed record KeyFactView(string Label, string Words, string Note);
 
+/// <summary>An opinion that somebody gave in the case.</summary>
 /// <param name="Verdict">null: a remark</param>
 public sealed record SaidView(string? Words, string By, string? Verdict, bool Agrees);

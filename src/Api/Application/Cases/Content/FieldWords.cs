@@ -16,22 +16,18 @@ internal sealed class FieldWords(
     CaseState @case
 )
 {
-    private const int MostShown = 4;
+    private const int UnmaskedLength = 4;
 
     /// <summary>Returns the field's value as text; empty if it has no value.</summary>
     public string Of(Field field, JsonElement data, Round round)
     {
-        if (
-            data.ValueKind != JsonValueKind.Object
-            || !data.TryGetProperty(field.Id, out var value)
-            || value.ValueKind is JsonValueKind.Null
-        )
+        if (FieldViews.At(data, field.Id) is not { } value)
             return "";
         if (field.Type == FieldType.Member && Value.From(value).Number is { } id)
             return people.GetValueOrDefault(new PersonId((int)id)) ?? context.NameOf(new PersonId((int)id));
         if (round.IsAtSitting && field.Id == VoteSheetFields.Form && value.ToString() == VoteSheetFields.MemberCard)
             return context.Say(VoteSheetFields.ShowOfHands);
-        if (field.OptionsFrom is { } from && Chosen(from, value, round) is { } chosen)
+        if (field.OptionsFrom is { } from && ChoiceLabel(from, value, round) is { } chosen)
             return chosen;
         var words = FieldViews.Of([field], FormSources.None with { Values = data }, context)[0].ValueWords ?? "";
         return field.Private && !PrivateFields.MaySee(context.Viewer.Person, round.Entry.Person, @case)
@@ -42,7 +38,7 @@ internal sealed class FieldWords(
     /// <summary>Masks a value, leaving enough to distinguish two papers: "••••0014".</summary>
     private static string Masked(string words) =>
         words.Length == 0 ? ""
-        : words.Length > 2 * MostShown ? $"••••{words[^MostShown..]}"
+        : words.Length > 2 * UnmaskedLength ? $"••••{words[^UnmaskedLength..]}"
         : "••••";
 
     /// <summary>Returns the members who appear in the recorded forms and are not in the directory.</summary>
@@ -53,7 +49,7 @@ internal sealed class FieldWords(
         );
 
     /// <summary>A choice from the lines of the dossier, or from the rows of an earlier step: "Lê Văn Tâm – Thôn 3".</summary>
-    private string? Chosen(string from, JsonElement value, Round round)
+    private string? ChoiceLabel(string from, JsonElement value, Round round)
     {
         var id = Value.From(value).Print();
         if (from == "dossier-codes")
@@ -66,9 +62,9 @@ internal sealed class FieldWords(
         if (step == "from")
             step = round.From ?? "";
         var source = recorded
-            .Steps.SelectMany(otherStep => otherStep.Rounds)
-            .Where(otherRound => otherRound.Step == step && otherRound.Entry.Number < round.Entry.Number)
-            .MaxBy(otherRound => otherRound.Entry.Number);
+            .Steps.SelectMany(recordedStep => recordedStep.Rounds)
+            .Where(earlier => earlier.Step == step && earlier.Entry.Number < round.Entry.Number)
+            .MaxBy(earlier => earlier.Entry.Number);
         if (
             source?.At(repeat) is not { ValueKind: JsonValueKind.Array } rows
             || number < 1

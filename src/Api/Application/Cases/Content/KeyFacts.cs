@@ -5,18 +5,18 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Cases.Content;
 
 /// <summary>
-/// The facts shown first on a decision page: those that the drawing marks as key, or else the latest results. Private fields are never
+/// The facts shown first on a decision page: those that the workflow marks as key, or else the latest results. Private fields are never
 /// included.
 /// </summary>
 internal static class KeyFacts
 {
-    private const int Shown = 3;
+    private const int MaxFacts = 3;
 
-    /// <param name="deciding">the step that is being decided</param>
+    /// <param name="decisionStep">the step that is being decided</param>
     public static IReadOnlyList<KeyFactView> Of(
         Recorded recorded,
         CaseState @case,
-        string deciding,
+        string decisionStep,
         FieldWords words,
         ViewContext context
     )
@@ -27,12 +27,12 @@ internal static class KeyFacts
                 .Steps.Reverse()
                 .Where(step =>
                     step.Last.Node is not null
-                    && step.Last.Step != deciding
+                    && step.Last.Step != decisionStep
                     && @case.Visits.GetValueOrDefault(step.Last.Step) is not { Lapsed: true }
                 )
                 .DistinctBy(step => step.Last.Step),
         ];
-        KeyFactView[] marked = [.. steps.SelectMany(step => Marked(step.Last, words, context)).Take(Shown)];
+        KeyFactView[] marked = [.. steps.SelectMany(step => MarkedFacts(step.Last, words, context)).Take(MaxFacts)];
         return marked.Length > 0
             ? marked
             :
@@ -41,32 +41,38 @@ internal static class KeyFacts
                     .Where(step => step.Last.Node is { Opens: false })
                     .Select(step => Result(step.Last, context))
                     .OfType<KeyFactView>()
-                    .Take(Shown),
+                    .Take(MaxFacts),
             ];
     }
 
-    private static IEnumerable<KeyFactView> Marked(Round round, FieldWords words, ViewContext context)
+    private static IEnumerable<KeyFactView> MarkedFacts(Round round, FieldWords words, ViewContext context)
     {
         if (round.Node is { Key: true } && Result(round, context) is { } result)
             yield return result;
-        foreach (var asked in round.Fields.Where(field => field is { Key: true, Private: false, Identity: false }))
+        foreach (var keyField in round.Fields.Where(field => field is { Key: true, Private: false, Identity: false }))
             if (
-                (asked.Type == FieldType.Repeat ? Counted(asked, round, words) : words.Of(asked, round.Data, round)) is
-                { Length: > 0 } said
+                (
+                    keyField.Type == FieldType.Repeat
+                        ? SummariseRows(keyField, round, words)
+                        : words.Of(keyField, round.Data, round)
+                ) is
+                { Length: > 0 } text
             )
-                yield return new(context.Say(asked.Label), said, Name(round, context));
+                yield return new(context.Say(keyField.Label), text, Name(round, context));
     }
 
-    private static KeyFactView? Result(Round round, ViewContext context) =>
-        round.Ended is not { } outcome
-            ? null
-            : new(
-                Name(round, context),
-                round.Vote is { } vote ? $"{context.Say(outcome.Label)} {vote.For}/{vote.Base}"
-                    : outcome.Computed && round.Explanation is { } found ? Short(context.Say(found))
-                    : context.Say(outcome.Label),
-                DayOf(round).Print()
-            );
+    private static KeyFactView? Result(Round round, ViewContext context)
+    {
+        if (round.Ended is not { } outcome)
+            return null;
+        var result = round switch
+        {
+            { Vote: { } vote } => $"{context.Say(outcome.Label)} {vote.For}/{vote.Base}",
+            { Explanation: { } explanation } when outcome.Computed => WithoutCalculation(context.Say(explanation)),
+            _ => context.Say(outcome.Label),
+        };
+        return new(Name(round, context), result, DayOf(round).Print());
+    }
 
     /// <summary>The day of the meeting or paper, which may be long before it was entered.</summary>
     private static DateOnly DayOf(Round round) =>
@@ -76,13 +82,13 @@ internal static class KeyFacts
     /// <summary>
     /// Cuts off the calculation and its source, which are in brackets. What remains is like "Trúng cử 3/3: Nguyễn Văn An 16, …".
     /// </summary>
-    private static string Short(string found) =>
-        found.IndexOf(" (", StringComparison.Ordinal) is > 0 and var end ? found[..end] : found;
+    private static string WithoutCalculation(string explanation) =>
+        explanation.IndexOf(" (", StringComparison.Ordinal) is > 0 and var end ? explanation[..end] : explanation;
 
     /// <summary>
     /// Counts the rows of a repeat by answer: "3/3 Rõ", "2 Tán thành, 1 Ý kiến khác". For a list of people, returns their names.
     /// </summary>
-    private static string Counted(Field repeat, Round round, FieldWords words)
+    private static string SummariseRows(Field repeat, Round round, FieldWords words)
     {
         if (round.At(repeat.Id) is not { ValueKind: JsonValueKind.Array } rows || rows.GetArrayLength() == 0)
             return "";

@@ -1,3 +1,4 @@
+using Procedures.Api.Application.Forms;
 using Procedures.Api.Application.Printing;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -28,7 +29,7 @@ internal sealed record Round(CaseEntry Entry, int? WorkItem, string Step, JsonEl
     /// <summary>This round corrects the previous one.</summary>
     public bool IsCorrection => Corrects is not null;
 
-    /// <summary>The entry that this round corrects; null if it is no correction.</summary>
+    /// <summary>The entry that this round corrects; null if it is not a correction.</summary>
     public int? Corrects { get; init; }
     public VoteRecord? Vote { get; init; }
 
@@ -42,15 +43,10 @@ internal sealed record Round(CaseEntry Entry, int? WorkItem, string Step, JsonEl
     public ImmutableArray<Field> Fields => PaperWriter.FieldsOf(Drawn, Step);
     public Outcome? Ended => Outcome is { } id ? Node?.Outcome(id) : null;
 
-    /// <summary>Whether the round ended with the step's first outcome, which is the normal path.</summary>
+    /// <summary>Whether the round ended with the step's first outcome, which is the main path.</summary>
     public bool Straight => Node?.Outcomes is not [var first, ..] || first.Id == Outcome;
 
-    public JsonElement? At(string field) =>
-        Data.ValueKind == JsonValueKind.Object
-        && Data.TryGetProperty(field, out var value)
-        && value.ValueKind is not (JsonValueKind.Null or JsonValueKind.Undefined)
-            ? value
-            : null;
+    public JsonElement? At(string field) => FieldViews.At(Data, field);
 }
 
 /// <summary>
@@ -66,7 +62,7 @@ internal sealed record RecordedStep(string Id, ImmutableArray<Round> Rounds)
         Rounds.Any(round =>
             round.Comment is { Length: > 0 }
             || round.Explanation is not null
-            || round.Fields.Any(asked => round.At(asked.Id) is not null)
+            || round.Fields.Any(formField => round.At(formField.Id) is not null)
         );
 }
 
@@ -79,7 +75,7 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
 {
     public static Recorded Of(IEnumerable<CaseEntry> entries, Definition latest, Func<string, Definition?> versions)
     {
-        var drawn = latest;
+        var definition = latest;
         var rounds = new List<Round>();
         var unconfirmed = new Dictionary<int, (CaseEntry Entry, string? Comment)>();
         var remarks = ImmutableArray.CreateBuilder<Remark>();
@@ -87,7 +83,7 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
         foreach (var @event in entry.Events)
         {
             if (HistorySentences.VersionIn(@event) is { } version)
-                drawn = versions(version) ?? drawn;
+                definition = versions(version) ?? definition;
             switch (@event)
             {
                 case SheetEntered entered:
@@ -96,7 +92,7 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
                 case WorkItemCompleted done:
                     var (author, ownComment) = unconfirmed.GetValueOrDefault(done.WorkItem, (entry, null));
                     rounds.Add(
-                        new Round(entry, done.WorkItem, done.Step, done.Data, drawn)
+                        new Round(entry, done.WorkItem, done.Step, done.Data, definition)
                         {
                             Author = author,
                             Commenter = ownComment is null ? entry : author,
@@ -112,9 +108,10 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
                         }
                     );
                     break;
-                case StepCorrected corrected when rounds.FindLast(round => round.Step == corrected.Step) is { } wrong:
+                case StepCorrected corrected
+                    when rounds.FindLast(round => round.Step == corrected.Step) is { } original:
                     rounds.Add(
-                        wrong with
+                        original with
                         {
                             Entry = entry,
                             Author = entry,
@@ -131,11 +128,11 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
                     );
                     break;
                 case InterruptRaised raised:
-                    rounds.Add(new Round(entry, null, raised.Interrupt, raised.Data, drawn));
+                    rounds.Add(new Round(entry, null, raised.Interrupt, raised.Data, definition));
                     break;
                 // rounds that were taken back are left out
-                case TakenBack taken:
-                    rounds.RemoveAll(round => round.Entry.Number > taken.Before.Version);
+                case TakenBack takenBack:
+                    rounds.RemoveAll(round => round.Entry.Number > takenBack.Before.Version);
                     break;
                 case CaseRewound { KeepsCorrections: true } rewound:
                     rounds.RemoveAll(round => (round.Corrects ?? round.Entry.Number) >= rewound.Entry);
@@ -151,10 +148,10 @@ internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArr
                     break;
             }
         }
-        return new Recorded(Together(rounds), remarks.ToImmutable());
+        return new Recorded(GroupByStep(rounds), remarks.ToImmutable());
     }
 
-    private static ImmutableArray<RecordedStep> Together(List<Round> rounds)
+    private static ImmutableArray<RecordedStep> GroupByStep(List<Round> rounds)
     {
         var steps = new List<RecordedStep>();
         foreach (var round in rounds)

@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Cases.Content;
 
 /// <summary>A person's own words and verdict.</summary>
 /// <param name="By">who said it: the person with their post, or the person named in the row</param>
-/// <param name="Agrees">the verdict is the one that the drawing names first</param>
+/// <param name="Agrees">the verdict is the one that the workflow names first</param>
 /// <param name="Own">true for a comment given with an outcome; false for a text field of the form</param>
 internal sealed record Saying(
     RecordedStep? Step,
@@ -20,7 +20,7 @@ internal sealed record Saying(
     bool Own
 )
 {
-    /// <summary>Returns all sayings of a case, newest first. Private fields are left out.</summary>
+    /// <summary>Returns all opinions in a case, newest first. Private fields are left out.</summary>
     public static IEnumerable<Saying> In(Recorded recorded, FieldWords words, ViewContext context) =>
         recorded
             .Steps.SelectMany(step => Of(step, words, context))
@@ -35,7 +35,7 @@ internal sealed record Saying(
                     true
                 ))
             )
-            .OrderByDescending(saying => saying.Entry.Number);
+            .OrderByDescending(opinion => opinion.Entry.Number);
 
     private static IEnumerable<Saying> Of(RecordedStep step, FieldWords words, ViewContext context)
     {
@@ -57,76 +57,79 @@ internal sealed record Saying(
             foreach (var answer in Answers(step, words, context))
                 yield return answer;
             foreach (var field in round.Fields.Where(field => field is { Private: false, Identity: false }))
-                if (field.Type == FieldType.LongText && words.Of(field, round.Data, round) is { Length: > 0 } said)
+                if (field.Type == FieldType.LongText && words.Of(field, round.Data, round) is { Length: > 0 } text)
                     yield return new(
                         step,
                         round.Entry,
                         SpeakerOf(field, round, context),
                         verdict,
                         round.Straight,
-                        said,
+                        text,
                         false
                     );
-                else if (field.Type == FieldType.Repeat && Opinion(field.Fields) is var (asked, free))
+                else if (
+                    field.Type == FieldType.Repeat
+                    && OpinionColumns(field.Fields) is var (choiceColumn, textColumn)
+                )
                     foreach (
                         var row in round.At(field.Id) is { ValueKind: JsonValueKind.Array } rows
                             ? rows.EnumerateArray()
                             : []
                     )
-                        if (OfRow(field.Fields, asked, free, row, step, words) is { } saying)
-                            yield return saying;
+                        if (OfRow(field.Fields, choiceColumn, textColumn, row, step, words) is { } opinion)
+                            yield return opinion;
         }
     }
 
     /// <summary>Returns the answers of a consultation. Answers that disagree come first.</summary>
     public static IEnumerable<Saying> Answers(RecordedStep step, FieldWords words, ViewContext context)
     {
-        if (step.Last is not { Node: Consultation asking, Record: { } record } round)
+        if (step.Last is not { Node: Consultation consultation, Record: { } record } round)
             return [];
         return from row in Value.At(record, "answers").Items.OfType<ObjectValue>()
-            from answer in asking.Answers
+            from answer in consultation.Answers
             where answer.Id == Value.At(row.Json, GivenAnswer.Answer).Print()
-            let agrees = answer.Id == asking.Answers[0].Id
-            let said = string.Join(
+            let agrees = answer.Id == consultation.Answers[0].Id
+            let text = string.Join(
                 "; ",
-                asking
-                    .Form.Where(IsInWords)
+                consultation
+                    .Form.Where(IsText)
                     .Select(field => words.Of(field, row.Json, round))
                     .Where(text => text.Length > 0)
             )
-            orderby agrees, said.Length == 0
+            orderby agrees, text.Length == 0
             select new Saying(
                 step,
                 round.Entry,
                 Value.At(row.Json, GivenAnswer.By).Print(),
                 context.Say(answer.Label),
                 agrees,
-                said.Length > 0 ? said : null,
+                text.Length > 0 ? text : null,
                 Own: false
             );
     }
 
-    private static bool IsInWords(Field field) =>
+    private static bool IsText(Field field) =>
         field.Type is FieldType.Text or FieldType.LongText
-        || field.Type == FieldType.Repeat && field.Fields.All(IsInWords);
+        || field.Type == FieldType.Repeat && field.Fields.All(IsText);
 
     /// <summary>Finds the two columns that hold an opinion: a choice, and a long text after it.</summary>
-    private static (int Asked, int Free)? Opinion(ImmutableArray<Field> columns)
+    private static (int ChoiceColumn, int TextColumn)? OpinionColumns(ImmutableArray<Field> columns)
     {
-        var free = columns.ToList().FindIndex(column => column is { Type: FieldType.LongText, Private: false });
-        var asked =
-            free < 0
+        var textColumn = columns.ToList().FindIndex(column => column is { Type: FieldType.LongText, Private: false });
+        var choiceColumn =
+            textColumn < 0
                 ? -1
                 : columns
                     .ToList()
-                    .FindLastIndex(free, column => column is { Type: FieldType.Choice, Options.IsEmpty: false });
-        return asked < 0 ? null : (asked, free);
+                    .FindLastIndex(textColumn, column => column is { Type: FieldType.Choice, Options.IsEmpty: false });
+        return choiceColumn < 0 ? null : (choiceColumn, textColumn);
     }
 
     private static Saying? OfRow(
         ImmutableArray<Field> columns,
-        int asked,
-        int free,
+        int choiceColumn,
+        int textColumn,
         JsonElement row,
         RecordedStep step,
         FieldWords words
@@ -134,11 +137,12 @@ internal sealed record Saying(
     {
         var round = step.Last;
         var agrees =
-            row.TryGetProperty(columns[asked].Id, out var chosen) && chosen.ToString() == columns[asked].Options[0].Id;
-        var said = words.Of(columns[free], row, round);
-        if (agrees && said.Length == 0)
+            row.TryGetProperty(columns[choiceColumn].Id, out var chosen)
+            && chosen.ToString() == columns[choiceColumn].Options[0].Id;
+        var text = words.Of(columns[textColumn], row, round);
+        if (agrees && text.Length == 0)
             return null;
-        var by = columns[..asked]
+        var by = columns[..choiceColumn]
             .Where(column => column is { Type: not FieldType.Date, Private: false })
             .Select(column => words.Of(column, row, round))
             .Where(name => name.Length > 0);
@@ -146,14 +150,14 @@ internal sealed record Saying(
             step,
             round.Entry,
             string.Join(", ", by),
-            words.Of(columns[asked], row, round),
+            words.Of(columns[choiceColumn], row, round),
             agrees,
-            said.Length > 0 ? said : null,
+            text.Length > 0 ? text : null,
             false
         );
     }
 
-    /// <summary>At a hearing, an official writes down what somebody else says. The statement stands under the speaker's name.</summary>
+    /// <summary>At a hearing, an official records what somebody else says. It is shown under the speaker's name.</summary>
     private static string SpeakerOf(Field field, Round round, ViewContext context)
     {
         var author = Author(round.Author, context);

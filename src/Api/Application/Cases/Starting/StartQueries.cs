@@ -53,7 +53,7 @@ public sealed class StartQueries(
             OrganisationId[] places = [.. Starters.PlacesOf(definition, context, only).Take(2)];
             if (places.Length == 0)
                 continue;
-            if (isAboutMember && !await IsForAnybodyAsync(definition, given, only, context))
+            if (isAboutMember && !await HasEligibleMemberAsync(definition, given, only, context))
                 continue;
             var hindrance = places is [var place]
                 ? await HindranceAsync(definition, place, given.Member, context)
@@ -83,13 +83,13 @@ public sealed class StartQueries(
         var periods = PeriodsOf(definition, context.Today);
         var form = new StartForm(
             definition.ForOutsiders(),
-            definition.Situations.FirstOrDefault(drawn => drawn.Id == situation)
+            definition.Situations.FirstOrDefault(candidate => candidate.Id == situation)
         )
         {
             Periods = periods,
             Period = periods.FirstOrDefault(period => period.Id == given.Period) ?? periods.LastOrDefault(),
             MayStart = places.Length > 0,
-            IsInUse = context.Uses(drawing => drawing.Id == definition.Id),
+            IsInUse = context.Uses(candidate => candidate.Id == definition.Id),
             Starters = string.Join(", ", roles.Select(context.RoleWithin)),
         };
         if (!form.MayStart)
@@ -100,14 +100,14 @@ public sealed class StartQueries(
                 MembersFor(definition, given, context) with
                 {
                     Query = words,
-                    Cells = Narrowing(places, context),
+                    Cells = CellFilter(places, context),
                 },
                 language
             )
             : await choices.OrganisationsAsync(viewer, places, words, language);
-        var tried = new List<Choice>();
+        var checkedChoices = new List<Choice>();
         foreach (var choice in found.Items)
-            tried.Add(
+            checkedChoices.Add(
                 choice with
                 {
                     Hindrance = await HindranceAsync(
@@ -121,7 +121,7 @@ public sealed class StartQueries(
             );
         return form with
         {
-            Choices = found with { Items = [.. tried.OrderBy(choice => choice.Hindrance is not null)] },
+            Choices = found with { Items = [.. checkedChoices.OrderBy(choice => choice.Hindrance is not null)] },
         };
     }
 
@@ -150,7 +150,7 @@ public sealed class StartQueries(
     }
 
     /// <summary>Checks a procedure that is only for some members. Returns false if it is certain that no member here qualifies.</summary>
-    private async Task<bool> IsForAnybodyAsync(
+    private async Task<bool> HasEligibleMemberAsync(
         Definition definition,
         GivenSubject given,
         OrganisationId? at,
@@ -207,7 +207,7 @@ public sealed class StartQueries(
     /// Returns the places as a filter, or null if they include every cell in the viewer's reach. This avoids sending thousands of ids to
     /// the database.
     /// </summary>
-    private static OrganisationId[]? Narrowing(OrganisationId[] places, ViewContext context)
+    private static OrganisationId[]? CellFilter(OrganisationId[] places, ViewContext context)
     {
         var others = OrganisationSearch.InReach(context).Except(places);
         return others.Any(id => OrganisationTypes.IsCell(context.Organisations.TypeAt(id, context.Today)))
@@ -247,11 +247,11 @@ public sealed class StartQueries(
         if (await runner.PreviewOpeningAsync(definition.Id, command) is not { } refused)
             return null;
         if (refused.Other is { } other && await cases.FindAsync(viewer.ForReads(), other) is { State: var existing })
-            return new Hindrance(context.Say(HasCase(existing)), other);
+            return new Hindrance(context.Say(ExistingCaseText(existing)), other);
         return new Hindrance(context.Say(refused.Refusal.Sentence));
     }
 
-    private static Text HasCase(CaseState existing) =>
+    private static Text ExistingCaseText(CaseState existing) =>
         existing.Occasion?.Period?.Name is { } period
             ? new($"Đã có hồ sơ {existing.Number} cho {period.Vi}", $"Has the case {existing.Number} for {period.En}")
             : new($"Đang có hồ sơ {existing.Number}", $"Has the open case {existing.Number}");

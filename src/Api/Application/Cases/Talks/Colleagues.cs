@@ -19,12 +19,12 @@ internal static class Colleagues
     {
         var @case = found.State;
         var partners = exchanges.Reverse().Select(exchange => PartnerIn(exchange.Question, context.Viewer));
-        var holders = @case.WorkItems.Values.SelectMany(item => item.Assignees).Select(assignee => assignee.Person);
+        var assignees = @case.WorkItems.Values.SelectMany(item => item.Assignees).Select(assignee => assignee.Person);
         var authors = @case.Visits.Values.Select(visit => (PersonId?)visit.By).OfType<PersonId>();
 
-        // a reader who knows only some steps of a restricted case must not learn who else is in its circle
+        // a reader who sees only some steps of a restricted case must not learn who else has access
         if (found.Drawings.Only is not null)
-            return [.. partners.Union(holders).Union(authors)];
+            return [.. partners.Union(assignees).Union(authors)];
 
         var directory = context.Organisations;
         var above = OrganisationAbove(@case, context);
@@ -40,7 +40,7 @@ internal static class Colleagues
         [
             .. partners
                 .Union(officers.Select(officer => officer.Person))
-                .Union(holders)
+                .Union(assignees)
                 .Union(officials)
                 .Union(authors)
                 .Union(insiders),

@@ -6,7 +6,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Application.Cases.Talks;
 
-/// <summary>Asks, answers and withdraws questions. Each act commits its entry, its row of the inboxes and its mail together.</summary>
+/// <summary>Asks, answers and withdraws questions. Each action commits its entry, inbox row and email together.</summary>
 public sealed class TalkCommands(TalkQueries talks, WaitingQuestionStore waiting, CaseRunner runner, Views views)
 {
     /// <param name="to">one of the colleagues that the viewer's talk offers</param>
@@ -44,9 +44,9 @@ public sealed class TalkCommands(TalkQueries talks, WaitingQuestionStore waiting
     {
         if (await talks.FindAsync(viewer, id, Language.Vietnamese) is not { } talk)
             return Refusal.NoSuchCase;
-        if (talk.Questions.FirstOrDefault(seen => seen.Id == question) is not { } asked)
+        if (talk.Questions.FirstOrDefault(candidate => candidate.Id == question) is not { } questionView)
             return TalkRefusals.NoSuchQuestion;
-        if (asked.State == QuestionStates.AskerGone)
+        if (questionView.State == QuestionStates.AskerGone)
             return TalkRefusals.AskerGone;
         return await RunAsync(id, new AnswerQuestion(question, text ?? "") { By = ActorIn(talk, viewer) }, idempotency);
     }
@@ -60,7 +60,7 @@ public sealed class TalkCommands(TalkQueries talks, WaitingQuestionStore waiting
     {
         if (await talks.FindAsync(viewer, id, Language.Vietnamese) is not { } talk)
             return Refusal.NoSuchCase;
-        if (talk.Questions.All(seen => seen.Id != question))
+        if (talk.Questions.All(candidate => candidate.Id != question))
             return TalkRefusals.NoSuchQuestion;
         return await RunAsync(id, new WithdrawQuestion(question) { By = ActorIn(talk, viewer) }, idempotency);
     }

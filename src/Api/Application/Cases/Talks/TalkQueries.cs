@@ -78,7 +78,7 @@ public sealed class TalkQueries(CaseStore cases, WaitingQuestionStore waiting, A
             question.Asker == viewer.Person ? question.Colleague : question.Asker;
     }
 
-    /// <summary>Returns the viewer's open work. Secret work comes first, so that a question about it stays in its circle.</summary>
+    /// <summary>Returns the viewer's open tasks. Restricted ones come first, so that a question about them stays restricted.</summary>
     private static WorkItem[] WorkOf(FoundCase found, Viewer viewer) =>
         [
             .. found

@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Cases.Talks;
 /// <param name="Questions">the oldest first</param>
 /// <param name="Colleagues">the likeliest first</param>
 /// <param name="Work">the viewer's open work in the case; a new question is about the first of it</param>
-/// <param name="IsRestricted">the case or that work is need-to-know, so only its circle can be asked</param>
+/// <param name="IsRestricted">the case or that work is restricted, so only people with access can be asked</param>
 public sealed record TalkView(
     CaseReference Case,
     IReadOnlyList<QuestionView> Questions,
@@ -43,7 +43,7 @@ public sealed record QuestionView(
 /// <param name="AwayUntil">the last day of the person's present absence</param>
 public sealed record ColleagueView(int Person, string Name, string? Post, DateOnly? AwayUntil);
 
-/// <param name="Id">the id of the work item</param>
+/// <param name="Id">the id of the task</param>
 public sealed record TalkWorkView(string Id, StepReference Step);
 
 /// <summary>A question in an inbox. Its words are read in the case.</summary>

@@ -12,7 +12,7 @@ internal sealed record Actor(string Id, Text Name)
     private static readonly Actor Person = new("person", new("Cá nhân", "Individual"));
     private static readonly Actor Automatic = new("automatic", new("Tự động", "Automatic"));
 
-    /// <summary>Goes by the first handler.</summary>
+    /// <summary>Classifies a step by its first assignee.</summary>
     public static Actor Of(Node node)
     {
         if (node is not HumanStep { Who: [var who, ..] })

@@ -30,7 +30,7 @@ internal sealed class ArrowRoutes(StepGrid grid, Func<int, int> leftOf, Func<Gri
     /// <summary>Routes any line, also one that the picture shows as a chip.</summary>
     public Spot[] Of(Line line)
     {
-        var link = grid.Links.FirstOrDefault(drawn => drawn.Line == line);
+        var link = grid.Links.FirstOrDefault(candidate => candidate.Line == line);
         return Of(link ?? new GridLink(LinkKind.Wrap, line, grid.Cells[line.From], grid.Cells[line.To]));
     }
 

@@ -1,6 +1,6 @@
 namespace Procedures.Api.Application.Flowcharts.Diagrams;
 
-/// <summary>Gives the bands, cards and chips of a flowchart their pixels, from top to bottom.</summary>
+/// <summary>Positions the bands, cards and chips of a flowchart, from top to bottom.</summary>
 internal sealed class DiagramLayout
 {
     public const int RowGap = 12;

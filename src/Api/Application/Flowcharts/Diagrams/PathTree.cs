@@ -5,14 +5,14 @@ namespace Procedures.Api.Application.Flowcharts.Diagrams;
 
 /// <summary>
 /// A procedure as a tree of paths, in which each step occurs once. It follows the numbers of the steps.
-/// A secret step has a number but no node, and the path passes over it.
+/// A restricted step has a number but no node, and the path passes over it.
 /// </summary>
 internal sealed class PathTree
 {
     private readonly Definition definition;
     private readonly Dictionary<string, (NumberedStep Step, int Phase)> numbered = [];
     private readonly ILookup<string, StepExit> exits;
-    private readonly HashSet<string> met = [];
+    private readonly HashSet<string> visited = [];
 
     /// <summary>The exits by which a path is first reached, with the steps of that path.</summary>
     private readonly Dictionary<StepExit, List<string>> openedPaths = [];
@@ -42,14 +42,14 @@ internal sealed class PathTree
     private List<string> Walk(string first)
     {
         var trunk = new List<string>();
-        for (var id = first; id is not null && met.Add(id); id = After(id))
+        for (var id = first; id is not null && visited.Add(id); id = After(id))
         {
             if (definition.Nodes.ContainsKey(id))
                 trunk.Add(id);
         }
         foreach (var exit in trunk.SelectMany(id => exits[id]))
         {
-            if (exit.Line is { } line && !met.Contains(line.To))
+            if (exit.Line is { } line && !visited.Contains(line.To))
                 openedPaths[exit] = Walk(line.To);
         }
         return trunk;

@@ -4,7 +4,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Flowcharts.Diagrams;
 
-/// <summary>Words the card of a step, and makes it as high as its words need.</summary>
+/// <summary>Builds the card of a step, tall enough for its text.</summary>
 internal static class StepCards
 {
     private const int RightPadding = 3;

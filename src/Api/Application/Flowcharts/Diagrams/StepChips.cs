@@ -3,7 +3,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Flowcharts.Diagrams;
 
-/// <summary>Words the chips for those exits of a step that have no arrow.</summary>
+/// <summary>Builds the chips for those exits of a step that have no arrow.</summary>
 internal sealed class StepChips(Flowchart chart, StepGrid grid, Unfolding unfolding)
 {
     private readonly ViewContext context = chart.Context;

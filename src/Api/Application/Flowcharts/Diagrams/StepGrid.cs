@@ -17,7 +17,7 @@ internal sealed class StepGrid
         this.columns = columns;
         this.isUnfolded = isUnfolded;
         var rows = tree.Roots.SelectMany(root => Place(root, firstColumn: 0, band: 0, depth: 0));
-        // a path to which only a secret step leads is a root, and belongs to the band of that step
+        // a path to which only a restricted step leads is a root, and belongs to the band of that step
         Rows = [.. rows.OrderBy(row => row.Band)];
         Cells = Rows.SelectMany(row => row.Cells).ToDictionary(cell => cell.Step.Id);
         Links = [.. Cells.Values.SelectMany(LinksFrom)];

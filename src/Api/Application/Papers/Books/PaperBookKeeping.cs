@@ -22,7 +22,7 @@ internal sealed class PaperBookKeeping(
 )
 {
     private readonly List<Call> calls = [];
-    private (AuditAct Act, string Number, string? Detail, string? Reason)? said;
+    private (AuditAct Act, string Number, string? Detail, string? Reason)? audit;
 
     public PaperLedger Ledger => ledger;
     public DateOnly Today => today;
@@ -59,7 +59,7 @@ internal sealed class PaperBookKeeping(
     public async Task<PaperBook> OnAsync(DateOnly day) =>
         (await PaperBookStore.OpenAsync(session.ReadAsync, ledger.Book.Issuer, ledger.Book.Series, day, term)).Book;
 
-    /// <summary>Finds a line of the book. Need-to-know lines are not found.</summary>
+    /// <summary>Finds a line of the book. Restricted lines are not found.</summary>
     public async Task<PaperRow?> FindAsync(string number) =>
         await PaperLedgerStore.FindAsync(session.ReadAsync, ledger.Book, number) is { } row
         && (row.CaseId is null || row.Paper is not null)
@@ -77,10 +77,10 @@ internal sealed class PaperBookKeeping(
             series == ledger.Book.Series
                 ? ledger.Book
                 : (await PaperBookStore.OpenAsync(session.ReadAsync, ledger.Book.Issuer, series, today, term)).Book;
-        var there = book == ledger.Book ? ledger : await PaperLedgerStore.ReadAsync(session.ReadAsync, book);
+        var otherLedger = book == ledger.Book ? ledger : await PaperLedgerStore.ReadAsync(session.ReadAsync, book);
         return
             BookNumber.Read(written, series) is [var number]
-            && there.Find(number) is { State: PaperStates.Issued or PaperStates.Outside, Of: not null } found
+            && otherLedger.Find(number) is { State: PaperStates.Issued or PaperStates.Outside, Of: not null } found
             ? await PaperLedgerStore.FindAsync(session.ReadAsync, book, found.Number)
             : null;
     }
@@ -93,13 +93,13 @@ internal sealed class PaperBookKeeping(
         var all = numbers.All(number => number.Letter.Length == 0)
             ? NumberRange.Written(NumberRange.Of(numbers.Select(number => number.Serial)))
             : string.Join(", ", Named);
-        said = (act, numbers.Count == 1 ? Named[0] : $"{all} ({ledger.Book.Series})", detail, reason);
+        audit = (act, numbers.Count == 1 ? Named[0] : $"{all} ({ledger.Book.Series})", detail, reason);
     }
 
     public void Says(AuditAct act, string number, string? detail, string? reason)
     {
         Named.Add(PaperNumbers.InFull(number, ledger.Book.Series));
-        said = (act, Named[^1], detail, reason);
+        audit = (act, Named[^1], detail, reason);
     }
 
     public async Task<Call[]> CallsAsync(Instant at, Viewer by, Idempotency? idempotency) =>
@@ -110,12 +110,12 @@ internal sealed class PaperBookKeeping(
                 at,
                 by.Person,
                 by.Name,
-                said!.Value.Act,
+                audit!.Value.Act,
                 new(
                     Organisation: ledger.Book.Issuer,
-                    Other: said.Value.Number,
-                    Reason: string.IsNullOrWhiteSpace(said.Value.Reason) ? null : said.Value.Reason.Trim(),
-                    Detail: said.Value.Detail
+                    Other: audit.Value.Number,
+                    Reason: string.IsNullOrWhiteSpace(audit.Value.Reason) ? null : audit.Value.Reason.Trim(),
+                    Detail: audit.Value.Detail
                 ),
                 idempotency
             ),

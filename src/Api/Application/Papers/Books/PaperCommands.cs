@@ -64,10 +64,10 @@ public sealed partial class PaperCommands(
             (await queries.SeriesAsync(place.Issuer)).FirstOrDefault(known =>
                 string.Equals(known, place.Series, StringComparison.OrdinalIgnoreCase)
             ) is
-            { } there
+            { } existingSeries
         )
-            place = place with { Series = there };
-        else if (!Symbol().IsMatch(place.Series))
+            place = place with { Series = existingSeries };
+        else if (!SeriesPattern().IsMatch(place.Series))
             return (
                 null,
                 Refusal.At(
@@ -76,59 +76,61 @@ public sealed partial class PaperCommands(
                     new("Đề nghị ghi ký hiệu của sổ, ví dụ CV/ĐU.", "Give the series, e.g. CV/ĐU.")
                 )
             );
-        return await WriteAsync(viewer, place, note.Numbers, idempotency, async book =>
-        {
-            var numbers = BookNumber.Read(note.Numbers, place.Series);
-            if (note.State == PaperNote.Before)
-                return Begin(book, numbers);
-            if (note.Wrong(book.Today) is { } wrong)
-                return wrong;
-            if (book.Ledger.Notes(numbers, note.State, note.IsSure) is { } refusal)
-                return refusal;
-            var day = note.State == PaperStates.Outside ? note.Date!.Value : book.Today;
-            if (note.State == PaperStates.Outside && await book.OnAsync(day) != book.Ledger.Book)
-                return Refusal.At(
-                    "date",
-                    "invalid",
-                    new(
-                        $"Văn bản ngày {day.Print()} thuộc sổ khác của {place.Series}.",
-                        $"A paper of {day.Print()} belongs into another book of {place.Series}."
-                    )
-                );
-            foreach (var number in numbers)
-            {
-                var row = new PaperRow
-                {
-                    Issuer = place.Issuer,
-                    Series = place.Series,
-                    Book = book.Ledger.Book.Begins,
-                    Number = number.In(place.Series),
-                    Serial = number.Serial,
-                    Code = "",
-                    Step = "",
-                    PaperDate = day,
-                    State = note.State,
-                    Kind = Tidy(note.Kind),
-                    About = Tidy(note.About),
-                    Signer = Tidy(note.Signer),
-                    Recipients = Tidy(note.Recipients),
-                    KeptAt = Tidy(note.KeptAt),
-                    Remark = Tidy(note.Remark),
-                    Entry = book.Entry,
-                };
-                book.Add(PaperLedgerStore.Noting(row));
-                var booked = new BookedNumber(row.Number, row.Serial, note.State, day, new(""));
-                if (book.Ledger.OutOfOrder(booked) is { } odd)
-                    book.Odd.Add(odd);
-            }
-            book.Says(
-                PaperWords.Noted,
-                numbers,
-                $"{PaperStates.NameOf(note.State).Vi}{(note.About is { Length: > 0 } about ? $": {Tidy(about)}" : "")}",
-                note.Remark
+        return await WriteAsync(viewer, place, note.Numbers, idempotency, book => AddNoteAsync(book, place, note));
+    }
+
+    private static async Task<Refusal?> AddNoteAsync(PaperBookKeeping book, PaperPlace place, PaperNote note)
+    {
+        var numbers = BookNumber.Read(note.Numbers, place.Series);
+        if (note.State == PaperNote.Before)
+            return SetStartingNumber(book, numbers);
+        if (note.Wrong(book.Today) is { } invalid)
+            return invalid;
+        if (book.Ledger.Notes(numbers, note.State, note.IsSure) is { } refusal)
+            return refusal;
+        var day = note.State == PaperStates.Outside ? note.Date!.Value : book.Today;
+        if (note.State == PaperStates.Outside && await book.OnAsync(day) != book.Ledger.Book)
+            return Refusal.At(
+                "date",
+                "invalid",
+                new(
+                    $"Văn bản ngày {day.Print()} thuộc sổ khác của {place.Series}.",
+                    $"A paper of {day.Print()} belongs into another book of {place.Series}."
+                )
             );
-            return null;
-        });
+        foreach (var number in numbers)
+        {
+            var row = new PaperRow
+            {
+                Issuer = place.Issuer,
+                Series = place.Series,
+                Book = book.Ledger.Book.Begins,
+                Number = number.In(place.Series),
+                Serial = number.Serial,
+                Code = "",
+                Step = "",
+                PaperDate = day,
+                State = note.State,
+                Kind = Tidy(note.Kind),
+                About = Tidy(note.About),
+                Signer = Tidy(note.Signer),
+                Recipients = Tidy(note.Recipients),
+                KeptAt = Tidy(note.KeptAt),
+                Remark = Tidy(note.Remark),
+                Entry = book.Entry,
+            };
+            book.Add(PaperLedgerStore.Noting(row));
+            var booked = new BookedNumber(row.Number, row.Serial, note.State, day, new(""));
+            if (book.Ledger.OutOfOrder(booked) is { } warning)
+                book.Odd.Add(warning);
+        }
+        book.Says(
+            PaperWords.Noted,
+            numbers,
+            $"{PaperStates.NameOf(note.State).Vi}{(note.About is { Length: > 0 } about ? $": {Tidy(about)}" : "")}",
+            note.Remark
+        );
+        return null;
     }
 
     /// <summary>Reserves the next number for a future paper.</summary>
@@ -145,14 +147,14 @@ public sealed partial class PaperCommands(
                 return tooLong;
             if (string.IsNullOrWhiteSpace(reason))
                 return ReasonMissing;
-            if (book.Ledger.Shut is { } shut)
-                return shut;
-            var now = referenceData.Current;
+            if (book.Ledger.Shut is { } bookClosed)
+                return bookClosed;
+            var current = referenceData.Current;
             var number = new BookNumber(book.Ledger.Next);
             var until = DeadlineArithmetic.Due(
                 book.Today,
-                ((DurationRule)now.Rules.At(HoldRule, book.Today, now.Province).Content).Duration,
-                now.CalendarOf(place.Issuer, book.Today)
+                ((DurationRule)current.Rules.At(HoldRule, book.Today, current.Province).Content).Duration,
+                current.CalendarOf(place.Issuer, book.Today)
             );
             book.Add(
                 PaperLedgerStore.Noting(
@@ -202,18 +204,17 @@ public sealed partial class PaperCommands(
             line is { State: PaperStates.Issued }
             && await queries.ChosenAsync(viewer, query) is { } chosen
             && await PaperLedgerStore.FindAsync(Read, chosen, number) is { CaseId: { } @case } issued
-            && (
-                await cases.DoAsync(
-                    viewer,
-                    @case,
-                    by => new CancelPaper(issued.Code, issued.Number, reason) { By = by, Date = issued.PaperDate },
-                    _ => true
-                )
-            ).Refusal
-                is { } no
-            && no.Code != Refusal.AlreadyDone.Code
         )
-            return (null, no);
+        {
+            var result = await cases.DoAsync(
+                viewer,
+                @case,
+                by => new CancelPaper(issued.Code, issued.Number, reason) { By = by, Date = issued.PaperDate },
+                _ => true
+            );
+            if (result.Refusal is { } refusal && refusal.Code != Refusal.AlreadyDone.Code)
+                return (null, refusal);
+        }
         return await ChangeAsync(viewer, place, number, null, idempotency, (book, row) =>
         {
             if (
@@ -257,9 +258,9 @@ public sealed partial class PaperCommands(
                     ("keptAt", correction.KeptAt),
                     ("reason", correction.Reason)
                 ) is
-                { } longer
+                { } tooLong
             )
-                return (row, longer);
+                return (row, tooLong);
             var corrected = row with
             {
                 About = Tidy(correction.About),
@@ -271,14 +272,14 @@ public sealed partial class PaperCommands(
                     row,
                     Refusal.At("about", "required", new("Đề nghị ghi trích yếu.", "Say what the paper is about."))
                 );
-            var changes = new[]
+            var changes = new (string Label, string? Old, string? New)[]
             {
                 ("Trích yếu", row.About, corrected.About),
                 ("Nơi nhận", row.Recipients, corrected.Recipients),
                 ("Nơi lưu", row.KeptAt, corrected.KeptAt),
             }
-                .Where(entry => entry.Item2 != entry.Item3)
-                .Select(entry => $"{entry.Item1}: {entry.Item2 ?? "–"} → {entry.Item3 ?? "–"}")
+                .Where(entry => entry.Old != entry.New)
+                .Select(entry => $"{entry.Label}: {entry.Old ?? "–"} → {entry.New ?? "–"}")
                 .ToArray();
             if (changes.Length == 0)
                 return (row, new Refusal("nothing-changed", "Chưa có gì thay đổi.", "Nothing was changed."));
@@ -313,12 +314,12 @@ public sealed partial class PaperCommands(
                     )
                 );
             var revoked = PaperNumbers.InFull(row.Number, row.Series);
-            var another = PaperNumbers.InFull(other.Number, other.Series);
+            var revoking = PaperNumbers.InFull(other.Number, other.Series);
             book.Add([
-                PaperLedgerStore.Changing(row with { RevokedBy = another, Entry = book.Entry }),
+                PaperLedgerStore.Changing(row with { RevokedBy = revoking, Entry = book.Entry }),
                 PaperLedgerStore.Changing(other with { Revokes = revoked, Entry = book.Entry }),
             ]);
-            book.Says(PaperWords.Revoked, row.Number, $"Bãi bỏ bằng {another}", null);
+            book.Says(PaperWords.Revoked, row.Number, $"Bãi bỏ bằng {revoking}", null);
             return null;
         });
 
@@ -399,7 +400,7 @@ public sealed partial class PaperCommands(
             return null;
         });
 
-    private static Refusal? Begin(PaperBookKeeping book, ImmutableArray<BookNumber> numbers)
+    private static Refusal? SetStartingNumber(PaperBookKeeping book, ImmutableArray<BookNumber> numbers)
     {
         if (numbers.IsDefaultOrEmpty)
             return book.Ledger.Notes(numbers, PaperStates.Unused, isSure: true);
@@ -424,8 +425,8 @@ public sealed partial class PaperCommands(
                 return NoSuchNumber;
             if (version is { } shown && shown != (row.Entry ?? 0))
                 return Refusal.StaleVersion;
-            if (book.Ledger.Shut is { } shut)
-                return shut;
+            if (book.Ledger.Shut is { } bookClosed)
+                return bookClosed;
             var (changed, refusal) = change(book, row);
             if (refusal is null)
                 book.Add([PaperLedgerStore.Changing(changed with { Entry = book.Entry })]);
@@ -455,7 +456,7 @@ public sealed partial class PaperCommands(
             try
             {
                 return await database.RunAsync(
-                    session => OnceAsync(session, viewer, place, idempotency, act),
+                    session => WriteOnceAsync(session, viewer, place, idempotency, act),
                     alone: true
                 );
             }
@@ -465,7 +466,7 @@ public sealed partial class PaperCommands(
             }
     }
 
-    private async Task<(PaperActAnswer?, Refusal?)> OnceAsync(
+    private async Task<(PaperActAnswer?, Refusal?)> WriteOnceAsync(
         ITransaction session,
         Viewer viewer,
         PaperPlace place,
@@ -493,7 +494,7 @@ public sealed partial class PaperCommands(
         if (await act(book) is { } refusal)
             return (null, refusal);
         await session.CommitAsync(await book.CallsAsync(clock.Now, viewer, idempotency));
-        return (new([.. book.Named], [.. book.Odd.Select(odd => odd.Vi)]), null);
+        return (new([.. book.Named], [.. book.Odd.Select(warning => warning.Vi)]), null);
     }
 
     private Task Read(Query[] read) => database.ReadAsync(default, read);
@@ -502,5 +503,5 @@ public sealed partial class PaperCommands(
         Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
 
     [GeneratedRegex(@"^\p{L}{1,6}(/[\p{L}\d.-]{1,12})?$", RegexOptions.CultureInvariant)]
-    private static partial Regex Symbol();
+    private static partial Regex SeriesPattern();
 }

@@ -32,8 +32,8 @@ public sealed class PaperRegisterQueries(
     ReferenceDataCache referenceData,
     PaperLineStore lines,
     PaperSummaries summaries,
-    PaperBookCommands begun,
-    UserStore protocol,
+    PaperBookCommands bookCommands,
+    UserStore users,
     PaperQueries papers,
     FileStore files,
     CaseClock clock
@@ -68,7 +68,9 @@ public sealed class PaperRegisterQueries(
         var terms = await TermsAsync(issuer, cancel);
         var stored = await lines.BooksAsync(issuer, cancel);
         var names = new List<(PaperBookName Name, long Numbers)>();
-        foreach (var series in stored.Count > 0 ? stored.Keys.Select(book => book.Series).Distinct() : Drawn(issuer))
+        foreach (
+            var series in stored.Count > 0 ? stored.Keys.Select(book => book.Series).Distinct() : DefinedSeries(issuer)
+        )
         {
             var open = await OpenAsync(issuer, series, cancel);
             names.AddRange(
@@ -97,9 +99,15 @@ public sealed class PaperRegisterQueries(
 
     /// <summary>The series that an issuer has, and those that the procedures in force know.</summary>
     public async Task<IReadOnlyList<string>> SeriesAsync(OrganisationId issuer, CancellationToken cancel = default) =>
-        [.. (await lines.BooksAsync(issuer, cancel)).Keys.Select(book => book.Series).Concat(Drawn(issuer)).Distinct()];
+        [
+            .. (await lines.BooksAsync(issuer, cancel))
+                .Keys.Select(book => book.Series)
+                .Concat(DefinedSeries(issuer))
+                .Distinct(),
+        ];
 
-    private IEnumerable<string> Drawn(OrganisationId issuer) => begun.SeriesOf(issuer).Select(drawn => drawn.Key);
+    private IEnumerable<string> DefinedSeries(OrganisationId issuer) =>
+        bookCommands.SeriesOf(issuer).Select(series => series.Key);
 
     /// <summary>Returns a page of a book; null if there is no such book that the viewer may read.</summary>
     public async Task<PaperBookPage?> PageAsync(
@@ -167,7 +175,7 @@ public sealed class PaperRegisterQueries(
             return null;
         var entries = line.IsRestricted
             ? []
-            : await protocol.PaperActsAsync(book.Issuer, PaperNumbers.InFull(number, book.Series), cancel);
+            : await users.PaperActsAsync(book.Issuer, PaperNumbers.InFull(number, book.Series), cancel);
         var view = View(line, await LedgerAsync(book, cancel), viewer.Today, language);
         return (
             view with
@@ -232,15 +240,10 @@ public sealed class PaperRegisterQueries(
     public async Task<PaperBook?> ChosenAsync(Viewer viewer, PaperQuery query, CancellationToken cancel = default)
     {
         var own = viewer.OwnIssuers();
-        if (
-            (
-                query.Organisation is { } asked ? new OrganisationId(asked)
-                : own.Length > 0 ? own[0]
-                : (OrganisationId?)null
-            )
-                is not { } issuer
-            || !viewer.KeepsPapersOf(issuer, referenceData.Current.Directory)
-        )
+        if (query.Organisation is null && own.IsEmpty)
+            return null;
+        var issuer = query.Organisation is { } id ? new OrganisationId(id) : own[0];
+        if (!viewer.KeepsPapersOf(issuer, referenceData.Current.Directory))
             return null;
         if (query.Series is { Length: > 0 } series)
             return query.Book is { } begins ? new(issuer, series, begins) : await OpenAsync(issuer, series, cancel);
@@ -293,11 +296,15 @@ public sealed class PaperRegisterQueries(
         {
             { IsOfTerm: false } => new($"năm {book.Begins}", $"year {book.Begins}"),
             _ when terms.TryGetValue(book.Begins, out var term) => new($"nhiệm kỳ {term}", $"term {term}"),
-            _ => new(
-                $"nhiệm kỳ từ {DateOnly.ParseExact(book.Begins.ToString(CultureInfo.InvariantCulture), "yyyyMMdd", CultureInfo.InvariantCulture).Print()}",
-                $"term from {DateOnly.ParseExact(book.Begins.ToString(CultureInfo.InvariantCulture), "yyyyMMdd", CultureInfo.InvariantCulture).Print()}"
-            ),
+            _ => new($"nhiệm kỳ từ {TermStart(book).Print()}", $"term from {TermStart(book).Print()}"),
         };
+
+    private static DateOnly TermStart(PaperBook book) =>
+        DateOnly.ParseExact(
+            book.Begins.ToString(CultureInfo.InvariantCulture),
+            "yyyyMMdd",
+            CultureInfo.InvariantCulture
+        );
 
     public static PaperFilter FilterOf(PaperQuery query) =>
         new(PaperStates.All.Contains(query.State) ? query.State : null, query.Q, query.From, query.To);
@@ -310,21 +317,21 @@ public sealed class PaperRegisterQueries(
             return new(
                 row.Number,
                 written,
-                null,
-                null,
-                PaperBookCommands.Restricted.In(language),
-                null,
-                null,
-                null,
-                null,
-                null,
-                PaperStates.Issued,
-                PaperStates.NameOf(PaperStates.Issued).In(language),
-                null,
-                null,
-                null,
-                null,
-                0
+                Date: null,
+                Kind: null,
+                About: PaperBookCommands.Restricted.In(language),
+                Signer: null,
+                Recipients: null,
+                Case: null,
+                KeptAt: null,
+                Remark: null,
+                State: PaperStates.Issued,
+                StateWords: PaperStates.NameOf(PaperStates.Issued).In(language),
+                Note: null,
+                HeldUntil: null,
+                RevokedBy: null,
+                Revokes: null,
+                Version: 0
             )
             {
                 IsRestricted = true,
@@ -367,6 +374,6 @@ public sealed class PaperRegisterQueries(
                 $"Held until {until.Print()}."
             ),
             { Revokes: { } other } => new($"Bãi bỏ văn bản số {other}.", $"Revokes {other}."),
-            var row => ledger.Line(row.Number) is { } there ? ledger.OutOfOrder(there) : null,
+            var row => ledger.Line(row.Number) is { } booked ? ledger.OutOfOrder(booked) : null,
         };
 }

@@ -51,7 +51,7 @@ public sealed record PaperLineView(
     /// <summary>The scans of a paper that was issued outside the program. Scans of a case's paper are read when its line is opened.</summary>
     public IReadOnlyList<PaperScanView> Scans { get; init; } = [];
 
-    /// <summary>The line is need-to-know, so its content is hidden.</summary>
+    /// <summary>The line is restricted, so its content is hidden.</summary>
     public bool IsRestricted { get; init; }
 }
 

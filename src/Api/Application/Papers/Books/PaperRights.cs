@@ -10,36 +10,42 @@ namespace Procedures.Api.Application.Papers.Books;
 public static class PaperRights
 {
     /// <summary>Whether the viewer keeps any register. If so, the page is in the menu.</summary>
-    public static bool KeepsPapers(this Viewer viewer) => viewer.Posts.Any(Keeps);
+    public static bool KeepsPapers(this Viewer viewer) => viewer.Posts.Any(IsKeeper);
 
     public static bool KeepsPapersOf(this Viewer viewer, OrganisationId issuer, OrganisationDirectory directory)
     {
         if (directory.Find(issuer) is null)
             return false;
-        var posts = viewer.Posts.Where(Keeps).ToArray();
+        var posts = viewer.Posts.Where(IsKeeper).ToArray();
         if (posts.Any(post => post.Organisation == issuer))
             return true;
         return OrganisationTypes.IsCell(directory.TypeAt(issuer, viewer.Today))
             && directory.Place("grassroots", issuer, viewer.Today) is { } above
-            && posts.Any(post => post.Organisation == above && OnBehalf(post));
+            && posts.Any(post => post.Organisation == above && MayActForCells(post));
     }
 
     /// <summary>The organisations where the viewer holds a post that keeps papers, the highest first.</summary>
     public static ImmutableArray<OrganisationId> OwnIssuers(this Viewer viewer) =>
-        [.. viewer.Posts.Where(Keeps).OrderBy(post => post.Path.Length).Select(post => post.Organisation).Distinct()];
+        [
+            .. viewer
+                .Posts.Where(IsKeeper)
+                .OrderBy(post => post.Path.Length)
+                .Select(post => post.Organisation)
+                .Distinct(),
+        ];
 
     /// <summary>The cells whose books the viewer keeps on their behalf.</summary>
     public static ImmutableArray<OrganisationId> CellsOf(this Viewer viewer, OrganisationDirectory directory) =>
         [
             .. viewer
-                .Posts.Where(OnBehalf)
+                .Posts.Where(MayActForCells)
                 .Select(post => post.Organisation)
                 .Distinct()
                 .Where(place => OrganisationTypes.IsGrassroots(directory.TypeAt(place, viewer.Today)))
-                .SelectMany(place => Below(place, directory, viewer.Today)),
+                .SelectMany(place => CellsBelow(place, directory, viewer.Today)),
         ];
 
-    private static IEnumerable<OrganisationId> Below(
+    private static IEnumerable<OrganisationId> CellsBelow(
         OrganisationId place,
         OrganisationDirectory directory,
         DateOnly today
@@ -47,11 +53,11 @@ public static class PaperRights
         directory
             .ChildrenAt(place, today)
             .SelectMany(child =>
-                OrganisationTypes.IsCell(directory.TypeAt(child, today)) ? [child] : Below(child, directory, today)
+                OrganisationTypes.IsCell(directory.TypeAt(child, today)) ? [child] : CellsBelow(child, directory, today)
             );
 
-    private static bool Keeps(ViewerPost post) => post.Role == Roles.Clerk || post.May.Contains(PostRight.Lead);
+    private static bool IsKeeper(ViewerPost post) => post.Role == Roles.Clerk || post.May.Contains(PostRight.Lead);
 
-    private static bool OnBehalf(ViewerPost post) =>
+    private static bool MayActForCells(ViewerPost post) =>
         post.Role == Roles.Clerk || post.May.Contains(PostRight.KeepMembers);
 }

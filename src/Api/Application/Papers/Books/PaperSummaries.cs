@@ -11,8 +11,8 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Papers.Books;
 
 /// <summary>
-/// Copies the type, subject, signer and recipients of cases' papers into the register. Each paper is read as a viewer who sees the whole
-/// province and is in no circle. This happens once, when the register is opened, so the step that issues a paper does not wait for it.
+/// Copies the type, subject, signer and recipients of cases' papers into the register. Each paper is read without
+/// access to restricted data. This happens once, when the register is opened, so issuing a paper does not wait for it.
 /// </summary>
 public sealed class PaperSummaries(
     IDatabase database,
@@ -23,17 +23,17 @@ public sealed class PaperSummaries(
 )
 {
     /// <summary>The size of one page, so that a reader waits only for the rows that are shown.</summary>
-    private const int Page = 50;
+    private const int PageSize = 50;
 
     /// <param name="whole">true: the whole book; false: only its latest page</param>
     public async Task WriteAsync(PaperBook book, bool whole = false, CancellationToken cancel = default)
     {
         for (var below = int.MaxValue; ; )
         {
-            var unsummarised = await lines.UnsummarisedAsync(book, below, Page, cancel);
+            var unsummarised = await lines.UnsummarisedAsync(book, below, PageSize, cancel);
             if (unsummarised.Count > 0)
                 await WriteAsync(unsummarised, cancel);
-            if (!whole || unsummarised.Count < Page)
+            if (!whole || unsummarised.Count < PageSize)
                 return;
             below = unsummarised[^1].Serial;
         }
@@ -49,47 +49,47 @@ public sealed class PaperSummaries(
 
     private async Task WriteAsync(List<UnsummarisedPaper> unsummarised, CancellationToken cancel)
     {
-        var anybody = views.ProvinceReader();
+        var provinceReader = views.ProvinceReader();
         var calls = new List<Call>();
         foreach (var paper in unsummarised)
-            if (await ReadAsync(anybody, paper, cancel) is { } row)
+            if (await ReadAsync(provinceReader, paper, cancel) is { } row)
                 calls.Add(PaperLedgerStore.Describing(row));
         if (calls.Count > 0)
             await database.WriteAsync(calls, cancel);
     }
 
-    private async Task<PaperRow?> ReadAsync(Viewer anybody, UnsummarisedPaper otherPaper, CancellationToken cancel)
+    private async Task<PaperRow?> ReadAsync(Viewer provinceReader, UnsummarisedPaper pending, CancellationToken cancel)
     {
-        if (await cases.FindAsync(anybody.ForReads(), otherPaper.Case, cancel) is not { } found)
+        if (await cases.FindAsync(provinceReader.ForReads(), pending.Case, cancel) is not { } found)
             return null;
-        var drawn = CasePapers
-            .Of(found.Entries, found.Drawing, views.Context(anybody, Language.Vietnamese))
+        var casePaper = CasePapers
+            .Of(found.Entries, found.Drawing, views.Context(provinceReader, Language.Vietnamese))
             .LastOrDefault(paper =>
-                paper.Number == otherPaper.Number
-                && paper.Drawn.Code == otherPaper.Code
-                && paper.Step == otherPaper.Step
-                && paper.Date == otherPaper.Date
+                paper.Number == pending.Number
+                && paper.Drawn.Code == pending.Code
+                && paper.Step == pending.Step
+                && paper.Date == pending.Date
             );
         if (
-            drawn is null
-            || await papers.OneAsync(anybody, otherPaper.Case, drawn.Id, Language.Vietnamese) is not { } printed
+            casePaper is null
+            || await papers.OneAsync(provinceReader, pending.Case, casePaper.Id, Language.Vietnamese) is not { } printed
         )
             return null;
-        var says = PaperSummary.Of(printed.Html);
+        var summary = PaperSummary.Of(printed.Html);
         return new PaperRow
         {
-            Issuer = otherPaper.Book.Issuer,
-            Series = otherPaper.Book.Series,
-            Book = otherPaper.Book.Begins,
-            Number = otherPaper.Number,
-            Code = otherPaper.Code,
-            Step = otherPaper.Step,
-            Paper = drawn.Id,
-            Kind = says.Kind ?? drawn.Drawn.Name.Vi,
-            About = AboutOf(says.About ?? drawn.Drawn.Name.Vi, drawn, found.State),
-            Signer = says.Signer,
-            Recipients = says.Recipients,
-            KeptAt = says.KeptAt,
+            Issuer = pending.Book.Issuer,
+            Series = pending.Book.Series,
+            Book = pending.Book.Begins,
+            Number = pending.Number,
+            Code = pending.Code,
+            Step = pending.Step,
+            Paper = casePaper.Id,
+            Kind = summary.Kind ?? casePaper.Drawn.Name.Vi,
+            About = AboutOf(summary.About ?? casePaper.Drawn.Name.Vi, casePaper, found.State),
+            Signer = summary.Signer,
+            Recipients = summary.Recipients,
+            KeptAt = summary.KeptAt,
         };
     }
 

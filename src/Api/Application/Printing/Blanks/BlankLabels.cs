@@ -10,15 +10,15 @@ internal static partial class BlankLabels
     private const int MostWordsAfter = 4;
 
     /// <summary>Enough HTML to hold the heading above a blank.</summary>
-    private const int Reach = 1_000;
+    private const int ContextLength = 1_000;
 
     private const string Unnamed = "Chỗ trống";
 
     /// <summary>Returns a label such as "Quê quán" or "Chi bộ biểu quyết: … đồng chí tán thành".</summary>
     public static string Of(string printed, int start, int end)
     {
-        var linesBefore = LinesOf(printed[Math.Max(0, start - Reach)..start]);
-        var lineAfter = LinesOf(printed[end..Math.Min(printed.Length, end + Reach)])[0];
+        var linesBefore = LinesOf(printed[Math.Max(0, start - ContextLength)..start]);
+        var lineAfter = LinesOf(printed[end..Math.Min(printed.Length, end + ContextLength)])[0];
         // commas within a caption do not end it
         var isCaption = linesBefore[^1].TrimEnd().EndsWith(':');
         var before = LastWords((isCaption ? SentenceEnd() : ClauseEnd()).Split(linesBefore[^1])[^1]);

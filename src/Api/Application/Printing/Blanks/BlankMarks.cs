@@ -8,7 +8,7 @@ namespace Procedures.Api.Application.Printing.Blanks;
 /// <param name="Name">the path of a merge field, or the template and the number of a dotted line</param>
 internal sealed record MarkedPlace(int Start, int End, string Name, string Html)
 {
-    /// <summary>The dots stand in the template's own text, and not for a merge field.</summary>
+    /// <summary>The dots are part of the template's text. They do not replace a merge field.</summary>
     public bool IsLiteral { get; init; }
 
     /// <summary>The template expects that the value may be missing, and has dots of its own for it.</summary>
@@ -16,7 +16,7 @@ internal sealed record MarkedPlace(int Start, int End, string Name, string Html)
 
     public bool IsInRepeat { get; init; }
 
-    /// <summary>It has no value, and is not meant for a pen.</summary>
+    /// <summary>It has no value, and is not meant to be filled in by hand.</summary>
     public bool IsBlank { get; init; }
 }
 
@@ -43,9 +43,9 @@ internal static partial class BlankMarks
     {
         var repeats = 0;
         var dottedLines = 0;
-        return Token().Replace(text, Marked);
+        return Token().Replace(text, MarkToken);
 
-        string Marked(Match token)
+        string MarkToken(Match token)
         {
             var path = token.Groups["path"].Value;
             if (token.Groups["otherwise"] is { Success: true, Value: var dots })
@@ -73,7 +73,7 @@ internal static partial class BlankMarks
 
     public static MarkedPlace[] In(string printed)
     {
-        var forPen = PenStretches(printed).ToArray();
+        var handwritten = HandwrittenRanges(printed).ToArray();
         return [.. Place().Matches(printed).Select(Read)];
 
         MarkedPlace Read(Match place)
@@ -86,23 +86,23 @@ internal static partial class BlankMarks
                 IsLiteral = kind == Literal,
                 IsExpected = kind != Value,
                 IsInRepeat = place.Groups["row"].Success,
-                IsBlank = isDotted && !forPen.Any(pen => pen.Start < place.Index && place.Index < pen.End),
+                IsBlank = isDotted && !handwritten.Any(pen => pen.Start < place.Index && place.Index < pen.End),
             };
         }
     }
 
     /// <summary>Finds the elements with the class "pen".</summary>
-    private static IEnumerable<(int Start, int End)> PenStretches(string printed)
+    private static IEnumerable<(int Start, int End)> HandwrittenRanges(string printed)
     {
         foreach (Match pen in PenTag().Matches(printed))
         {
-            var open = 0;
+            var depth = 0;
             var tag = Tag().Match(printed, pen.Index);
             for (; tag.Success; tag = tag.NextMatch())
             {
                 if (tag.Groups["name"].Value == pen.Groups["name"].Value)
-                    open += tag.Groups["end"].Success ? -1 : 1;
-                if (open == 0)
+                    depth += tag.Groups["end"].Success ? -1 : 1;
+                if (depth == 0)
                     break;
             }
             yield return (pen.Index, tag.Success ? tag.Index : printed.Length);

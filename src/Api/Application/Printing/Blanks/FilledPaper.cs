@@ -13,19 +13,19 @@ internal sealed class FilledPaper
 
     private readonly string printed;
     private readonly CasePaper paper;
-    private readonly IReadOnlyDictionary<string, string> written;
+    private readonly IReadOnlyDictionary<string, string> typedTexts;
     private readonly MarkedPlace[] places;
     private readonly List<PaperStretch> stretches = [];
     private readonly OrderedDictionary<string, PaperBlank> blanks = [];
     private readonly Dictionary<string, int> timesPrinted = [];
 
     /// <param name="printed">with its <see cref="BlankMarks"/></param>
-    /// <param name="written">the office's words, by the id of their passage or blank. Those of a draft may be too long to print whole</param>
-    public FilledPaper(string printed, CasePaper paper, IReadOnlyDictionary<string, string> written)
+    /// <param name="typedTexts">the office's words, by the id of their passage or blank. Those of a draft may be too long to print whole</param>
+    public FilledPaper(string printed, CasePaper paper, IReadOnlyDictionary<string, string> typedTexts)
     {
         this.printed = printed;
         this.paper = paper;
-        this.written = written;
+        this.typedTexts = typedTexts;
         places = BlankMarks.In(printed);
 
         var end = 0;
@@ -48,8 +48,8 @@ internal sealed class FilledPaper
     private IEnumerable<MarkedPlace> PlacesBetween(int start, int end) =>
         places.Where(place => start <= place.Start && place.End <= end);
 
-    /// <param name="asks">false: its blanks are not reported</param>
-    private string Fill(int start, int end, bool asks = true)
+    /// <param name="reportsBlanks">false: its blanks are not reported</param>
+    private string Fill(int start, int end, bool reportsBlanks = true)
     {
         var html = new StringBuilder();
         var copied = start;
@@ -58,7 +58,7 @@ internal sealed class FilledPaper
             html.Append(printed, copied, place.Start - copied);
             copied = place.End;
             var blank = place.IsBlank ? BlankAt(place) : null;
-            if (blank is not null && asks)
+            if (blank is not null && reportsBlanks)
                 blanks.TryAdd(blank.Id, blank);
             html.Append(blank?.Words is { } words ? Encoded(FormLimits.Shorten(words)) : place.Html);
         }
@@ -67,9 +67,9 @@ internal sealed class FilledPaper
 
     private PaperStretch FillPassage(FreeParagraph paragraph)
     {
-        var words = written.GetValueOrDefault(paragraph.Id);
+        var words = typedTexts.GetValueOrDefault(paragraph.Id);
         var isOneBlank = IsOneBlank(paragraph);
-        var standard = Fill(paragraph.Start, paragraph.End, asks: words is null && !isOneBlank);
+        var standard = Fill(paragraph.Start, paragraph.End, reportsBlanks: words is null && !isOneBlank);
         var passage = new FreePassage(paragraph.Id, FreePassages.PlainText(standard), words);
         if (words is not null)
             return new(
@@ -84,7 +84,7 @@ internal sealed class FilledPaper
         return new(standard, passage);
     }
 
-    /// <summary>A passage that only makes room, as for the speakers of a meeting, is asked for as a whole.</summary>
+    /// <summary>A passage that is only space to write in, such as for a meeting's speakers, is one blank.</summary>
     private bool IsOneBlank(FreeParagraph paragraph)
     {
         var dottedLines = PlacesBetween(paragraph.Start, paragraph.End)
@@ -93,7 +93,7 @@ internal sealed class FilledPaper
         return dottedLines > 1 || dottedLines == 1 && !BlankLabels.HasLetters(text);
     }
 
-    /// <summary>The office's words do not follow the form, so they may still have a name or a day that was changed since.</summary>
+    /// <summary>Typed text is not updated with the form, so it may contain an outdated name or date.</summary>
     private IEnumerable<string> ValuesMissingIn(string words, FreeParagraph paragraph) =>
         PlacesBetween(paragraph.Start, paragraph.End)
             .Select(place => FreePassages.PlainText(place.Html))
@@ -105,11 +105,11 @@ internal sealed class FilledPaper
 
     private PaperBlank BlankFor(FreeParagraph paragraph)
     {
-        var choice = BlankIds.Prefix + paragraph.Id;
+        var choiceId = BlankIds.Prefix + paragraph.Id;
         return new(paragraph.Id, BlankLabels.Of(printed, paragraph.Start, paragraph.End))
         {
-            ChoiceId = choice,
-            IsLeftBlank = written.GetValueOrDefault(choice) == BlankIds.LeftBlank,
+            ChoiceId = choiceId,
+            IsLeftBlank = typedTexts.GetValueOrDefault(choiceId) == BlankIds.LeftBlank,
             IsLong = true,
             IsPassage = true,
         };
@@ -117,18 +117,18 @@ internal sealed class FilledPaper
 
     private PaperBlank BlankAt(MarkedPlace place)
     {
-        var choice = BlankIds.Prefix + NameOf(place);
-        var id = choice + SuffixOf(place, choice);
+        var choiceId = BlankIds.Prefix + NameOf(place);
+        var id = choiceId + SuffixOf(place, choiceId);
         if (blanks.TryGetValue(id, out var known))
             return known;
 
-        var typed = written.GetValueOrDefault(id);
+        var typed = typedTexts.GetValueOrDefault(id);
         var words = typed == BlankIds.LeftBlank ? null : typed;
         return new(id, BlankLabels.Of(printed, place.Start, place.End))
         {
             Words = words,
-            IsLeftBlank = words is null && (typed ?? written.GetValueOrDefault(choice)) == BlankIds.LeftBlank,
-            ChoiceId = choice,
+            IsLeftBlank = words is null && (typed ?? typedTexts.GetValueOrDefault(choiceId)) == BlankIds.LeftBlank,
+            ChoiceId = choiceId,
             IsLong = place.Html.Length >= LongLine,
             Field = FieldOf(id),
         };

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Api.Application.Printing.Blanks;
 
-/// <summary>A place of a paper that has no value and is not meant for a pen. Whoever sends the step fills it, or leaves it blank.</summary>
+/// <summary>A place in a paper that has no value and is not for handwriting. The sender fills it in or leaves it blank.</summary>
 /// <param name="Id">the key of its words among the step's passages</param>
 /// <param name="Label">the words around it on the paper, in Vietnamese</param>
 public sealed record PaperBlank(string Id, string Label)

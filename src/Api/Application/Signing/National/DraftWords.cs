@@ -6,7 +6,7 @@ namespace Procedures.Api.Application.Signing.National;
 
 internal enum PaperPart
 {
-    /// <summary>The head and the receivers. The other system fills them in, so they are not compared.</summary>
+    /// <summary>The head and the recipients. The other system fills them in, so they are not compared.</summary>
     Frame,
 
     Text,

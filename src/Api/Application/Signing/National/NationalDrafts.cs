@@ -39,9 +39,9 @@ public sealed class NationalDrafts(
     /// <summary>Stores the text that the Word file will have. A file that came back for an earlier draft is dropped.</summary>
     public async Task<Refusal?> HandOutAsync(Viewer viewer, string item)
     {
-        var (documents, wrongPick) = await waiting.PickAsync(viewer, [item]);
+        var (documents, pickRefusal) = await waiting.PickAsync(viewer, [item]);
         if (documents is not [var document])
-            return wrongPick;
+            return pickRefusal;
         var (draft, refusal) = await TryAsync(viewer, document, document.Keys, given: null);
         if (draft is null)
             return refusal;

@@ -7,7 +7,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Signing.National;
 
-/// <summary>Tells a clerk where his paper stands in an organisation that issues in the national system.</summary>
+/// <summary>Shows a clerk the status of a paper that is issued through the national system.</summary>
 public sealed class NationalQueries(
     WaitingDocuments waiting,
     NationalDrafts national,

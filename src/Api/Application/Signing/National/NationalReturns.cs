@@ -45,9 +45,9 @@ public sealed class NationalReturns(
     /// <returns>null if the paper is issued, or waits for its signer. A refused file is not kept</returns>
     public async Task<Refusal?> TakeBackAsync(Viewer viewer, string item, TakeBackPaperRequest typed, Stream? upload)
     {
-        var (documents, wrongPick) = await waiting.PickAsync(viewer, [item]);
+        var (documents, pickRefusal) = await waiting.PickAsync(viewer, [item]);
         if (documents is not [var document])
-            return wrongPick;
+            return pickRefusal;
         if (await national.FindAsync(document) is not { Request: var request } handedOut)
             return NoDraft;
         if (typed.Date is not { } date)
@@ -55,21 +55,29 @@ public sealed class NationalReturns(
 
         var given = new GivenNumber(Spelling.Figures(typed.Number), date);
         var work = handedOut.Items.ConvertAll(open => open.Work);
-        var (draft, wrong) = await national.TryAsync(viewer, document, work, given);
+        var (draft, draftRefusal) = await national.TryAsync(viewer, document, work, given);
         if (draft is null)
-            return AtTypedFields(wrong!, document);
+            return AtTypedFields(draftRefusal!, document);
 
-        var (file, refusal) = upload is null ? await KeptFileAsync(request) : await files.CheckAsync(viewer, upload);
+        var (file, refusal) = upload is null ? await StoredFileAsync(request) : await files.CheckAsync(viewer, upload);
         if (file is null)
             return refusal;
         if (await files.IsOfLapsedPaperAsync(draft, file))
-            (draft, wrong) = await national.TryAsync(viewer, document, work, given with { IsOfLapsedPaper = true });
+            (draft, draftRefusal) = await national.TryAsync(
+                viewer,
+                document,
+                work,
+                given with
+                {
+                    IsOfLapsedPaper = true,
+                }
+            );
         return draft is null
-            ? AtTypedFields(wrong!, document)
+            ? AtTypedFields(draftRefusal!, document)
             : await CompareAsync(viewer, request, draft, file, typed.Reason?.Trim());
     }
 
-    private async Task<(CheckedFile?, Refusal?)> KeptFileAsync(SigningRequest request) =>
+    private async Task<(CheckedFile?, Refusal?)> StoredFileAsync(SigningRequest request) =>
         request.State != SigningStates.Returned && await files.WaitingAsync(request) is { } file
             ? (file, null)
             : (null, NoFile);
@@ -95,7 +103,7 @@ public sealed class NationalReturns(
         if (found is { IsCompared: true, Differences.Count: 0 })
             return await IssueAsync(viewer, request, draft, file, TextComparisons.Equal, acceptance: "");
 
-        // an answer counts only for the file and the text that its giver has seen
+        // an answer applies only to the file and the text that the signer saw
         var wasShown = request.Draft.File?.Id == found.Id && request.Draft.Papers[0] == draft.Html;
         var decider = await drafts.DeciderAsync(viewer, draft.First);
         if (wasShown && request.State == SigningStates.Approved)
@@ -141,11 +149,11 @@ public sealed class NationalReturns(
                 .At(ready.Case.State, ready.Step.Id, viewer, Spelling.Cut(remark, Remarks.Longest))
                 .Append((ready.Work.Case, ready.Command))
         );
-        var act = new ManyCommands(
+        var batch = new ManyCommands(
             [.. commands],
             [SignedFileStore.DroppingWaiting(request.Work), files.KeepingAsOriginal(draft, file, comparison)]
         );
-        return runner.HandleAllAsync(_ => Task.FromResult(act));
+        return runner.HandleAllAsync(_ => Task.FromResult(batch));
     }
 
     private static string InWords(DifferingFile file) =>
@@ -156,7 +164,7 @@ public sealed class NationalReturns(
             )
             : "Tệp không có chữ để so với dự thảo.";
 
-    /// <summary>The step names its number and its date as its drawing likes. The clerk has typed them as "number" and "date".</summary>
+    /// <summary>Moves errors from the workflow's own field ids to the clerk's inputs, "number" and "date".</summary>
     private static Refusal AtTypedFields(Refusal refusal, WaitingDocument document)
     {
         var errors = refusal.Errors.GroupBy(error => TypedName(error.Key), error => error.Value);

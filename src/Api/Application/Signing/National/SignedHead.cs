@@ -37,7 +37,7 @@ internal sealed partial class SignedHead
         }
     }
 
-    /// <summary>A day that does not follow our place is that of something else.</summary>
+    /// <summary>The date in the heading. A date that does not follow our place name is ignored.</summary>
     public DateOnly? Date
     {
         get
@@ -57,7 +57,7 @@ internal sealed partial class SignedHead
         }
     }
 
-    /// <summary>Null: the file says nothing else than what was typed.</summary>
+    /// <summary>Returns null unless the file contradicts the typed number or date.</summary>
     public Refusal? RefusalOf(string typedNumber, DateOnly typedDate)
     {
         var errors = ImmutableSortedDictionary.CreateBuilder<string, ImmutableArray<Text>>();
@@ -83,7 +83,7 @@ internal sealed partial class SignedHead
         return Refusal.At(field, "invalid", sentences[0]) with { Errors = errors.ToImmutable() };
     }
 
-    /// <summary>Without spaces, because a PDF may part a word anywhere.</summary>
+    /// <summary>Joins words without spaces, because a PDF may split a word anywhere.</summary>
     private static string Joined(IEnumerable<string> words) => Spelling.Of(string.Concat(words));
 
     [GeneratedRegex(@"Số:?(?<number>[0-9]{1,9}[a-z]?)?[.…]*[-–](?<kind>\p{L}+)/")]

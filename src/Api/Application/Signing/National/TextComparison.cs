@@ -21,7 +21,7 @@ internal sealed partial class TextComparison
     {
         var read = new DraftWords(draftHtml);
         draft = [.. read.Words.Where(word => IsWord(word.Text))];
-        tableHeads = [.. read.TableHeads.Select(Plain).Where(head => head.Length > 0)];
+        tableHeads = [.. read.TableHeads.Select(Normalise).Where(head => head.Length > 0)];
     }
 
     /// <summary>Empty: the texts are equal.</summary>
@@ -36,12 +36,12 @@ internal sealed partial class TextComparison
         }
         var ours = draft.Select(word => word.Text).ToArray();
         var theirs = signed.Select(word => Spelling.Of(word.Text)).ToArray();
-        var changes = blocks.Where(block => Counts(block, theirs));
+        var changes = blocks.Where(block => IsRealChange(block, theirs));
         return [.. changes.Select(block => WordDiff.Passage(block, ours, theirs, WordDiff.Quote.Earlier))];
     }
 
     private IList<DiffBlock> BlocksOf(PdfWord[] signed) =>
-        WordDiff.Blocks(draft.Select(word => Plain(word.Text)), signed.Select(word => Plain(word.Text)));
+        WordDiff.Blocks(draft.Select(word => Normalise(word.Text)), signed.Select(word => Normalise(word.Text)));
 
     /// <summary>The places of words that equal our text, but that a reader cannot see because a picture lies on them.</summary>
     private HashSet<int> CoveredText(PdfWord[] signed, IList<DiffBlock> blocks)
@@ -58,36 +58,39 @@ internal sealed partial class TextComparison
         ];
     }
 
-    private bool Counts(DiffBlock block, string[] signed)
+    private bool IsRealChange(DiffBlock block, string[] signed)
     {
         var removed = draft.Skip(block.DeleteStartA).Take(block.DeleteCountA).ToArray();
-        var ours = Plain(string.Concat(removed.Select(word => word.Text)));
-        var theirs = Plain(string.Concat(signed.Skip(block.InsertStartB).Take(block.InsertCountB)));
+        var ours = Normalise(string.Concat(removed.Select(word => word.Text)));
+        var theirs = Normalise(string.Concat(signed.Skip(block.InsertStartB).Take(block.InsertCountB)));
         var isOnlyLayout =
             ours == theirs || tableHeads.Any(head => theirs.Replace(head, "", StringComparison.Ordinal) == ours);
         if (isOnlyLayout || block.DeleteStartA == draft.Length)
             return false;
 
-        // words that are added at the end of the text stand before the receivers, and count
+        // words that are added at the end of the text stand before the recipients, and count
         var followsText = block.DeleteStartA > 0 && draft[block.DeleteStartA - 1].Part != PaperPart.Frame;
         return removed.Any(word => word.Part != PaperPart.Frame) || (followsText && theirs.Length > 0);
     }
 
     /// <summary>The short rule under a paper's subject is typed as dashes.</summary>
-    private static bool IsWord(string text) => Plain(text).Length > 0 && !Rule().IsMatch(text);
+    private static bool IsWord(string text) => Normalise(text).Length > 0 && !DashedLine().IsMatch(text);
 
     /// <summary>One spelling for what reads the same. Styles print some lines in capitals, and "uỷ" is "ủy".</summary>
-    private static string Plain(string text)
+    private static string Normalise(string text)
     {
-        var letters = Unseen().Replace(Spelling.Of(text), "").ToUpperInvariant().Normalize(NormalizationForm.FormD);
+        var letters = InvisibleCharacters()
+            .Replace(Spelling.Of(text), "")
+            .ToUpperInvariant()
+            .Normalize(NormalizationForm.FormD);
         return EarlyTone().Replace(letters, "${first}${second}${tone}").Normalize(NormalizationForm.FormC);
     }
 
     [GeneratedRegex("^-{3,}$")]
-    private static partial Regex Rule();
+    private static partial Regex DashedLine();
 
     [GeneratedRegex(@"[\s\p{Cf}]")]
-    private static partial Regex Unseen();
+    private static partial Regex InvisibleCharacters();
 
     [GeneratedRegex(
         @"(?<first>O)(?<tone>[\u0300\u0301\u0303\u0309\u0323])(?<second>[AE])|(?<first>U)(?<tone>[\u0300\u0301\u0303\u0309\u0323])(?<second>Y)"

@@ -25,17 +25,17 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
     )
     {
         var context = views.Context(viewer, language);
-        var made = await TryAsync(rows, context);
+        var papers = await TryAsync(rows, context);
         var previewed = new List<PreviewedPaper>();
         foreach (
-            var list in made.Where(row => row.Paper.Drawn.List).GroupBy(row => (row.Paper.Drawn, row.Paper.Issuer))
+            var list in papers.Where(row => row.Paper.Drawn.List).GroupBy(row => (row.Paper.Drawn, row.Paper.Issuer))
         )
         {
             var first = list.FirstOrDefault(row => !row.Step.IsSketch, list.First());
             var listed = ListedCases.InOrder(list.Select(row => row.AsListed()), first.Paper.Date, context);
             previewed.Add(await previews.PrintAsync(first.Step, first.Paper, context, listed));
         }
-        foreach (var row in made.Where(row => !row.Paper.Drawn.List))
+        foreach (var row in papers.Where(row => !row.Paper.Drawn.List))
             previewed.Add(await PrintAsync(row, IsShared, context));
         return new(previewed, Refusal: null);
 
@@ -63,15 +63,15 @@ public sealed class RowPreviews(StepPreviews previews, CaseStore cases, PaperPri
     {
         var previewed = rows.Take(MostRows).ToArray();
         await cases.ReadAheadAsync(context.Viewer.ForReads(), [.. previewed.Select(row => row.Key)]);
-        var made = new List<PaperOfRow>();
+        var papers = new List<PaperOfRow>();
         foreach (var (key, request) in previewed)
         {
             if (await previews.TryRowAsync(key, request, context) is { } step)
-                made.AddRange(step.Papers.Select(paper => new PaperOfRow(key, step, paper)));
+                papers.AddRange(step.Papers.Select(paper => new PaperOfRow(key, step, paper)));
         }
-        var ofOneCase = made.Where(row => !row.Paper.Drawn.List);
+        var ofOneCase = papers.Where(row => !row.Paper.Drawn.List);
         await printer.ReadAheadAsync([.. ofOneCase.Select(row => (row.Paper, row.Step.Case))], context.Now);
-        return made;
+        return papers;
     }
 
     private async Task<PreviewedPaper> PrintAsync(PaperOfRow row, Func<PaperBlank, bool> isShared, ViewContext context)

@@ -50,7 +50,7 @@ public sealed record StepPreview(IReadOnlyList<PreviewedPaper> Papers, Refusal? 
 /// <summary>Prints the papers of a step before it is sent. Nothing is stored, so another paper may still take the number.</summary>
 public sealed class StepPreviews(
     CaseStore cases,
-    WorkItemCommands acts,
+    WorkItemCommands commands,
     CaseDryRun dryRuns,
     UnfinishedForms unfinished,
     PaperPrinter printer,
@@ -64,8 +64,8 @@ public sealed class StepPreviews(
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open)
             return new([], Refusal.AlreadyDone);
         var context = views.Context(viewer, language);
-        var (accepted, refusal) = await acts.TryAsync(viewer, key, request);
-        var sent = accepted is null ? null : await SentAsync(open, accepted, context);
+        var (accepted, refusal) = await commands.TryAsync(viewer, key, request);
+        var sent = accepted is null ? null : await AsSentAsync(open, accepted, context);
         var previewed = sent is null ? [] : await PrintAsync(sent, context);
         if (sent is not null && !await GoesOutAsync(open, accepted!))
             return new(previewed, refusal);
@@ -98,7 +98,7 @@ public sealed class StepPreviews(
             return null;
         var by = Actors.For(context.Viewer, open.State, open.Item, context);
         var decision = await dryRuns.TryAsync(open.State, CompleteRequests.ToCommandWithPassages(open, request, by));
-        var sent = decision is Accepted accepted ? await SentAsync(open, accepted, context) : null;
+        var sent = decision is Accepted accepted ? await AsSentAsync(open, accepted, context) : null;
         return sent ?? await SketchAsync(open, request, context);
     }
 
@@ -128,7 +128,7 @@ public sealed class StepPreviews(
         return previewed;
     }
 
-    private async Task<TriedStep?> SentAsync(FoundWorkItem open, Accepted accepted, ViewContext context) =>
+    private async Task<TriedStep?> AsSentAsync(FoundWorkItem open, Accepted accepted, ViewContext context) =>
         await EventsAsync(accepted) is { } events
             ? After(open.Case, open.Item, events, isSketch: false, context)
             : null;
@@ -180,7 +180,7 @@ public sealed class StepPreviews(
         accepted.Events.OfType<PaperIssued>().FirstOrDefault() is { } issued
         && await drafts.GoesOutAsync(open.Case, open.Case.Drawing.Step(open.Item.Step), issued.Paper.Issuer);
 
-    /// <summary>Minutes that wait for a second person are shown as they will be when he has confirmed them.</summary>
+    /// <summary>Minutes that wait for a second person are shown as they will be once confirmed.</summary>
     private async Task<ImmutableArray<CaseEvent>?> EventsAsync(Accepted accepted)
     {
         if (accepted.Answer.ConfirmWorkItem is not { } item)

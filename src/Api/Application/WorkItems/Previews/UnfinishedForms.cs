@@ -22,7 +22,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
     {
         var step = open.Case.Drawing.Step(open.Item.Step);
         var data = FormReader.Readable(step, request.Data ?? CaseJson.Empty);
-        data = await WithoutStrangersAsync(step.Fields, data, context);
+        data = await WithoutHiddenMembersAsync(step.Fields, data, context);
         var day = step.EventDate is { } field ? Value.At(data, field).Day : null;
 
         var partsLeft = step.Parts.SkipWhile(part => open.Item.Part is { } due && part.Id != due).ToList();
@@ -30,7 +30,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
         var finishesPart = chosen is null && partsLeft.Count > 1;
         var outcome = finishesPart ? partsLeft[0].Id : chosen ?? step.Outcomes.FirstOrDefault()?.Id;
         // without these two, a higher level's paper would get the letterhead of the case's own cell
-        var seat = WaitingVote.SeatWhenOpened(open.Item, step) ?? await DrawnSeatAsync(open, step);
+        var seat = WaitingVote.SeatWhenOpened(open.Item, step) ?? await VotingBodyAsync(open, step);
         var holder = open.Item.Assignees.FirstOrDefault(assignee => assignee.How != Holder.OnBehalf);
         return new(
             WorkItem: open.Item.Id,
@@ -54,12 +54,12 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
         };
     }
 
-    /// <summary>The committee's body that the drawing names for a vote; null for any other step.</summary>
-    private async Task<Seat?> DrawnSeatAsync(FoundWorkItem open, HumanStep step) =>
+    /// <summary>The committee's body that the workflow names for a vote; null for any other step.</summary>
+    private async Task<Seat?> VotingBodyAsync(FoundWorkItem open, HumanStep step) =>
         WaitingVote.IsAt(step) ? (await dryRuns.VotesAsync([(open.State, open.Item)]))[0].Seat : null;
 
     /// <summary>Nobody has checked the typed ids, so the paper names only members whom the viewer could look up anyway.</summary>
-    private async Task<JsonElement> WithoutStrangersAsync(
+    private async Task<JsonElement> WithoutHiddenMembersAsync(
         ImmutableArray<Field> fields,
         JsonElement data,
         ViewContext context
@@ -67,8 +67,8 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
     {
         var typed = FormMembers.WithoutKnownName([(fields, data)], context);
         var known = await members.NamesAsync(context.Viewer.ForReads(), typed);
-        var strangers = typed.Except(known.Keys).Select(person => person.Value).ToHashSet();
-        if (strangers.Count == 0)
+        var hiddenMembers = typed.Except(known.Keys).Select(person => person.Value).ToHashSet();
+        if (hiddenMembers.Count == 0)
             return data;
         var form = JsonObject.Create(data)!;
         Remove(fields, form);
@@ -78,7 +78,7 @@ public sealed class UnfinishedForms(MemberStore members, CaseDryRun dryRuns)
         {
             foreach (var column in columns)
             {
-                if (column.Type == FieldType.Member && row[column.Id] is { } id && strangers.Contains((int)id))
+                if (column.Type == FieldType.Member && row[column.Id] is { } id && hiddenMembers.Contains((int)id))
                     row.Remove(column.Id);
                 foreach (var inner in (row[column.Id] as JsonArray ?? []).OfType<JsonObject>())
                     Remove(column.Fields, inner);

@@ -29,8 +29,8 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
             FieldType.Date when DayOf(cell) is { } day => Written.Iso(day),
             FieldType.YesNo when Yes.Contains(CellText.Key(text)) => true,
             FieldType.YesNo when No.Contains(CellText.Key(text)) => false,
-            FieldType.Choice or FieldType.Member or FieldType.Organisation => Chosen(text),
-            FieldType.MultiChoice => Several(text),
+            FieldType.Choice or FieldType.Member or FieldType.Organisation => ReadChoice(text),
+            FieldType.MultiChoice => ReadMultiChoice(text),
             _ => text,
         };
     }
@@ -46,7 +46,7 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
             CellKind.Text or CellKind.Error or CellKind.Empty => cell.Text.TrimStart('\''),
         };
 
-    private JsonArray? Several(string text)
+    private JsonArray? ReadMultiChoice(string text)
     {
         if (Find(text) is { } only)
             return new(only);
@@ -56,11 +56,11 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
             [";", ", ", "+"],
             StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries
         );
-        return new([.. parts.Select(part => JsonValue.Create(Chosen(part)))]);
+        return new([.. parts.Select(part => JsonValue.Create(ReadChoice(part)))]);
     }
 
     /// <summary>The question mark keeps an unknown "12" from being taken for the member or row of that number.</summary>
-    private string Chosen(string text) => Find(text) ?? (text.Any(char.IsLetter) ? text : $"{text}?");
+    private string ReadChoice(string text) => Find(text) ?? (text.Any(char.IsLetter) ? text : $"{text}?");
 
     /// <summary>Finds an option by its label. Accents and case matter only between options that differ in nothing else.</summary>
     private string? Find(string text)
@@ -70,9 +70,9 @@ internal sealed class ColumnReader(FieldView column, DateOnly today)
             && !options.Contains(CellText.Key(text))
         )
             text = Value.Of(number).Print();
-        var alike = options[CellText.Key(text)].ToArray();
-        if (alike.Length > 1)
-            alike = [.. alike.Where(option => option.Label.Equals(text, StringComparison.OrdinalIgnoreCase))];
-        return alike is [var only] ? only.Id : null;
+        var matches = options[CellText.Key(text)].ToArray();
+        if (matches.Length > 1)
+            matches = [.. matches.Where(option => option.Label.Equals(text, StringComparison.OrdinalIgnoreCase))];
+        return matches is [var only] ? only.Id : null;
     }
 }

@@ -33,7 +33,7 @@ public sealed class RowExport(CaseStore cases, TakenLists lists)
         var step = found.Case.Drawing.Step(found.Item.Step);
         FieldView[] columns = [.. repeat.Fields!.Where(column => !column.IsComputed)];
         SheetColumn[] header = [.. columns.Select(column => new SheetColumn(column.Label, Width: 24))];
-        // need-to-know data is never exported and leaves no trace in the audit log
+        // restricted data is never exported and leaves no trace in the audit log
         if (found.State.Class.IsNeedToKnow() || step.Class.IsNeedToKnow())
         {
             using var empty = new SheetWriter(to, repeat.Label, header, HeaderOnly.In(language));
@@ -42,15 +42,15 @@ public sealed class RowExport(CaseStore cases, TakenLists lists)
 
         var rows = repeat.Value is { } value ? Value.From(value).Items.OfType<ObjectValue>() : [];
         var cells = rows.Select(row => columns.Select(column => CellOf(column, row.Json, language)).ToArray());
-        var taken = new TakenList(new(found.State.Number), header, cells.ToAsyncEnumerable())
+        var export = new TakenList(new(found.State.Number), header, cells.ToAsyncEnumerable())
         {
             Title = new(repeat.Label),
             IsOfPeople = repeat.Private || columns.Any(column => column.Private || column.Type == FieldType.Member),
         };
         return await lists.WriteAsync(
             viewer,
-            new FormRows(taken),
-            taken,
+            new FormRows(export),
+            export,
             step.Label.Vi,
             language,
             to,
@@ -69,7 +69,7 @@ public sealed class RowExport(CaseStore cases, TakenLists lists)
         return CellWords.Of(column, cell, language);
     }
 
-    private sealed class FormRows(TakenList taken) : ITakenList
+    private sealed class FormRows(TakenList export) : ITakenList
     {
         public string Id => "form-rows";
         public Text Lines => new("dòng", "rows");
@@ -80,6 +80,6 @@ public sealed class RowExport(CaseStore cases, TakenLists lists)
             ListFilter filter,
             Language language,
             CancellationToken cancel
-        ) => new(taken);
+        ) => new(export);
     }
 }

@@ -25,10 +25,10 @@ public static class RowImport
 
     private const int MostRowsNamed = 20;
 
-    /// <param name="present">the rows of the form; they are left as they are</param>
+    /// <param name="formRows">the rows of the form; they are left as they are</param>
     public static async Task<(ImportedRows? Rows, Text? Refusal)> ReadAsync(
         FieldView repeat,
-        JsonArray present,
+        JsonArray formRows,
         Stream file,
         DateOnly today
     )
@@ -40,36 +40,36 @@ public static class RowImport
         if (table is null)
             return (null, refusal!.Sentence);
 
-        JsonObject[] read = [.. table.RowNumbers.Select(number => new JsonObject { [FileRow] = number })];
+        JsonObject[] fileRows = [.. table.RowNumbers.Select(number => new JsonObject { [FileRow] = number })];
         var missing = new List<string>();
         foreach (var (index, column) in columns.Index())
         {
             if (table.Column(index) is not { } cells)
                 missing.Add(column.Id);
-            else if (ReadColumn(column, cells, read, today) is { } unclear)
-                return (null, unclear);
+            else if (ReadColumn(column, cells, fileRows, today) is { } columnError)
+                return (null, columnError);
         }
 
-        var rows = present.DeepClone().AsArray();
+        var rows = formRows.DeepClone().AsArray();
         foreach (var (index, column) in names.Index())
         {
             if (table.Column(columns.Length + index) is not { } cells)
                 continue;
-            if (OtherName(column, cells, read, rows, repeat.KeyColumn!) is { } otherName)
-                return (null, otherName);
+            if (FindNameMismatch(column, cells, fileRows, rows, repeat.KeyColumn!) is { } nameMismatch)
+                return (null, nameMismatch);
         }
 
         // a signature below the list has a name and no value
-        read = [.. read.Where(row => row.Any(cell => cell.Key != FileRow))];
-        var wrong = repeat.KeyColumn is { } key ? FillIn(rows, read, key) : Append(rows, read);
-        if (wrong is not null)
-            return (null, wrong);
+        fileRows = [.. fileRows.Where(row => row.Any(cell => cell.Key != FileRow))];
+        var error = repeat.KeyColumn is { } key ? FillIn(rows, fileRows, key) : Append(rows, fileRows);
+        if (error is not null)
+            return (null, error);
         if (!Draft.Fits(rows.ToJsonString()))
             return (null, LabelledTable.TooMuchText.Sentence);
-        return (new(rows, read.Length, missing) { Hidden = table.Hidden, Skipped = table.Skipped }, null);
+        return (new(rows, fileRows.Length, missing) { Hidden = table.Hidden, Skipped = table.Skipped }, null);
     }
 
-    /// <summary>The columns that say in words whom a row of a carried list is about. A file cannot change them.</summary>
+    /// <summary>The columns that name the subject of a prefilled row. A file cannot change them.</summary>
     private static IEnumerable<FieldView> NameColumns(FieldView repeat) =>
         repeat.KeyColumn is { } key
             ? repeat.Fields!.Where(column =>
@@ -78,11 +78,17 @@ public static class RowImport
             : [];
 
     /// <summary>Finds the rows whose key belongs to another name. This happens when only some columns of a sheet are sorted.</summary>
-    private static Text? OtherName(FieldView column, Cell[] cells, JsonObject[] read, JsonArray rows, FieldView key)
+    private static Text? FindNameMismatch(
+        FieldView column,
+        Cell[] cells,
+        JsonObject[] fileRows,
+        JsonArray rows,
+        FieldView key
+    )
     {
         var byKey = rows.OfType<JsonObject>().ToLookup(row => KeyIn(row, key));
         var mismatches =
-            from inFile in read.Zip(cells, (row, cell) => (Row: row, Name: cell.Text))
+            from inFile in fileRows.Zip(cells, (row, cell) => (Row: row, Name: cell.Text))
             where inFile.Name.Length > 0
             from listed in byKey[KeyIn(inFile.Row, key)]
             let listedName = listed[column.Id]?.ToString()
@@ -130,10 +136,10 @@ public static class RowImport
         return null;
     }
 
-    private static Text? Append(JsonArray rows, JsonObject[] read)
+    private static Text? Append(JsonArray rows, JsonObject[] fileRows)
     {
         rows.RemoveAll(row => row is not JsonObject { Count: > 0 });
-        foreach (var row in read)
+        foreach (var row in fileRows)
             rows.Add(row);
         return rows.Count > FormReader.MostRows
             ? new(
@@ -144,11 +150,11 @@ public static class RowImport
     }
 
     /// <summary>Copies each row of the file into the form's row with the same key. An empty cell keeps the typed value.</summary>
-    private static Text? FillIn(JsonArray rows, JsonObject[] read, FieldView key)
+    private static Text? FillIn(JsonArray rows, JsonObject[] fileRows, FieldView key)
     {
         var byKey = rows.OfType<JsonObject>().ToLookup(row => KeyIn(row, key));
-        var inFile = read.ToLookup(row => KeyIn(row, key));
-        if (NumbersOf(read.Where(row => byKey[KeyIn(row, key)].Count() != 1)) is { Length: > 0 } unknown)
+        var inFile = fileRows.ToLookup(row => KeyIn(row, key));
+        if (NumbersOf(fileRows.Where(row => byKey[KeyIn(row, key)].Count() != 1)) is { Length: > 0 } unknown)
             return new(
                 $"Dòng {unknown} của tệp: “{key.Label}” để trống hoặc không có trong danh sách.",
                 $"Row {unknown} of the file: “{key.Label}” is empty, or is not on the list."
@@ -158,7 +164,7 @@ public static class RowImport
                 $"Dòng {repeated} của tệp: trùng “{key.Label}”.",
                 $"Rows {repeated} of the file: “{key.Label}” is repeated."
             );
-        foreach (var row in read)
+        foreach (var row in fileRows)
         {
             var filled = byKey[KeyIn(row, key)].Single();
             foreach (var (column, value) in row.Where(cell => cell.Key != key.Id))
