@@ -9,18 +9,18 @@ public sealed class Recent<TKey, TValue>(int places, Func<TKey, TValue> answer, 
     where TKey : notnull
 {
     private readonly IEqualityComparer<TKey> same = same ?? EqualityComparer<TKey>.Default;
-    private readonly Answered?[] answers = new Answered?[places];
+    private readonly Entry?[] entries = new Entry?[places];
 
     public TValue Of(TKey key)
     {
         var hash = same.GetHashCode(key);
-        ref var place = ref answers[(uint)hash % answers.Length];
+        ref var slot = ref entries[(uint)hash % entries.Length];
         return (
-            place is { } known && known.Hash == hash && same.Equals(known.Key, key)
-                ? known
-                : place = new(hash, key, answer(key))
+            slot is { } cached && cached.Hash == hash && same.Equals(cached.Key, key)
+                ? cached
+                : slot = new(hash, key, answer(key))
         ).Value;
     }
 
-    private sealed record Answered(int Hash, TKey Key, TValue Value);
+    private sealed record Entry(int Hash, TKey Key, TValue Value);
 }

@@ -12,7 +12,7 @@ public static class Spelling
     private const char NoCharacter = '\uFFFE';
 
     /// <summary>Characters that require a letter-by-letter pass: control characters, look-alikes of Đ, surrogates.</summary>
-    private static readonly SearchValues<char> Odd = SearchValues.Create([
+    private static readonly SearchValues<char> SpecialCharacters = SearchValues.Create([
         NoCharacter,
         .. Enumerable
             .Range(0, 0xE000)
@@ -33,9 +33,9 @@ public static class Spelling
     public static string Of(string text)
     {
         text = PastedSigns.Replace(text);
-        if (!text.AsSpan().ContainsAny(Odd))
+        if (!text.AsSpan().ContainsAny(SpecialCharacters))
             return text.Normalize(NormalizationForm.FormC);
-        var kept = new StringBuilder(text.Length);
+        var cleaned = new StringBuilder(text.Length);
         foreach (var rune in WithLineFeeds(text).EnumerateRunes())
         {
             if (
@@ -45,11 +45,11 @@ public static class Spelling
             )
                 continue;
             if (rune.IsBmp)
-                kept.Append(Of((char)rune.Value));
+                cleaned.Append(Of((char)rune.Value));
             else
-                kept.Append(rune);
+                cleaned.Append(rune);
         }
-        return kept.ToString().Normalize(NormalizationForm.FormC);
+        return cleaned.ToString().Normalize(NormalizationForm.FormC);
     }
 
     /// <summary>The text with a line feed for each line break or page break that Word or PowerPoint has put into it.</summary>
@@ -86,7 +86,7 @@ public static class Spelling
     {
         if (text.Length <= length)
             return text;
-        while (length > 0 && IsInside(text[length]))
+        while (length > 0 && ContinuesLetter(text[length]))
             length--;
         return text[..length];
     }
@@ -97,12 +97,12 @@ public static class Spelling
         if (text.Length <= length)
             return text;
         var ending = text.Length - length / 4;
-        while (ending < text.Length && IsInside(text[ending]))
+        while (ending < text.Length && ContinuesLetter(text[ending]))
             ending++;
         return $"{Cut(text, length - 1 - (text.Length - ending)).TrimEnd()}…{text[ending..].TrimStart()}";
     }
 
-    private static bool IsInside(char letter) =>
+    private static bool ContinuesLetter(char letter) =>
         char.IsLowSurrogate(letter)
         || CharUnicodeInfo.GetUnicodeCategory(letter)
             is UnicodeCategory.NonSpacingMark

@@ -1,7 +1,7 @@
 namespace Procedures.Deadlines;
 
 /// <summary>
-/// The two facts of the sky that a lunar calendar needs. The series are those of Jean Meeus, Astronomical Algorithms,
+/// Computes new moons and the sun's longitude for the lunar calendar. The series are those of Jean Meeus, Astronomical Algorithms,
 /// chapters 25 and 49. A moment is a Julian day in universal time.
 /// </summary>
 internal static class Astronomy

@@ -11,21 +11,21 @@ internal static class CalendarFiles
     {
         var byKind = jsonTexts.ToLookup(ListsHolidays);
         var years = byKind[false].Select(Parse<YearFile>).ToList();
-        if (years.GroupBy(year => year.Year).FirstOrDefault(same => same.Count() > 1) is { } twice)
+        if (years.GroupBy(year => year.Year).FirstOrDefault(same => same.Count() > 1) is { } duplicate)
             throw new FormatException(
-                string.Create(CultureInfo.InvariantCulture, $"two calendar files for the year {twice.Key}")
+                string.Create(CultureInfo.InvariantCulture, $"two calendar files for the year {duplicate.Key}")
             );
         var holidays = byKind[true].SelectMany(json => Parse<HolidayFile>(json).Holidays).ToList();
-        if (holidays.Find(holiday => !holiday.HasValidDate()) is { } wrong)
-            throw new FormatException($"the holiday '{wrong.En}' has no valid date");
+        if (holidays.Find(holiday => !holiday.HasValidDate()) is { } invalid)
+            throw new FormatException($"the holiday '{invalid.En}' has no valid date");
 
         var settled = years.Where(year => !year.Provisional).Select(year => year.Year).ToHashSet();
-        var written = years.SelectMany(RowsOf).ToList();
+        var rowsOfFiles = years.SelectMany(RowsOf).ToList();
         var computed = Holiday
             .RowsUntil(Steps.TypedDay.LastYear, holidays)
             .Where(row => !settled.Contains(row.Day.Year))
-            .ExceptBy(written.Select(row => row.Day), row => row.Day);
-        return WorkingCalendar.Of(written.Concat(computed), settled);
+            .ExceptBy(rowsOfFiles.Select(row => row.Day), row => row.Day);
+        return WorkingCalendar.Of(rowsOfFiles.Concat(computed), settled);
     }
 
     private static bool ListsHolidays(string json) => Parse<JsonObject>(json).ContainsKey("holidays");
@@ -37,9 +37,9 @@ internal static class CalendarFiles
             return JsonSerializer.Deserialize<T>(json, RuleJson.Strict)
                 ?? throw new FormatException("a calendar file is empty");
         }
-        catch (JsonException wrong)
+        catch (JsonException exception)
         {
-            throw new FormatException($"a calendar file cannot be read: {wrong.Message}", wrong);
+            throw new FormatException($"a calendar file cannot be read: {exception.Message}", exception);
         }
     }
 

@@ -15,7 +15,7 @@ public sealed record CalendarEdit(OrganisationId? Organisation, DateOnly Day, Ca
 /// </summary>
 public sealed class Calendars
 {
-    private readonly FrozenDictionary<OrganisationId, ImmutableArray<CalendarEdit>> own;
+    private readonly FrozenDictionary<OrganisationId, ImmutableArray<CalendarEdit>> editsByOrganisation;
     private readonly ConcurrentDictionary<string, WorkingCalendar> merged = [];
 
     /// <exception cref="ArgumentException">Two edits of one organisation and day.</exception>
@@ -26,7 +26,7 @@ public sealed class Calendars
         if (Edits.DistinctBy(edit => (edit.Organisation, edit.Day)).Count() != Edits.Length)
             throw new ArgumentException("A day is entered once for an organisation.", nameof(edits));
         Province = files.Edited([.. Edits.Where(edit => edit.Organisation is null)]);
-        own = Edits
+        editsByOrganisation = Edits
             .Where(edit => edit.Organisation is not null)
             .GroupBy(edit => edit.Organisation!.Value)
             .ToFrozenDictionary(group => group.Key, group => group.ToImmutableArray());
@@ -47,19 +47,23 @@ public sealed class Calendars
     /// <summary>Returns an organisation's calendar, by its place in the tree on a day. An unknown organisation gets the province's.</summary>
     public WorkingCalendar Of(OrganisationId organisation, OrganisationDirectory tree, DateOnly on)
     {
-        if (own.Count == 0 || tree.Find(organisation) is null)
+        if (editsByOrganisation.Count == 0 || tree.Find(organisation) is null)
             return Province;
-        var layers = tree.AncestorsAt(organisation, on).Reverse().Append(organisation).Where(own.ContainsKey).ToArray();
+        var layers = tree.AncestorsAt(organisation, on)
+            .Reverse()
+            .Append(organisation)
+            .Where(editsByOrganisation.ContainsKey)
+            .ToArray();
         return layers.Length == 0
             ? Province
             : merged.GetOrAdd(string.Join('/', layers), _ =>
-                layers.Aggregate(Province, (calendar, layer) => calendar.Edited(own[layer]))
+                layers.Aggregate(Province, (calendar, layer) => calendar.Edited(editsByOrganisation[layer]))
             );
     }
 
     /// <summary>Whether the day may be a working day anywhere. False for a weekend or holiday for which no organisation has an entry.</summary>
     public bool IsWorkedAnywhere(DateOnly day) =>
-        Province.IsWorkingDay(day) || own.Values.Any(edits => edits.Any(edit => edit.Day == day));
+        Province.IsWorkingDay(day) || editsByOrganisation.Values.Any(edits => edits.Any(edit => edit.Day == day));
 
     /// <summary>Returns a copy with this edit, which replaces any edit of the same organisation and day.</summary>
     public Calendars With(CalendarEdit edit) =>

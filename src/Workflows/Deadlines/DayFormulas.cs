@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Deadlines;
 
-/// <summary>Says what the formulas of due days depend on.</summary>
+/// <summary>Says what the formulas of due dates depend on.</summary>
 public static class DayFormulas
 {
     private static readonly string[] CalendarOperations =
@@ -17,7 +17,7 @@ public static class DayFormulas
     public static bool MayFollowCalendar(Definition definition, string stepOrSpan)
     {
         var node = definition.Nodes.GetValueOrDefault(stepOrSpan);
-        var span = definition.Spans.FirstOrDefault(drawn => drawn.Id == stepOrSpan);
+        var span = definition.Spans.FirstOrDefault(candidate => candidate.Id == stepOrSpan);
         List<Term?> formulas = [span?.Due, node?.WaitsUntil];
         if (node is HumanStep step)
         {
@@ -48,8 +48,8 @@ public static class DayFormulas
     // Only the written form shows the operations inside every kind of term and condition.
     private static bool CountsWorkingDays(Term term)
     {
-        var written = term.ToJson()?.ToJsonString() ?? "";
-        return CalendarOperations.Any(operation => written.Contains(operation, StringComparison.Ordinal));
+        var json = term.ToJson()?.ToJsonString() ?? "";
+        return CalendarOperations.Any(operation => json.Contains(operation, StringComparison.Ordinal));
     }
 
     private static IEnumerable<Term> WithNamedTerms(Definition definition, Term formula)

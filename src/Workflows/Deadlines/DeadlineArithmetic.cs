@@ -1,8 +1,8 @@
 namespace Procedures.Deadlines;
 
 /// <summary>
-/// Computes the due day from a start and a limit. The start day is not counted and may be any day, even a weekend. The
-/// due day is included: lateness begins at 00:00 of the next day (rule value <c>deadline.count</c>). A limit in days,
+/// Computes the due date from a start and a limit. The start day is not counted and may be any day, even a weekend. The
+/// due date is included: lateness begins at 00:00 of the next day (rule value <c>deadline.count</c>). A limit in days,
 /// months or years may end on a day off and is not moved.
 /// </summary>
 public static class DeadlineArithmetic
@@ -17,11 +17,13 @@ public static class DeadlineArithmetic
             DeadlineUnit.Years => AddMonths(start, 12 * duration.Amount),
         };
 
-    /// <summary>Returns the due day after a number of working days from the start, plus the working days of extensions.</summary>
+    /// <summary>Returns the due date after a number of working days from the start, plus the working days of extensions.</summary>
     public static DateOnly Due(DateOnly start, int workingDays, int extendedBy, WorkingCalendar calendar) =>
         calendar.AddWorkingDays(calendar.AddWorkingDays(start, workingDays), extendedBy);
 
-    /// <summary>The due day and how it was found, in words. Names weekdays off that were passed over and make-up days that were counted.</summary>
+    /// <summary>
+    /// The due date and how it was found, in words. Names weekdays off that were passed over and make-up days that were counted.
+    /// </summary>
     public static DeadlineExplanation Explain(DateOnly start, Duration duration, WorkingCalendar calendar) =>
         DeadlineExplanation.Of(start, duration, calendar);
 

@@ -21,14 +21,14 @@ public sealed record DeadlineExplanation(
     internal static DeadlineExplanation Of(DateOnly start, Duration duration, WorkingCalendar calendar)
     {
         var due = DeadlineArithmetic.Due(start, duration, calendar);
-        var back = duration.Amount < 0;
+        var countsBack = duration.Amount < 0;
         var vi = string.Create(
             CultureInfo.InvariantCulture,
-            $"{duration.Vi} {(back ? "trước" : "kể từ")} {start.Print()}"
+            $"{duration.Vi} {(countsBack ? "trước" : "kể từ")} {start.Print()}"
         );
         var en = string.Create(
             CultureInfo.InvariantCulture,
-            $"{duration.En} {(back ? "before" : "from")} {start:d MMMM yyyy}"
+            $"{duration.En} {(countsBack ? "before" : "from")} {start:d MMMM yyyy}"
         );
         if (duration.Unit != DeadlineUnit.WorkingDays)
         {
@@ -46,9 +46,9 @@ public sealed record DeadlineExplanation(
             return new(due, vi, en, [], [], false);
         }
 
-        // In both directions the start is not counted and the due day is. So the range runs from the day next to the
-        // start to the due day.
-        var (first, last) = back ? (due, start.AddDays(-1)) : (start.AddDays(1), due);
+        // In both directions the start is not counted and the due date is. So the range runs from the day next to the
+        // start to the due date.
+        var (first, last) = countsBack ? (due, start.AddDays(-1)) : (start.AddDays(1), due);
         var rows = calendar.RowsBetween(first, last).ToList();
         ImmutableArray<DateOnly> off =
         [

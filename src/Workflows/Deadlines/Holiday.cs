@@ -25,11 +25,11 @@ internal sealed record Holiday(
     {
         var all = holidays.SelectMany(holiday => holiday.DaysUntil(lastYear));
         var weekdaysFirst = all.OrderBy(row => !WorkingCalendar.IsWeekday(row.Day)).ThenBy(row => row.Day);
-        var taken = new HashSet<DateOnly>();
+        var daysOff = new HashSet<DateOnly>();
         foreach (var row in weekdaysFirst)
         {
             var day = row.Day;
-            while (!WorkingCalendar.IsWeekday(day) || !taken.Add(day))
+            while (!WorkingCalendar.IsWeekday(day) || !daysOff.Add(day))
                 day = day.AddDays(1);
             yield return day == row.Day ? row : row with { Day = day, State = Confidence.Assumed };
         }

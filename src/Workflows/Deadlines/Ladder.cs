@@ -2,17 +2,20 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Deadlines;
 
-/// <summary>One reminder of a ladder: its distance from the due day, and its recipients.</summary>
-/// <param name="Offset">negative before the due day, zero on it, positive after</param>
-/// <param name="To">"handler" (who has the work item), "head" (head or secretary of the handling body), a case person ("helper", or a path such as "subject.person"), or role@place ("organisation-officer@above")</param>
+/// <summary>One row (rung) of a reminder schedule: its distance from the due date, and its recipients.</summary>
+/// <param name="Offset">negative before the due date, zero on it, positive after</param>
+/// <param name="To">
+/// "handler" (who has the work item), "head" (head or secretary of the handling body), a case person ("helper", or a path such as
+/// "subject.person"), or role@place ("organisation-officer@above")
+/// </param>
 /// <param name="Repeat">how the rung repeats; "5 working-days digest" means every five working days, as a line of the digest</param>
 public sealed record LadderRung(int Offset, DeadlineUnit Unit, ImmutableArray<string> To, string? Repeat = null)
 {
-    /// <summary>A day of the month that replaces the offset. The rung falls on the first such day after the due day.</summary>
+    /// <summary>A day of the month that replaces the offset. The rung falls on the first such day after the due date.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? OnDay { get; init; }
 
-    /// <summary>The office's own sentence, with merge fields. Only a row of a drawn schedule sends it.</summary>
+    /// <summary>The office's own sentence, with merge fields. Only a row of a configured schedule sends it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Text? Note { get; init; }
 
@@ -49,16 +52,21 @@ public sealed record LadderRepeat(Duration Every, string Channel)
     }
 }
 
-/// <summary>Reminders before and after a deadline. A rule value (ladder.statutory, ladder.internal, ladder.recognition); its dates are computed from the due day.</summary>
+/// <summary>
+/// A reminder schedule: the reminders before and after a deadline. A rule value (ladder.statutory, ladder.internal, ladder.recognition);
+/// its dates are computed from the due date.
+/// </summary>
 public sealed record Ladder(string Id, ImmutableArray<LadderRung> Rungs)
 {
-    /// <summary>Creates a ladder that reminds the handler the given numbers of working days before (negative) or after the due day.</summary>
+    /// <summary>
+    /// Creates a schedule that reminds the handler the given numbers of working days before (negative) or after the due date.
+    /// </summary>
     public static Ladder Of(ImmutableArray<int> workingDays) =>
         new("", [.. workingDays.Select(day => new LadderRung(day, DeadlineUnit.WorkingDays, ["handler"]))]);
 
     /// <summary>
-    /// Returns the day on which each rung is sent, in the ladder's order, including days in the past. Nothing is sent
-    /// on a day off. A rung up to the due day moves to the previous working day. A later rung moves to the next working
+    /// Returns the day on which each rung is sent, in the schedule's order, including days in the past. Nothing is sent
+    /// on a day off. A rung up to the due date moves to the previous working day. A later rung moves to the next working
     /// day, so that it never reports lateness too early.
     /// </summary>
     public IEnumerable<(DateOnly On, LadderRung Rung)> Reminders(DateOnly due, WorkingCalendar calendar)
@@ -79,7 +87,7 @@ public sealed record Ladder(string Id, ImmutableArray<LadderRung> Rungs)
     internal IEnumerable<(DateOnly On, LadderRung Rung)> InOrder(DateOnly due, WorkingCalendar calendar) =>
         Reminders(due, calendar).OrderBy(reminder => (reminder.On, reminder.Rung.Note is not null));
 
-    /// <summary>Returns the first such day of a month after the due day. In a month that is too short, the last day is used.</summary>
+    /// <summary>Returns the first such day of a month after the due date. In a month that is too short, the last day is used.</summary>
     private static DateOnly FirstAfter(DateOnly due, int ofMonth)
     {
         var day = In(due);

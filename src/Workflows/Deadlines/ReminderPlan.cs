@@ -2,17 +2,17 @@ using Procedures.Rules;
 
 namespace Procedures.Deadlines;
 
-/// <summary>The three ways in which a drawing sets reminders. The first one that is given applies.</summary>
+/// <summary>The three ways in which a workflow sets reminders. The first one that is given applies.</summary>
 /// <param name="Schedule">rows of its own</param>
 /// <param name="Days">working days on which only the assignee is reminded</param>
-/// <param name="Preset">the id of a ladder rule</param>
+/// <param name="Preset">the id of a rule with a reminder schedule</param>
 internal readonly record struct ReminderPlan(
     ImmutableArray<LadderRung>? Schedule,
     ImmutableArray<int>? Days,
     string? Preset
 )
 {
-    /// <summary>The rows that the drawing itself holds; null if it uses a preset or has no reminders.</summary>
+    /// <summary>The rows that the workflow itself holds; null if it uses a preset or has no reminders.</summary>
     public Ladder? Designed
     {
         get

@@ -25,11 +25,11 @@ public sealed record Shortfall(TimeLimit Limit, int DaysNeeded)
         Func<string, RuleValue?> ruleInForce
     )
     {
-        var own = limits.All.FirstOrDefault(limit => limit.Kind == LimitKind.Step);
-        var daysOfStep = Math.Max(0, own?.DaysLeft(today, calendar) ?? 0);
+        var stepLimit = limits.All.FirstOrDefault(limit => limit.Kind == LimitKind.Step);
+        var daysOfStep = Math.Max(0, stepLimit?.DaysLeft(today, calendar) ?? 0);
         foreach (var limit in limits.All.Where(limit => limit is { Kind: LimitKind.Span, Statutory: true }))
         {
-            var span = definition.Spans.FirstOrDefault(drawn => drawn.Id == limit.Of);
+            var span = definition.Spans.FirstOrDefault(candidate => candidate.Id == limit.Of);
             var daysLeft = limit.DaysLeft(today, calendar);
             if (span is null || daysLeft < 0 || !definition.Nodes.ContainsKey(step))
                 continue;

@@ -9,7 +9,7 @@ namespace Procedures.Deadlines;
 internal sealed class SpanPaths(Definition definition, Span span, Func<string, Duration?> lengthOfRule)
 {
     /// <summary>A workflow can have too many paths to walk. After this many steps, the sums found so far are used.</summary>
-    private const int MostSteps = 20_000;
+    private const int MaxSteps = 20_000;
 
     private int walked;
 
@@ -32,7 +32,7 @@ internal sealed class SpanPaths(Definition definition, Span span, Func<string, D
 
     private IEnumerable<decimal> Sums(string node, Passed passed)
     {
-        if (++walked > MostSteps)
+        if (++walked > MaxSteps)
             yield break;
         foreach (var next in NextOnMainPath(node).Where(next => !passed.Steps.Contains(next)))
         {

@@ -24,7 +24,9 @@ public enum LimitKind
 /// <param name="Of">the id of the step or span</param>
 public sealed record TimeLimit(LimitKind Kind, string Of, DateOnly Due, bool Statutory)
 {
-    /// <summary>Returns the working days left, negative when overdue. The day after the due day is overdue even if it is a day off.</summary>
+    /// <summary>
+    /// Returns the working days left, negative when overdue. The day after the due date is overdue even if it is a day off.
+    /// </summary>
     public int DaysLeft(DateOnly today, WorkingCalendar calendar)
     {
         var left = calendar.WorkingDaysBetween(today, Due);

@@ -5,9 +5,9 @@ using Procedures.Steps;
 
 namespace Procedures.Deadlines;
 
-/// <summary>A preview of when a deadline would fall, for somebody who is drawing it.</summary>
+/// <summary>A preview of when a deadline would fall, shown in the designer.</summary>
 /// <param name="Due">null: a value that is needed to compute the day is missing</param>
-/// <param name="Asks">the paths of the case on which the due day depends; the user may give values for them</param>
+/// <param name="Asks">the paths of the case on which the due date depends; the user may give values for them</param>
 public sealed record TriedDeadline(
     DateOnly? Due,
     Text Explanation,
@@ -15,7 +15,7 @@ public sealed record TriedDeadline(
     ImmutableArray<string> Asks
 )
 {
-    /// <param name="deadline">the deadline as it is drawn, possibly incomplete</param>
+    /// <param name="deadline">the deadline as it is configured, possibly incomplete</param>
     /// <param name="start">the trial day, used for the opening of the step and for every date that is not given</param>
     /// <param name="given">values by their paths</param>
     public static (TriedDeadline? Tried, Refusal? Refusal) Of(
@@ -28,42 +28,45 @@ public sealed record TriedDeadline(
     )
     {
         var problems = new List<DefinitionProblem>();
-        var drawn = DeadlineReading.Read(new Source(deadline, "deadline", problems));
-        if (drawn is null || drawn is { Rule: null, Due: null, Lasts.IsEmpty: true })
+        var settings = DeadlineReading.Read(new Source(deadline, "deadline", problems));
+        if (settings is null || settings is { Rule: null, Due: null, Lasts.IsEmpty: true })
             return (null, problems is [var first, ..] ? Refusal.At("lasts", "invalid", first.Sentence) : Unknown);
-        var values = new TriedValues(start, given, rules, calendar, province);
-        var asks = (drawn.Due ?? drawn.From)
-            ?.References.Where(reference => !reference.IsRule && !TriedValues.IsKnown(reference.Name))
+        var values = new PreviewValues(start, given, rules, calendar, province);
+        var inputPaths = (settings.Due ?? settings.From)
+            ?.References.Where(reference => !reference.IsRule && !PreviewValues.IsKnown(reference.Name))
             .Select(reference => reference.Name)
             .Distinct()
             .ToImmutableArray()
             ?? [];
         DateOnly? due = null;
         var explanation = Missing;
-        if (drawn.Due is { } term)
+        if (settings.Due is { } term)
         {
             if (term.Of(values).Day is { } day)
                 (due, explanation) = (day, new Text($"Hạn cố định {day.Print()}", $"Fixed day {day.Print()}"));
         }
-        else if ((drawn.From is null ? start : drawn.From.Of(values).Day) is { } from)
+        else if ((settings.From is null ? start : settings.From.Of(values).Day) is { } from)
         {
-            if (LengthOf(drawn, from, values, rules, province) is not { } length)
+            if (LengthOf(settings, from, values, rules, province) is not { } length)
                 return (null, Unknown);
             var counted = DeadlineArithmetic.Explain(from, length, calendar);
             (due, explanation) = (counted.Due, new Text(counted.Vi, counted.En));
         }
-        if (drawn.Ladder is { } id && !(rules.TryAt(id, start, out var named, province) && named.Content is LadderRule))
+        if (
+            settings.Ladder is { } id
+            && !(rules.TryAt(id, start, out var preset, province) && preset.Content is LadderRule)
+        )
             return (
                 null,
                 Refusal.At("ladder", "unknown-rule", new("Không có mốc nhắc này.", "There is no such ladder."))
             );
-        var ladder = drawn.Plan.Find(rules, start, province);
+        var ladder = settings.Plan.Find(rules, start, province);
         return (
             new TriedDeadline(
                 due,
                 explanation,
                 due is { } end && ladder is not null ? [.. ladder.InOrder(end, calendar)] : [],
-                asks
+                inputPaths
             ),
             null
         );
@@ -82,20 +85,20 @@ public sealed record TriedDeadline(
 
     /// <summary>Returns the deadline's length. If no length applies to the trial values, returns the default one.</summary>
     private static Duration? LengthOf(
-        StepDeadline drawn,
+        StepDeadline settings,
         DateOnly from,
         IValues values,
         RuleBook rules,
         string? province
     ) =>
-        drawn.Rule is { } rule
+        settings.Rule is { } rule
             ? rules.TryAt(rule, from, out var value, province) && value.Content is DurationRule limit
                 ? limit.Duration
                 : null
-            : drawn.LengthFor(values) ?? drawn.Lasts[^1].Length;
+            : settings.LengthFor(values) ?? settings.Lasts[^1].Length;
 
     /// <summary>The given values, with the trial day for every other date.</summary>
-    private sealed record TriedValues(
+    private sealed record PreviewValues(
         DateOnly Start,
         ImmutableSortedDictionary<string, JsonElement> Given,
         RuleBook Rules,

@@ -6,7 +6,7 @@ namespace Procedures.Deadlines;
 
 /// <summary>
 /// The working days of one province or organisation: Monday to Friday, except where a row says otherwise. Immutable: a what-if creates a
-/// new instance. The event's day is not counted, and the due day is (rule value <c>deadline.count</c>).
+/// new instance. The event's day is not counted, and the due date is (rule value <c>deadline.count</c>).
 /// </summary>
 public sealed class WorkingCalendar
 {
@@ -14,7 +14,7 @@ public sealed class WorkingCalendar
     private readonly FrozenSet<int> settledYears;
 
     // the days that differ from the Monday-to-Friday week, and the running total of the working days that they add or remove
-    private readonly int[] otherDays,
+    private readonly int[] exceptionDays,
         changeUntil;
 
     private WorkingCalendar(IEnumerable<CalendarRow> rows, IEnumerable<int> settledYears)
@@ -22,7 +22,7 @@ public sealed class WorkingCalendar
         Rows = [.. rows.OrderBy(row => row.Day)];
         byDay = Rows.ToFrozenDictionary(row => row.Day);
         var others = Rows.Where(row => row.Kind == DayKind.Working != IsWeekday(row.Day)).ToArray();
-        otherDays = [.. others.Select(row => row.Day.DayNumber)];
+        exceptionDays = [.. others.Select(row => row.Day.DayNumber)];
         changeUntil = new int[others.Length];
         for (var (i, change) = (0, 0); i < others.Length; i++)
             changeUntil[i] = change += others[i].Kind == DayKind.Working ? 1 : -1;
@@ -46,9 +46,9 @@ public sealed class WorkingCalendar
     public static WorkingCalendar Of(IEnumerable<CalendarRow> rows, IEnumerable<int> settledYears)
     {
         var list = rows.ToList();
-        if (list.GroupBy(row => row.Day).FirstOrDefault(day => day.Count() > 1) is { } twice)
+        if (list.GroupBy(row => row.Day).FirstOrDefault(day => day.Count() > 1) is { } duplicate)
             throw new FormatException(
-                string.Create(CultureInfo.InvariantCulture, $"the calendar has two rows for {twice.Key:yyyy-MM-dd}")
+                string.Create(CultureInfo.InvariantCulture, $"the calendar has two rows for {duplicate.Key:yyyy-MM-dd}")
             );
         return new(list, settledYears);
     }
@@ -80,15 +80,16 @@ public sealed class WorkingCalendar
     }
 
     /// <summary>Working days after <paramref name="from"/> up to and including <paramref name="to"/>; when to lies before from, the same count the other way, negative.</summary>
-    public int WorkingDaysBetween(DateOnly from, DateOnly to) => Until(to.DayNumber) - Until(from.DayNumber);
+    public int WorkingDaysBetween(DateOnly from, DateOnly to) =>
+        WorkingDaysUntil(to.DayNumber) - WorkingDaysUntil(from.DayNumber);
 
     /// <summary>
     /// Counts all working days up to and including this day; day 0 is a Monday. It does not loop over days, because
-    /// lists of late work call it for every line.
+    /// lists of overdue tasks call it for every line.
     /// </summary>
-    private int Until(int day)
+    private int WorkingDaysUntil(int day)
     {
-        var at = Array.BinarySearch(otherDays, day);
+        var at = Array.BinarySearch(exceptionDays, day);
         var others = at >= 0 ? at : ~at - 1;
         return (day / 7 * 5) + Math.Min((day % 7) + 1, 5) + (others < 0 ? 0 : changeUntil[others]);
     }

@@ -122,10 +122,10 @@ public sealed record CaseEntry(
         var keepsLast = !changesCase || state.Last?.Event == number || events.Any(@event => @event is TakeBackKept);
         var last = keepsLast ? state.Last : null;
         var migration = !changesCase || state.Migration?.Entry == number ? state.Migration : null;
-        return state with { Version = number, Last = last, Migration = migration, Scopes = Live(state) };
+        return state with { Version = number, Last = last, Migration = migration, Scopes = ScopesWithTokens(state) };
     }
 
-    private static ImmutableSortedDictionary<int, Scope> Live(CaseState state)
+    private static ImmutableSortedDictionary<int, Scope> ScopesWithTokens(CaseState state)
     {
         if (state.Scopes.IsEmpty)
             return state.Scopes;

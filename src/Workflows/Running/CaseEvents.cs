@@ -18,15 +18,17 @@ public sealed record CaseOpened(
     ImmutableArray<string> Dossier
 ) : CaseEvent
 {
-    private static readonly Recent<ImmutableArray<string>, ImmutableSortedDictionary<string, DossierState>> Untouched =
-        new(
-            128,
-            codes => codes.ToImmutableSortedDictionary(code => code, _ => new DossierState(DossierState.None)),
-            EqualityComparer<ImmutableArray<string>>.Create(
-                (first, other) => first.SequenceEqual(other),
-                codes => codes.Aggregate(0, HashCode.Combine)
-            )
-        );
+    private static readonly Recent<
+        ImmutableArray<string>,
+        ImmutableSortedDictionary<string, DossierState>
+    > EmptyDossiers = new(
+        128,
+        codes => codes.ToImmutableSortedDictionary(code => code, _ => new DossierState(DossierState.None)),
+        EqualityComparer<ImmutableArray<string>>.Create(
+            (first, other) => first.SequenceEqual(other),
+            codes => codes.Aggregate(0, HashCode.Combine)
+        )
+    );
 
     /// <summary>The occasion for which the case is opened only once.</summary>
     public Occasion? Occasion { get; init; }
@@ -34,7 +36,7 @@ public sealed record CaseOpened(
     /// <summary>The step of another case that opened it.</summary>
     public Campaigns.ParentCase? Parent { get; init; }
 
-    /// <summary>Whether only a circle that the drawing defines may know of the case.</summary>
+    /// <summary>Whether the workflow defines the people with access to the case (its circle).</summary>
     public bool HasCircle { get; init; }
 
     internal CaseState Open() =>
@@ -52,13 +54,13 @@ public sealed record CaseOpened(
             EventDate = At.Day,
             Parent = Parent,
             Circle = HasCircle ? CircleChanged.NoCircle : null,
-            Dossier = Untouched.Of(Dossier),
+            Dossier = EmptyDossiers.Of(Dossier),
         };
 
     public override CaseState ApplyTo(CaseState @case) => throw new InvalidOperationException("A case is opened once.");
 }
 
-/// <summary>A token is made, or moved when the id is known.</summary>
+/// <summary>A token was created, or moved if its id already exists.</summary>
 public sealed record TokenPlaced(Token Token) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) =>
@@ -85,7 +87,7 @@ public sealed record ScopeOpened(Scope Scope) : CaseEvent
         };
 }
 
-/// <summary>A decision or switch took a way; kept for the drawing and for statistics.</summary>
+/// <summary>A decision or switch chose a path. The diagram and the statistics use this event.</summary>
 public sealed record RouteTaken(string Node, string Port) : CaseEvent
 {
     public override CaseState ApplyTo(CaseState @case) => @case;
@@ -159,12 +161,12 @@ public sealed record WorkItemCompleted(
             Last = new LastCompletion(@case.Version + 1, WorkItem, Step, By),
         };
         if (Next is not { } next)
-            return done.With(Step, null) with { Visits = @case.Visits.SetItem(Step, Visited(@case)) };
+            return done.With(Step, null) with { Visits = @case.Visits.SetItem(Step, NewVisit(@case)) };
         var part = new FinishedPart(Outcome, On, At, By, @case.Version + 1, Data) { Record = Record, Words = Words };
         return done.With(Step, new PartsDone([.. @case.PartsOf(Step), part], next));
     }
 
-    private Visit Visited(CaseState @case)
+    private Visit NewVisit(CaseState @case)
     {
         var before = @case.Visits.GetValueOrDefault(Step);
         var outcomes = before?.Outcomes ?? ImmutableSortedDictionary<string, int>.Empty;
@@ -385,7 +387,7 @@ public sealed record DeadlineEnded(int Deadline, string Of, DateOnly? On, int La
     public override CaseState ApplyTo(CaseState @case) => @case with { Deadlines = @case.Deadlines.Remove(Deadline) };
 }
 
-/// <summary>A rung of the ladder: a mail to these persons about this deadline. Sent once per rung.</summary>
+/// <summary>A reminder about a deadline was emailed. Each row (rung) of the reminder schedule is sent once.</summary>
 /// <param name="Rung">The index of the rung, in the order of sending. Earlier rungs count as sent too.</param>
 public sealed record Reminded(
     int Deadline,
@@ -423,7 +425,7 @@ public sealed record Reminded(
     }
 }
 
-/// <param name="As">handler, head, or the role and place of the ladder.</param>
+/// <param name="As">handler, head, or the role and place from the reminder schedule.</param>
 public sealed record Recipient(PersonId Person, string Name, string As);
 
 public sealed record NoticeSent(string Step, ImmutableArray<Recipient> To, Text Subject, Text Body) : CaseEvent
@@ -464,10 +466,10 @@ public sealed record RulesApplied(ImmutableArray<string> Rules) : CaseEvent
 /// </summary>
 public sealed record TokenFaulted(int Token, string Reason) : CaseEvent
 {
-    /// <summary>The reason in English, for a rehearsal. It is not stored.</summary>
+    /// <summary>The reason in English, for a simulation. It is not stored.</summary>
     internal string? English { get; init; }
 
-    /// <summary>The terms that had no value, for a rehearsal. They are not stored.</summary>
+    /// <summary>The terms that had no value, for a simulation. They are not stored.</summary>
     internal IReadOnlyList<Definitions.Term>? Lacking { get; init; }
 
     public override CaseState ApplyTo(CaseState @case) =>
@@ -635,8 +637,8 @@ public sealed record WorkItemRedrawn(WorkItem Item, string From) : CaseEvent
     public override CaseState ApplyTo(CaseState @case)
     {
         var redrawn = @case.WithWorkItem(Item);
-        return From != Item.Step && @case.Parts?.GetValueOrDefault(From) is { } begun
-            ? redrawn.With(From, null).With(Item.Step, begun)
+        return From != Item.Step && @case.Parts?.GetValueOrDefault(From) is { } parts
+            ? redrawn.With(From, null).With(Item.Step, parts)
             : redrawn;
     }
 }

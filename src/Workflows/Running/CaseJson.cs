@@ -18,16 +18,16 @@ public static class CaseJson
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
     };
 
-    private const int LongestKept = 64 * 1024;
+    private const int MaxBufferSize = 64 * 1024;
     private static readonly Recent<CaseEvent, byte[]> Common = new(4_096, @event =>
         JsonSerializer.SerializeToUtf8Bytes(@event, Options)
     );
 
     /// <summary>The common events that were read last, each at the hash of its text.</summary>
-    private static readonly ReadBefore?[] CommonByText = new ReadBefore?[4_096];
+    private static readonly CachedEvent?[] CommonByText = new CachedEvent?[4_096];
 
     [ThreadStatic]
-    private static (ArrayBufferWriter<byte> Text, Utf8JsonWriter Json)? writing;
+    private static (ArrayBufferWriter<byte> Text, Utf8JsonWriter Json)? writer;
 
     public static string Write(CaseState state) => JsonSerializer.Serialize(state, Options);
 
@@ -46,7 +46,7 @@ public static class CaseJson
     /// <summary>Returns the UTF-8 text without copying it. It is valid until this thread writes events again.</summary>
     public static ReadOnlySpan<byte> Lend(ImmutableArray<CaseEvent> events)
     {
-        var (text, json) = writing ??= NewWriter();
+        var (text, json) = writer ??= NewWriter();
         text.ResetWrittenCount();
         json.Reset();
         json.WriteStartArray();
@@ -57,8 +57,8 @@ public static class CaseJson
                 JsonSerializer.Serialize(json, @event, Options);
         json.WriteEndArray();
         json.Flush();
-        if (text.Capacity > LongestKept)
-            writing = null;
+        if (text.Capacity > MaxBufferSize)
+            writer = null;
         return text.WrittenSpan;
     }
 
@@ -83,8 +83,8 @@ public static class CaseJson
     public static JsonElement Empty { get; } = JsonSerializer.SerializeToElement(new { });
 
     /// <summary>
-    /// Whether the event's JSON is cached. Token moves and due days are most of all events, and are the same in many
-    /// cases of a drawing. They name no person.
+    /// Whether the event's JSON is cached. Token moves and due dates are most of all events, and are the same in many
+    /// cases of a workflow. They name no person.
     /// </summary>
     private static bool IsCommon(CaseEvent @event) =>
         @event
@@ -100,12 +100,12 @@ public static class CaseJson
     {
         var hash = new HashCode();
         hash.AddBytes(text);
-        ref var place = ref CommonByText[(uint)hash.ToHashCode() % CommonByText.Length];
-        if (place is { } known && text.SequenceEqual(known.Text))
-            return known.Event;
+        ref var slot = ref CommonByText[(uint)hash.ToHashCode() % CommonByText.Length];
+        if (slot is { } cached && text.SequenceEqual(cached.Text))
+            return cached.Event;
         var @event = JsonSerializer.Deserialize<CaseEvent>(text, Options)!;
         if (IsCommon(@event))
-            place = new(text.ToArray(), @event);
+            slot = new(text.ToArray(), @event);
         return @event;
     }
 
@@ -118,5 +118,5 @@ public static class CaseJson
         );
     }
 
-    private sealed record ReadBefore(byte[] Text, CaseEvent Event);
+    private sealed record CachedEvent(byte[] Text, CaseEvent Event);
 }

@@ -17,7 +17,7 @@ public sealed record CaseState
     public required string Procedure { get; init; }
     public required string DefinitionVersion { get; init; }
 
-    /// <summary>KN 2026/0147.</summary>
+    /// <summary>The case number, such as "KN 2026/0147".</summary>
     public required string Number { get; init; }
     public required OrganisationId Organisation { get; init; }
     public required Subject Subject { get; init; }
@@ -72,10 +72,10 @@ public sealed record CaseState
     /// <summary>Steps that were secret for a time and are no longer secret; null: none.</summary>
     public ImmutableSortedSet<string>? Disclosed { get; init; }
 
-    /// <summary>The people who may know the case now or later; null: the case has no circle.</summary>
+    /// <summary>The people with access to the case, now or later; null: the workflow does not define them.</summary>
     public ImmutableSortedDictionary<int, Knower>? Circle { get; init; }
 
-    /// <summary>Whether the case is need-to-know and is not a personnel case.</summary>
+    /// <summary>Whether this is an inspection or disciplinary review: a restricted case that is not about personnel.</summary>
     internal bool IsReview => Class.IsNeedToKnow() && Circle?.Values.Any(row => row.As == Knower.Keeps) != true;
     public ImmutableSortedDictionary<string, DossierState> Dossier { get; init; } =
         ImmutableSortedDictionary<string, DossierState>.Empty;
@@ -98,7 +98,7 @@ public sealed record CaseState
     public ImmutableSortedSet<string> RulesUsed { get; init; } = [];
     public Suspension? Suspension { get; init; }
 
-    /// <summary>The periods in which the drawing suspended the case (a deferral, a criminal procedure); null: there were none.</summary>
+    /// <summary>The periods in which the workflow suspended the case (a deferral, a criminal procedure); null: there were none.</summary>
     public ImmutableList<Rest>? Rests { get; init; }
 
     /// <summary>The completion that its author may still take back: until somebody else has acted.</summary>
@@ -119,7 +119,7 @@ public sealed record CaseState
     /// <summary>The last migration, with the version that the case came from. It is cleared as soon as somebody acts.</summary>
     public Migration? Migration { get; init; }
 
-    /// <summary>The name that lists, mails and papers show beside the case's number.</summary>
+    /// <summary>The name that lists, emails and papers show beside the case's number.</summary>
     [JsonIgnore]
     public string Name =>
         Title ?? (Occasion?.Period is { } period ? $"{Subject.Name}, {period.Name.Vi}" : Subject.Name);
@@ -241,7 +241,7 @@ public sealed record Token(int Id, string Node, int Scope, string? From, string?
 /// <summary>What a fork (or a port with several lines) opened.</summary>
 public sealed record Scope(int Id, int Parent, string Fork);
 
-/// <summary>Something a person has to do.</summary>
+/// <summary>A task: something that a person has to do.</summary>
 public sealed record WorkItem
 {
     public required int Id { get; init; }
@@ -482,17 +482,19 @@ public sealed record Deadline
     public string? Rule { get; init; }
     public string? Ladder { get; init; }
 
-    /// <summary>In place of a ladder: the days that the drawing itself names, as <see cref="StepDeadline.Remind"/>.</summary>
+    /// <summary>
+    /// In place of a preset reminder schedule: the days that the workflow itself names, as <see cref="StepDeadline.Remind"/>.
+    /// </summary>
     public ImmutableArray<int>? Remind { get; init; }
 
-    /// <summary>In place of a ladder: the drawing's own rows, as <see cref="StepDeadline.Schedule"/>.</summary>
+    /// <summary>In place of a preset reminder schedule: the workflow's own rows, as <see cref="StepDeadline.Schedule"/>.</summary>
     public ImmutableArray<LadderRung>? Schedule { get; init; }
     internal ReminderPlan Plan => new(Schedule, Remind, Ladder);
     public required DateOnly Start { get; init; }
     public required DateOnly Due { get; init; }
     public DateOnly OriginalDue { get; init; }
 
-    /// <summary>What is counted from the start; null for a fixed day.</summary>
+    /// <summary>What is counted from the start; null for a fixed date.</summary>
     public Duration? Length { get; init; }
     public int Extensions { get; init; }
 
@@ -508,11 +510,11 @@ public sealed record Deadline
     /// <summary>Whether it is paused only until the token returns from a supplement.</summary>
     public bool AwaitsSupplement { get; init; }
 
-    /// <summary>Rungs already sent, by their place in the ladder: a reminder is sent once.</summary>
+    /// <summary>The indexes of the reminders that were already sent, so that each is sent once.</summary>
     public ImmutableSortedSet<int> Sent { get; init; } = [];
 
     /// <summary>
-    /// Set when this is not a deadline but a timer for the day <see cref="Due"/>. The value is "id:row" for a drawn
+    /// Set when this is not a deadline but a timer for the day <see cref="Due"/>. The value is "id:row" for a configured
     /// reminder about an unanswered row, <see cref="Review"/> for a suspended case, or <see cref="ByItself"/> if the
     /// work is then completed automatically as it is. Pages do not show these.
     /// </summary>
@@ -523,7 +525,7 @@ public sealed record Deadline
     /// <summary>The last day on which a case of a period may be entered.</summary>
     public const string Closing = "closing";
 
-    /// <summary>The last day of a sanction of the person concerned.</summary>
+    /// <summary>The last day of a sanction of the case's subject.</summary>
     public const string Lapse = "lapse";
 
     /// <summary>Whether this timer also fires while the case is suspended.</summary>
@@ -543,7 +545,7 @@ public sealed record Suspension(Instant At, DateOnly On, string Reason, PersonId
     /// <summary>The day on which the handlers review the suspended case.</summary>
     public DateOnly? Until { get; init; }
 
-    /// <summary>Whether an outcome or event of the drawing suspended the case, rather than a person by hand.</summary>
+    /// <summary>Whether an outcome or event of the workflow suspended the case, rather than a person by hand.</summary>
     public bool Drawn { get; init; }
 
     /// <summary>

@@ -41,21 +41,21 @@ internal sealed class CaseValues(
                     ],
                 on
             )
-            .Select(otherMember => new CaseValues(run, step, data, on, rows, outcome, otherMember));
+            .Select(record => new CaseValues(run, step, data, on, rows, outcome, record));
 
     public bool IsWithin(int organisation, int other) =>
         run.Facts.Organisations is var tree
-        && tree.Find(new(organisation)) is { } otherOrganisation
+        && tree.Find(new(organisation)) is { } inner
         && tree.Find(new(other)) is { } above
-        && tree.IsWithin(otherOrganisation.Id, above.Id, run.Today);
+        && tree.IsWithin(inner.Id, above.Id, run.Today);
 
     public CaseTally? Tally(string procedure, DateOnly since) => run.RegisterValues.Tally(procedure, since);
 
     public IEnumerable<ObjectValue> KeptRecords(string kind, PersonId? member, OrganisationId? keeper) =>
         run
             .RegisterValues.KeptRecords(kind, member, keeper)
-            .Where(kept => !kept.HasEnded(run.Today))
-            .Select(kept => new ObjectValue(kept.ToRow()));
+            .Where(record => !record.HasEnded(run.Today))
+            .Select(record => new ObjectValue(record.ToRow()));
 
     public DateOnly AddWorkingDays(DateOnly from, int days) => run.Calendar.AddWorkingDays(from, days);
 
@@ -81,7 +81,7 @@ internal sealed class CaseValues(
         };
 
     public Text RuleInWords(string id) =>
-        run.Rule(id, on) is var rule && rule.Short is { } few ? few : new(rule.Vi, rule.En);
+        run.Rule(id, on) is var rule && rule.Short is { } shortForm ? shortForm : new(rule.Vi, rule.En);
 
     public Text? NameOf(string path)
     {
@@ -123,7 +123,7 @@ internal sealed class CaseValues(
             {
                 "today" => Value.Of(Today),
                 "outcome" when outcome is not null => Value.Of(outcome),
-                _ => data is { } form ? Filled(form, path) : Value.Empty,
+                _ => data is { } form ? FormValue(form, path) : Value.Empty,
             };
         var head = path[..dot];
         var rest = path[(dot + 1)..];
@@ -131,9 +131,9 @@ internal sealed class CaseValues(
         {
             "subject" => Subject(rest),
             MembersTerm.Member when !run.Definition.Nodes.ContainsKey(head) => OfMember(path),
-            "terms" => run.Definition.Terms.TryGetValue(rest, out var term) ? term.Of(this) : Given(path),
+            "terms" => run.Definition.Terms.TryGetValue(rest, out var term) ? term.Of(this) : ValueFromParent(path),
             "visits" => Visits(rest),
-            "opened" => Value.Of(Begun?.Step == rest ? Today : Opened(rest)),
+            "opened" => Value.Of(Begun?.Step == rest ? Today : OpenedOn(rest)),
             "deadline" => Due(rest),
             "register" => rest switch
             {
@@ -169,21 +169,21 @@ internal sealed class CaseValues(
             "campaign" => Campaign(rest),
             "related" => run.Related.ValueAt(rest),
             _ when run.Definition.Nodes.ContainsKey(head) => Step(head, rest),
-            _ => Step(head, rest) is { IsEmpty: false } value ? value : Given(path),
+            _ => Step(head, rest) is { IsEmpty: false } value ? value : ValueFromParent(path),
         };
     }
 
     /// <summary>Returns a value that the parent case gave to this one.</summary>
-    private Value Given(string path) => Campaigns.GivenValues.At(State.Parent?.Given, path) ?? Value.Empty;
+    private Value ValueFromParent(string path) => Campaigns.GivenValues.At(State.Parent?.Given, path) ?? Value.Empty;
 
     private Value Step(string id, string rest)
     {
         if (id == step && data is { } form && rest is not ("outcome" or "eventDate" or "handler"))
-            return Filled(form, rest);
+            return FormValue(form, rest);
         if (
-            State.Parts?.GetValueOrDefault(id) is { } begun
+            State.Parts?.GetValueOrDefault(id) is { } parts
             && rest is not ("outcome" or "eventDate" or "handler")
-            && begun.At(rest) is { IsEmpty: false } typed
+            && parts.At(rest) is { IsEmpty: false } typed
         )
             return typed;
         if (State.Visits.GetValueOrDefault(id) is not { } visit)
@@ -198,24 +198,24 @@ internal sealed class CaseValues(
     }
 
     /// <summary>Returns a value from the form being completed, or else from an earlier part of its step.</summary>
-    private Value Filled(JsonElement form, string path)
+    private Value FormValue(JsonElement form, string path)
     {
         var value = Value.At(form, path);
-        var begun = step is null ? null : State.Parts?.GetValueOrDefault(step);
-        return value.IsEmpty && begun is not null ? begun.At(path) : value;
+        var parts = step is null ? null : State.Parts?.GetValueOrDefault(step);
+        return value.IsEmpty && parts is not null ? parts.At(path) : value;
     }
 
     public Value Latest(ImmutableArray<string> paths) =>
         paths
-            .Select(path => (Given: GivenAt(path), Value: At(path)))
+            .Select(path => (Entry: EntryNumberOf(path), Value: At(path)))
             .Where(found => !found.Value.IsEmpty)
-            .OrderByDescending(found => found.Given)
+            .OrderByDescending(found => found.Entry)
             .Select(found => found.Value)
             .FirstOrDefault()
         ?? Value.Empty;
 
     /// <summary>Returns the number of the entry that gave a step's value. A value that is being given now counts as the latest.</summary>
-    private int GivenAt(string path)
+    private int EntryNumberOf(string path)
     {
         var head = path.Split('.')[0];
         return head == step && data is not null ? int.MaxValue : State.Visits.GetValueOrDefault(head)?.Number ?? 0;
@@ -230,7 +230,7 @@ internal sealed class CaseValues(
         return Value.Of(dot < 0 ? visit.Count : visit.Outcomes.GetValueOrDefault(rest[(dot + 1)..]));
     }
 
-    private DateOnly? Opened(string id) =>
+    private DateOnly? OpenedOn(string id) =>
         State.WorkItems.Values.LastOrDefault(item => item.Step == id)?.OpenedOn
         ?? State.Visits.GetValueOrDefault(id)?.OpenedOn;
 
@@ -257,18 +257,18 @@ internal sealed class CaseValues(
             "probationEnd" => Value.Of(facts.ProbationEnd),
             "officialDate" => Value.Of(facts.OfficialDate),
             "decisionDate" => Value.Of(facts.DecisionDate),
-            "person" => person is { } himself ? Value.Of(himself.Value) : Value.Empty,
+            "person" => person is { } id ? Value.Of(id.Value) : Value.Empty,
             "formerCell" => Organisation(run.RegisterValues.FormerCell(on)),
             "helper" => facts.Helper is { } helper ? Value.Of(helper.Value) : Value.Empty,
             "cell" => Organisation(facts.Cell ?? State.Organisation),
             "target" => Value.Of(run.Competence.TargetOn(on)),
-            "inCommittee" => person is { } otherPerson
-                ? Value.Of(run.RegisterValues.IsInCommittee(otherPerson, on))
+            "inCommittee" => person is { } committeeMember
+                ? Value.Of(run.RegisterValues.IsInCommittee(committeeMember, on))
                 : Value.Empty,
             "posts" => person is { } holder
                 ? Value.Of([.. run.Facts.Organisations.PostsOf(holder, on).Select(post => Value.Of(post.Role))])
                 : Value.Empty,
-            "committees" => person is { } sitting ? run.RegisterValues.CommitteesOf(sitting, on) : Value.Empty,
+            "committees" => person is { } seatHolder ? run.RegisterValues.CommitteesOf(seatHolder, on) : Value.Empty,
             "marks" => person is { } marked && (member ?? run.Facts.Member(marked, on)) is { } record
                 ? Value.Of([.. record.Marks.Select(Value.Of)])
                 : Value.Empty,
@@ -303,18 +303,18 @@ internal sealed class CaseValues(
     {
         // the next committee above the previous handler; the province has none
         if (id == Places.Above)
-            return State.Visits.GetValueOrDefault(step is null ? "" : ComingFrom(step) ?? "") is { } before
+            return State.Visits.GetValueOrDefault(step is null ? "" : PreviousStep(step) ?? "") is { } before
                 ? Organisation(run.Routing.AboveOf(before.Handler ?? State.Organisation))
                 : Value.Empty;
         // A name that is not a step id means a field of the step from which the token came.
         if (!run.Definition.Nodes.ContainsKey(id))
-            return step is not null && ComingFrom(step) is { } asker ? Step(asker, id) : Value.Empty;
-        return Value.Of(ComingFrom(id));
+            return step is not null && PreviousStep(step) is { } previous ? Step(previous, id) : Value.Empty;
+        return Value.Of(PreviousStep(id));
     }
 
-    private string? ComingFrom(string id) =>
-        State.Tokens.Values.LastOrDefault(token => token.Node == id) is { } here
-            ? here.From
+    private string? PreviousStep(string id) =>
+        State.Tokens.Values.LastOrDefault(token => token.Node == id) is { } waiting
+            ? waiting.From
             : State.Visits.GetValueOrDefault(id)?.From;
 
     private Value Competence(string name)
@@ -348,10 +348,7 @@ internal sealed class CaseValues(
     private Value Paper(string rest)
     {
         var dot = rest.LastIndexOf('.');
-        var paper =
-            dot < 0
-                ? null
-                : State.Papers.LastOrDefault(otherPaper => otherPaper.Code == rest[..dot] && !otherPaper.Lapsed);
+        var paper = dot < 0 ? null : State.Papers.LastOrDefault(issued => issued.Code == rest[..dot] && !issued.Lapsed);
         return paper is null
             ? Value.Empty
             : rest[(dot + 1)..] switch
@@ -394,7 +391,7 @@ internal sealed class CaseValues(
                 _ => Value.Empty,
             };
 
-    /// <summary>Returns the name of the case's campaign, or the due day of one of its milestones.</summary>
+    /// <summary>Returns the name of the case's campaign, or the due date of one of its milestones.</summary>
     private Value Campaign(string name)
     {
         if (State.Parent is not { } parent)
@@ -406,7 +403,7 @@ internal sealed class CaseValues(
         if (milestone is null)
             return Value.Empty;
         var ownDate = parent.Progress?.Milestones.ElementAtOrDefault(index).Due;
-        return Value.Of(ownDate ?? (milestone.Due is PathTerm planned ? Given(planned.Path).Day : null));
+        return Value.Of(ownDate ?? (milestone.Due is PathTerm planned ? ValueFromParent(planned.Path).Day : null));
     }
 
     /// <summary>The suffix after a place that gives the place's name, for use in sentences.</summary>

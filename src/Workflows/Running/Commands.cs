@@ -16,7 +16,7 @@ public sealed record Actor(
     public static readonly Actor Clock = new(null, "Hệ thống");
 }
 
-/// <summary>What somebody asks of a case. Everything a command needs is in it; the instant comes beside it.</summary>
+/// <summary>What somebody asks of a case. Everything a command needs is in it; the current time is passed separately.</summary>
 public abstract record Command
 {
     private protected Command() { }
@@ -105,13 +105,13 @@ public sealed record Claim(int WorkItem) : WorkItemCommand(WorkItem);
 
 public sealed record Release(int WorkItem) : WorkItemCommand(WorkItem);
 
-/// <summary>Lends a work item to a colleague; it comes back with <see cref="Release"/> or is done by him.</summary>
+/// <summary>Delegates a task to a colleague; it comes back with <see cref="Release"/> or the colleague completes it.</summary>
 public sealed record Delegate(int WorkItem, PersonId To, string Reason) : WorkItemCommand(WorkItem);
 
 public sealed record Reassign(int WorkItem, PersonId To, string Reason) : WorkItemCommand(WorkItem)
 {
     /// <summary>
-    /// Whether the actor is a leader of both the holders and the receiver. Leaders may hand over only ordinary work,
+    /// Whether the actor is a leader of both the assignees and the receiver. Leaders may hand over only ordinary work,
     /// and not to themselves.
     /// </summary>
     public bool AsLeader { get; init; }
@@ -139,7 +139,7 @@ public sealed record TickPapers(ImmutableSortedDictionary<string, DossierTick> L
 
 public sealed record AddComment(string Text) : CaseCommand;
 
-/// <summary>Asks to join the circle of a need-to-know case. The actor heads the body that handles the case or may take it over.</summary>
+/// <summary>Asks for access to a restricted case. The actor heads the body that handles the case or may take it over.</summary>
 public sealed record AskToKnow(string? Reason) : CaseCommand;
 
 /// <summary>One of the definition's interrupts: withdraw, move or a named event.</summary>
@@ -214,7 +214,7 @@ public sealed record EndCampaign(string Step, Campaigns.CampaignCounts Counts) :
 /// <summary>A milestone of a running campaign gets another day, in all its cases.</summary>
 public sealed record MoveMilestone(string Step, string Milestone, DateOnly To, string Reason) : CaseCommand;
 
-/// <summary>The case's subject has left the scope of the campaign that opened the case.</summary>
+/// <summary>The subject has left the scope of the campaign that opened the case.</summary>
 public sealed record LeaveScope(string Reason) : CaseCommand;
 
 /// <summary>The case that asked this one for an answer has moved on.</summary>
@@ -225,7 +225,7 @@ public sealed record EndAsking(bool Withdrawn) : CaseCommand
     public bool Discarded { get; init; }
 }
 
-/// <summary>The campaign that opened the case has a new name, or its milestones have new due days.</summary>
+/// <summary>The campaign that opened the case has a new name, or its milestones have new due dates.</summary>
 public sealed record ChangeCampaign(string Name, ImmutableSortedDictionary<string, JsonElement> Given, string Reason)
     : CaseCommand;
 

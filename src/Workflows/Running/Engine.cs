@@ -20,7 +20,7 @@ public static class Engine
         {
             try
             {
-                return Answer(@case, NewRun(), command);
+                return Dispatch(@case, NewRun(), command);
             }
             catch (EndlessValue fault) when (command is TimePassed passed)
             {
@@ -42,7 +42,7 @@ public static class Engine
         }
     }
 
-    private static Decision Answer(CaseState? @case, Run run, Command command) =>
+    private static Decision Dispatch(CaseState? @case, Run run, Command command) =>
         command switch
         {
             OpenCase open => run.Opening.Open(open),
@@ -62,7 +62,7 @@ public static class Engine
             AttemptBarred => run.Bars.HearOfAttempt(),
             FollowLife => run.SubjectChanges.FollowLife(),
             JoinSubject join => run.SubjectChanges.JoinSubject(join),
-            // Whatever their post or rights, people never handle their own case, except at steps that are drawn for the subject.
+            // Whatever their post or rights, people never handle their own case, except at steps that are configured for the subject.
             _ when command.By.Person is { } person
                     && person == @case.Subject.Person
                     && !run.Rights.IsOwnStep(command) => Decision.Refuse(Refusal.PersonConcerned),

@@ -25,7 +25,7 @@ public sealed record RollFact(OrganisationId Cell, DateOnly On) : FactKey;
 /// <summary>The records of the members of a cell on a day, without temporary members: array of <see cref="MemberRecord"/>.</summary>
 public sealed record CellFact(OrganisationId Cell, DateOnly On) : FactKey;
 
-/// <summary>Whether the person can sign in himself.</summary>
+/// <summary>Whether the person has an account to sign in with.</summary>
 public sealed record AccountFact(PersonId Person) : FactKey;
 
 /// <summary>The next free number of the register of case numbers (prefix, year): an integer. Taken for good when the step commits.</summary>
@@ -86,7 +86,7 @@ public sealed record OtherCaseFact(CaseId Case) : FactKey;
 
 /// <summary>
 /// Other cases of a procedure that wait for a person at a step: array of <see cref="WaitingCase"/>, the oldest first.
-/// Need-to-know work is left out.
+/// Restricted work is left out.
 /// </summary>
 public sealed record WaitingFact(string Procedure, string Step, PersonId With, CaseId Except) : FactKey;
 
@@ -103,7 +103,7 @@ public sealed record RecordsFact(string Kind, PersonId? Person, OrganisationId? 
 public sealed record KeptRecordsFact(string Kind, OrganisationId Keeper, string? EndedBy) : FactKey;
 
 /// <summary>
-/// Whether a case that only its circle knows is open about a person: a bool. A refusal that is based on it reveals
+/// Whether a restricted case is open about a person: a bool. A refusal that is based on it reveals
 /// nothing about that case.
 /// </summary>
 /// <param name="Except">the case that asks</param>
@@ -122,21 +122,25 @@ public sealed record LaunchedFact(CaseId Campaign, string Step) : FactKey;
 /// <param name="Number">the number of the subject's case</param>
 public sealed record ScopeStanding(string State, DateOnly? DoneOn, string? Number)
 {
+    /// <summary>Whether the subject is still in the campaign's scope.</summary>
     public bool IsMeant => State is not ("excluded" or "removed");
 }
 
 /// <summary>
-/// Totals of a procedure's cases in a part of the tree: a <see cref="CaseTally"/>. Need-to-know cases and cases that
+/// Totals of a procedure's cases in a part of the tree: a <see cref="CaseTally"/>. Restricted cases and cases that
 /// ended as out of scope are left out.
 /// </summary>
 /// <param name="Within">the path of the place in the tree: "/1/12/"</param>
 /// <param name="Since">cases opened since that day count; for cases of a period, those of that month or later</param>
 public sealed record CaseTallyFact(string Procedure, string Within, DateOnly Since) : FactKey;
 
-/// <summary>How much open work of a part of the tree was due before a day: a number. Need-to-know work is not in it.</summary>
+/// <summary>How much open work of a part of the tree was due before a day: a number. Restricted work is not in it.</summary>
 public sealed record OverdueFact(string Within, DateOnly On) : FactKey;
 
-/// <summary>Other cases, of the same campaign below a place or about the same subject: an array of <see cref="Campaigns.RelatedCase"/>. Need-to-know cases are not among them.</summary>
+/// <summary>
+/// Other cases, of the same campaign below a place or about the same subject: an array of <see cref="Campaigns.RelatedCase"/>. Restricted
+/// cases are not among them.
+/// </summary>
 /// <param name="Within">the path of the place in the tree: "/1/12/"</param>
 /// <param name="WithStates">whether to load their states too, because a condition reads them</param>
 public sealed record RelatedFact(
@@ -157,7 +161,7 @@ public sealed record StateBeforeFact(int Event) : FactKey;
 
 /// <summary>
 /// The people who have read a notice that the case sent since an entry: an <see cref="ImmutableHashSet{PersonId}"/>. A
-/// notice that still waits for the morning mail is unread.
+/// notice that still waits for the morning email is unread.
 /// </summary>
 public sealed record NoticeReadersFact(int Since) : FactKey;
 
@@ -187,7 +191,9 @@ public sealed class Facts(
         Source = before.Source;
     }
 
-    /// <summary>Whether the people are invented for a simulation. They have no secrets, so whoever tests a drawing sees every reason.</summary>
+    /// <summary>
+    /// Whether the people are invented for a simulation. They have no secrets, so whoever tests a workflow sees every reason.
+    /// </summary>
     internal bool AreInvented { get; init; }
 
     /// <summary>Answers a missing fact at once, so that the decision need not start again. Only a simulation has all facts in memory.</summary>
@@ -205,7 +211,7 @@ public sealed class Facts(
     public string? Province => province;
 
     /// <summary>
-    /// Finds any version of any procedure by its id. A sub-case needs it, because what a campaign counts is drawn in
+    /// Finds any version of any procedure by its id. A sub-case needs it, because what a campaign counts is configured in
     /// the launching case. Null if it is not needed.
     /// </summary>
     public Func<string, Definitions.Definition?>? Drawings { get; init; }

@@ -13,13 +13,13 @@ internal sealed class LookupBudget
     public const int MostDepth = 64;
 
     /// <summary>How many lookups one value may need: some thirty for each member of a large province.</summary>
-    private const int MostLookups = 5_000_000;
+    private const int MaxLookups = 5_000_000;
 
     private string outermost = "";
     private int depth;
     private int lookups;
 
-    /// <summary>Begins the lookup of a path. The caller disposes of the result when he has the value.</summary>
+    /// <summary>Begins the lookup of a path. The caller disposes of the result once it has the value.</summary>
     /// <exception cref="EndlessValue">The value needs too many others.</exception>
     public Lookup Begin(string path)
     {
@@ -29,7 +29,7 @@ internal sealed class LookupBudget
             lookups = 0;
         }
         lookups++;
-        if (depth >= MostDepth || lookups > MostLookups || !RuntimeHelpers.TryEnsureSufficientExecutionStack())
+        if (depth >= MostDepth || lookups > MaxLookups || !RuntimeHelpers.TryEnsureSufficientExecutionStack())
             throw new EndlessValue(outermost);
         depth++;
         return new Lookup(this);

@@ -16,7 +16,7 @@ public sealed record Occasion(Period? Period)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public JsonElement? Record { get; init; }
 
-    /// <summary>Returns an error if the occasion has a planned day and the given day is outside its period.</summary>
+    /// <summary>Returns an error if the occasion has a planned date and the given day is outside its period.</summary>
     /// <param name="name">the label of the date: "Ngày họp"</param>
     internal Text? Refuses(Text name, DateOnly on) =>
         Planned is null || Period is not { } period || period.Contains(on)
@@ -31,7 +31,7 @@ public sealed record Occasion(Period? Period)
     public string Key => string.Join('|', Once.IsDefault ? [Period?.Id ?? ""] : Once.Insert(0, Period?.Id ?? ""));
 }
 
-/// <summary>The outcomes with which a case of a period may end by itself. A drawing may give them other labels.</summary>
+/// <summary>The outcomes with which a case of a period may end automatically. A workflow may give them other labels.</summary>
 public static class PeriodEnds
 {
     /// <summary>Nothing was entered in time. Whoever enters it later opens the case again.</summary>

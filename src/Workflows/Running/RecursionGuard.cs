@@ -1,6 +1,6 @@
 namespace Procedures.Running;
 
-/// <summary>Detects that a computation was called from inside itself. A drawing's terms can cause that.</summary>
+/// <summary>Detects that a computation was called from inside itself. A workflow's terms can cause that.</summary>
 internal sealed class RecursionGuard
 {
     public bool IsEntered { get; private set; }

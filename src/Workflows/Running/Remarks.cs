@@ -10,14 +10,14 @@ public static class Remarks
     /// <summary>In characters.</summary>
     public const int Longest = FieldConversion.LongTextLength;
 
-    private static readonly Text Shorten = new(
+    private static readonly Text TooLongSentence = new(
         $"Dài quá {Longest.ToString("#,0", Vietnamese.Culture)} ký tự. Đề nghị viết gọn lại.",
         FormattableString.Invariant($"Longer than {Longest:#,0} characters. Make it shorter.")
     );
 
     /// <summary>Refuses a text that is too long, at its field. Null: it fits, or there is none.</summary>
     public static Refusal? TooLong(string? text, string field = "reason") =>
-        text?.Length > Longest ? Refusal.At(field, "too-long", Shorten) : null;
+        text?.Length > Longest ? Refusal.At(field, "too-long", TooLongSentence) : null;
 
     /// <summary>Checks the length of a command's texts. A required reason is checked elsewhere, where it is required.</summary>
     internal static Refusal? TooLongIn(Command command) =>

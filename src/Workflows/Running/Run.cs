@@ -90,7 +90,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
         return value;
     }
 
-    /// <summary>The day of the case to which the drawing binds a rule; null: the day of the event decides, as usual.</summary>
+    /// <summary>The day of the case to which the workflow binds a rule; null: the day of the event decides, as usual.</summary>
     internal DateOnly? DayOf(string rule)
     {
         var bound = definition.RulesOn.FirstOrDefault(binding => binding.Names(rule));
@@ -128,5 +128,5 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
     internal bool IsDone(string step) => State.Visits.TryGetValue(step, out var visit) && !visit.Lapsed;
 
     internal IEnumerable<CaseEvent> EventsSince(int entry) =>
-        facts.History().Where(written => written.Number >= entry).SelectMany(written => written.Events);
+        facts.History().Where(stored => stored.Number >= entry).SelectMany(stored => stored.Events);
 }

@@ -3,7 +3,7 @@ using Procedures.Definitions;
 namespace Procedures.Steps;
 
 /// <summary>The facts about a procedure that a step needs in order to define a small procedure inside it.</summary>
-/// <param name="Class">as it is drawn; null: the usual one</param>
+/// <param name="Class">as it is configured; null: the usual one</param>
 public sealed record ProcedureHead(string Id, string VersionId, int Version, string Prefix, string? Class)
 {
     /// <summary>Separates the id of a procedure from the id of the step that defines an inner procedure. No procedure id contains it.</summary>
@@ -13,7 +13,7 @@ public sealed record ProcedureHead(string Id, string VersionId, int Version, str
         new($"{Id}{Within}{step}", $"{VersionId}{Within}{step}", Version, $"{Prefix}{Within}", Class);
 }
 
-/// <summary>The drawn settings of the answer that a step asks for.</summary>
+/// <summary>The settings of the answer that a step asks for.</summary>
 /// <param name="Who">who answers: a list of posts and persons as JSON; null: the person asked, or the leader of the unit</param>
 /// <param name="Receipts">the ways in which an absent member can be reached, as options; null: one answer counts for all</param>
 public sealed record AskedAnswer(
@@ -33,7 +33,7 @@ public sealed record AskedAnswer(
 
 /// <summary>
 /// Builds the small procedure of an answer, in the usual format. Somebody answers, and may correct the answer until the last day. The case
-/// ends with that answer. With receipts, each absent member stays on a list until somebody has informed him.
+/// ends with that answer. With receipts, each absent member stays on a list until somebody has informed them.
 /// </summary>
 internal static class AnswerDrawing
 {
@@ -50,16 +50,16 @@ internal static class AnswerDrawing
         Reached = "reached",
         Expected = "expected";
     private const string Absentees = "absentees",
-        Kept = "kept",
-        Which = "which",
+        WaitNode = "kept",
+        SwitchNode = "which",
         AnyLeft = "any-left",
         Correct = "correct";
 
     /// <summary>The condition for members who did not hear the text. It uses the roll states that a meeting writes.</summary>
-    private const string Away =
+    private const string IsAbsent =
         """{ "field": "state", "op": "in", "value": ["excused", "absent", "elsewhere", "suspended"] }""";
 
-    private const string Anybody = """
+    private const string DefaultAssignees = """
         [ { "person": "subject.person", "own": true, "orElse": { "role": "cell-secretary", "of": "cell" }, "when": { "field": "subject.person", "op": "is-not-empty" } },
           { "role": "cell-secretary", "of": "cell", "when": { "field": "subject.person", "op": "is-empty" } }, { "role": "committee-secretary", "of": "cell", "when": { "field": "subject.person", "op": "is-empty" } } ]
         """;
@@ -72,42 +72,42 @@ internal static class AnswerDrawing
               { "id": "exempt", "vi": "Được miễn sinh hoạt", "en": "Exempt" }, { "id": "elsewhere", "vi": "Ở nơi khác", "en": "Elsewhere" }, { "id": "suspended", "vi": "Đình chỉ sinh hoạt", "en": "Suspended" } ], "example": { "value": "excused" } } ] }
         """;
 
-    public static Definition Read(AskedAnswer asked, ProcedureHead head) =>
-        WorkflowDocument.Parse(Json(asked, head).ToJsonString()).ToDefinition();
+    public static Definition Read(AskedAnswer settings, ProcedureHead head) =>
+        WorkflowDocument.Parse(Json(settings, head).ToJsonString()).ToDefinition();
 
-    private static JsonObject Json(AskedAnswer asked, ProcedureHead head) =>
+    private static JsonObject Json(AskedAnswer settings, ProcedureHead head) =>
         new()
         {
             ["id"] = head.VersionId,
             ["definitionId"] = head.Id,
-            ["name"] = asked.Name.Vi,
+            ["name"] = settings.Name.Vi,
             ["version"] = head.Version,
-            ["customProperties"] = new JsonObject { ["procedure"] = Procedure(asked, head) },
+            ["customProperties"] = new JsonObject { ["procedure"] = Procedure(settings, head) },
             ["root"] = new JsonObject
             {
                 ["id"] = "root",
                 ["type"] = "Elsa.Flowchart",
-                ["activities"] = Activities(asked),
-                ["connections"] = Lines(asked),
+                ["activities"] = Activities(settings),
+                ["connections"] = Lines(settings),
             },
         };
 
-    private static JsonObject Procedure(AskedAnswer asked, ProcedureHead head)
+    private static JsonObject Procedure(AskedAnswer settings, ProcedureHead head)
     {
         var procedure = new JsonObject
         {
-            ["en"] = new JsonObject { ["name"] = asked.Name.En },
+            ["en"] = new JsonObject { ["name"] = settings.Name.En },
             ["prefix"] = head.Prefix,
             ["subject"] = "organisation",
             ["start"] = new JsonObject { ["single"] = false },
         };
         if (head.Class is { } secrecy)
             procedure["class"] = secrecy;
-        if (asked.Receipts is not null)
+        if (settings.Receipts is not null)
             procedure["terms"] = Parse(
                 $$"""
                 { "{{Expected}}": { "sum": ["organisation.members", { "minus": { "count": "{{Answer}}.roll", "that": { "field": "state", "op": "is", "value": "exempt" } } }] },
-                  "left": { "first": [ { "when": { "field": "visits.{{Absentees}}", "op": "at-least", "value": 1 }, "is": { "count": "{{Absentees}}.members", "that": { "field": "how", "op": "is-empty" } } }, { "is": { "count": "{{Answer}}.roll", "that": {{Away}} } } ] },
+                  "left": { "first": [ { "when": { "field": "visits.{{Absentees}}", "op": "at-least", "value": 1 }, "is": { "count": "{{Absentees}}.members", "that": { "field": "how", "op": "is-empty" } } }, { "is": { "count": "{{Answer}}.roll", "that": {{IsAbsent}} } } ] },
                   "{{Reached}}": { "first": [ { "when": { "field": "visits.{{Answer}}", "op": "at-least", "value": 1 }, "is": { "sum": ["terms.{{Expected}}", { "minus": "terms.left" }] } }, { "is": { "value": 0 } } ] } }
                 """
             );
@@ -122,7 +122,7 @@ internal static class AnswerDrawing
                     ["consequence"] = Parse(
                         """{ "vi": "Ý kiến cũ vẫn được giữ trong lịch sử.", "en": "The first answer stays in the history." }"""
                     ),
-                    ["who"] = Who(asked),
+                    ["who"] = Who(settings),
                     ["after"] = Answer,
                     ["before"] = null,
                     ["goTo"] = Answer,
@@ -131,12 +131,12 @@ internal static class AnswerDrawing
         return procedure;
     }
 
-    private static JsonNode Who(AskedAnswer asked) => asked.Who?.DeepClone() ?? Parse(Anybody);
+    private static JsonNode Who(AskedAnswer settings) => settings.Who?.DeepClone() ?? Parse(DefaultAssignees);
 
-    private static JsonArray Activities(AskedAnswer asked)
+    private static JsonArray Activities(AskedAnswer settings)
     {
-        var activities = new JsonArray(Node("start", "Elsa.Start", new("Bắt đầu", "Start"), 0), AnswerStep(asked));
-        if (asked.Receipts is not null)
+        var activities = new JsonArray(Node("start", "Elsa.Start", new("Bắt đầu", "Start"), 0), AnswerStep(settings));
+        if (settings.Receipts is not null)
         {
             activities.Add(
                 (JsonNode)Node(
@@ -152,7 +152,7 @@ internal static class AnswerDrawing
                     )
                 )
             );
-            activities.Add((JsonNode)AbsenteesStep(asked));
+            activities.Add((JsonNode)AbsenteesStep(settings));
             activities.Add(
                 (JsonNode)Node(
                     Reached,
@@ -166,7 +166,7 @@ internal static class AnswerDrawing
         }
         activities.Add(
             (JsonNode)Node(
-                Kept,
+                WaitNode,
                 "Procedures.Wait",
                 new("Chờ tổng hợp", "Until it is summed up"),
                 2,
@@ -175,14 +175,14 @@ internal static class AnswerDrawing
         );
         activities.Add(
             (JsonNode)Node(
-                Which,
+                SwitchNode,
                 "Elsa.FlowSwitch",
                 new("Trả lời thế nào?", "Which answer?"),
                 3,
                 (
                     "cases",
                     new JsonArray([
-                        .. Ids(asked)
+                        .. Ids(settings)
                             .Select(id =>
                                 Parse(
                                     $$"""{ "label": "{{id}}", "condition": { "type": "Condition", "value": { "field": "{{Answer}}.outcome", "op": "is", "value": "{{id}}" } } }"""
@@ -192,7 +192,7 @@ internal static class AnswerDrawing
                 )
             )
         );
-        foreach (var answer in asked.Answers.OfType<JsonObject>())
+        foreach (var answer in settings.Answers.OfType<JsonObject>())
             activities.Add(
                 (JsonNode)Node(
                     $"is-{Id(answer)}",
@@ -206,10 +206,10 @@ internal static class AnswerDrawing
         return activities;
     }
 
-    private static JsonObject AnswerStep(AskedAnswer asked)
+    private static JsonObject AnswerStep(AskedAnswer settings)
     {
-        var fields = (JsonArray)asked.Fields.DeepClone();
-        if (asked.Receipts is not null)
+        var fields = (JsonArray)settings.Fields.DeepClone();
+        if (settings.Receipts is not null)
         {
             fields.Add(
                 Parse(
@@ -221,14 +221,14 @@ internal static class AnswerDrawing
         var step = Node(
             Answer,
             "Procedures.Task",
-            asked.Name,
+            settings.Name,
             1,
-            ("who", Who(asked)),
+            ("who", Who(settings)),
             ("fields", fields),
             (
                 "outcomes",
-                asked.Receipts is null
-                    ? asked.Answers.DeepClone()
+                settings.Receipts is null
+                    ? settings.Answers.DeepClone()
                     : Parse($$"""[{ "id": "{{Informed}}", "vi": "Đã phổ biến", "en": "Told" }]""")
             ),
             (
@@ -237,25 +237,25 @@ internal static class AnswerDrawing
                 {
                     ["due"] = $"campaign.{Answered}",
                     ["statutory"] = false,
-                    ["ladder"] = asked.Ladder,
+                    ["ladder"] = settings.Ladder,
                 }
             )
         );
-        if (asked.Receipts is not null)
+        if (settings.Receipts is not null)
             step["eventDate"] = "toldOn";
-        if (asked.Question is { } question)
+        if (settings.Question is { } question)
             step["question"] = new JsonObject { ["vi"] = question.Vi, ["en"] = question.En };
-        if (asked.Together is not null)
-            step["together"] = asked.Together.DeepClone();
-        if (asked.Instructions is { } words)
+        if (settings.Together is not null)
+            step["together"] = settings.Together.DeepClone();
+        if (settings.Instructions is { } words)
         {
             step["instructions"] = words.Vi;
             step["en"]!["instructions"] = words.En;
         }
         // whoever agrees with changes must say which changes
         if (
-            asked.Receipts is null
-            && Ids(asked).Contains(Consultation.Changes)
+            settings.Receipts is null
+            && Ids(settings).Contains(Consultation.Changes)
             && fields
                 .OfType<JsonObject>()
                 .FirstOrDefault(field =>
@@ -270,13 +270,13 @@ internal static class AnswerDrawing
     }
 
     /// <summary>The step that records, with one tap each, how absent members were reached. The others stay on the list.</summary>
-    private static JsonObject AbsenteesStep(AskedAnswer asked) =>
+    private static JsonObject AbsenteesStep(AskedAnswer settings) =>
         Node(
             Absentees,
             "Procedures.Task",
             new("Phổ biến cho đồng chí vắng", "Tell who was absent"),
             3,
-            ("who", Who(asked)),
+            ("who", Who(settings)),
             (
                 "fields",
                 new JsonArray(
@@ -287,7 +287,7 @@ internal static class AnswerDrawing
                         ["vi"] = "Đồng chí chưa được nghe",
                         ["en"] = "Who has not heard it",
                         ["required"] = true,
-                        ["prefill"] = Parse($$"""{ "values": "{{Answer}}.roll", "that": {{Away}} }"""),
+                        ["prefill"] = Parse($$"""{ "values": "{{Answer}}.roll", "that": {{IsAbsent}} }"""),
                         ["fields"] = new JsonArray(
                             Parse(
                                 """{ "id": "member", "type": "member", "vi": "Họ và tên", "en": "Name", "required": true, "optionsFrom": "cell-members" }"""
@@ -298,7 +298,7 @@ internal static class AnswerDrawing
                                 ["type"] = "choice",
                                 ["vi"] = "Đã phổ biến",
                                 ["en"] = "Reached",
-                                ["options"] = asked.Receipts!.DeepClone(),
+                                ["options"] = settings.Receipts!.DeepClone(),
                             }
                         ),
                     }
@@ -322,13 +322,13 @@ internal static class AnswerDrawing
                 {
                     ["due"] = $"campaign.{Answered}",
                     ["statutory"] = false,
-                    ["ladder"] = asked.Ladder,
+                    ["ladder"] = settings.Ladder,
                 }
             )
         );
 
-    private static JsonArray Lines(AskedAnswer asked) =>
-        asked.Receipts is not null
+    private static JsonArray Lines(AskedAnswer settings) =>
+        settings.Receipts is not null
             ?
             [
                 Line("start", "Done", Answer),
@@ -340,18 +340,18 @@ internal static class AnswerDrawing
             :
             [
                 Line("start", "Done", Answer),
-                .. Ids(asked).Select(id => (JsonNode)Line(Answer, id, Kept)),
-                Line(Kept, "due", Which),
-                .. Ids(asked).Select(id => (JsonNode)Line(Which, id, $"is-{id}")),
-                Line(Which, "Default", Silent),
+                .. Ids(settings).Select(id => (JsonNode)Line(Answer, id, WaitNode)),
+                Line(WaitNode, "due", SwitchNode),
+                .. Ids(settings).Select(id => (JsonNode)Line(SwitchNode, id, $"is-{id}")),
+                Line(SwitchNode, "Default", Silent),
             ];
 
-    private static IEnumerable<string> Ids(AskedAnswer asked) => asked.Answers.OfType<JsonObject>().Select(Id);
+    private static IEnumerable<string> Ids(AskedAnswer settings) => settings.Answers.OfType<JsonObject>().Select(Id);
 
-    private static string Id(JsonObject named) => Text(named, "id") ?? "";
+    private static string Id(JsonObject item) => Text(item, "id") ?? "";
 
-    private static string? Text(JsonObject named, string property) =>
-        named[property] is JsonValue value && value.TryGetValue<string>(out var text) ? text : null;
+    private static string? Text(JsonObject item, string property) =>
+        item[property] is JsonValue value && value.TryGetValue<string>(out var text) ? text : null;
 
     private static JsonNode Parse(string json) => JsonNode.Parse(json)!;
 

@@ -7,14 +7,14 @@ public sealed record Approval(string Id, Text Label) : HumanStep(Id, Label)
     public override string Kind => "approval";
     public override bool Decides => true;
 
-    /// <summary>The quota that is shown beside the list. It refuses nothing here unless the drawing says so.</summary>
+    /// <summary>The quota that is shown beside the list. It refuses nothing here unless the workflow says so.</summary>
     public Quota? Quota { get; init; }
     public override IEnumerable<Use> Uses => Quota?.Uses(Fields) ?? [];
 
     internal override OfferedSheet? Offer(StepContext context) =>
         Quota is null
             ? null
-            : new() { Quota = StepContext.Try(() => QuotaOf(context), out var trouble), Trouble = trouble };
+            : new() { Quota = StepContext.Try(() => QuotaOf(context), out var error), Trouble = error };
 
     /// <summary>Offers the quota for the grade that was chosen beside the points.</summary>
     internal override OfferedQuota? QuotaOf(StepContext context) =>

@@ -58,10 +58,10 @@ public sealed record DocumentStep(string Id, Text Label) : HumanStep(Id, Label)
     /// </summary>
     private void CheckCompetence(StepContext context, Errors errors)
     {
-        var decided = context.CompetenceBefore;
-        var signs = context.Competence;
-        if ((decided.Decider, decided.DeciderBody) != (signs.Decider, signs.DeciderBody))
-            errors.Add(Document.DateField ?? "", signs.InWords(context.On, context.Facts.Organisations));
+        var atDecision = context.CompetenceBefore;
+        var atSigning = context.Competence;
+        if ((atDecision.Decider, atDecision.DeciderBody) != (atSigning.Decider, atSigning.DeciderBody))
+            errors.Add(Document.DateField ?? "", atSigning.InWords(context.On, context.Facts.Organisations));
     }
 }
 

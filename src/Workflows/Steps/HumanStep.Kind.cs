@@ -7,7 +7,10 @@ namespace Procedures.Steps;
 /// <summary>The members that a kind of step can override. The defaults here are the behaviour of a Task.</summary>
 public abstract partial record HumanStep
 {
-    /// <summary>Fields that the kind itself adds to the form, in front of the drawn ones; a drawn field of the same id adds its properties.</summary>
+    /// <summary>
+    /// Fields that the kind itself adds to the form, in front of the configured ones; a configured field of the same id adds its
+    /// properties.
+    /// </summary>
     internal virtual ImmutableArray<Field> OwnFields =>
         [.. OwnParts.SelectMany(part => part.Fields).DistinctBy(own => own.Id)];
 
@@ -44,7 +47,7 @@ public abstract partial record HumanStep
     /// <summary>Returns the events to emit when the members of the case's organisation change while the work is open.</summary>
     internal virtual ImmutableArray<CaseEvent> FollowRoll(StepContext context) => [];
 
-    /// <summary>Returns the form's initial values. They override the drawn ones.</summary>
+    /// <summary>Returns the form's initial values. They override the configured ones.</summary>
     internal virtual JsonObject Prefill(StepContext context) => [];
 
     /// <summary>Returns the initial values for a row in a list of thousands, using only what the case itself knows.</summary>
@@ -105,7 +108,7 @@ public abstract partial record HumanStep
     public virtual bool IsConfirmed => false;
 
     /// <summary>
-    /// One ballot lists the people of many cases. The person concerned votes in his own case, and may confirm it as the second person.
+    /// One ballot lists the people of many cases. The subject votes in their own case, and may confirm it as the second person.
     /// </summary>
     internal virtual bool ListsEverybody => false;
 
@@ -119,8 +122,8 @@ public abstract partial record HumanStep
     public virtual bool StandsAlone => false;
 
     /// <summary>
-    /// Fields that every row of a shared sheet has, drawn or not. Each case has its own values, even when all other fields are typed once
-    /// for a list.
+    /// Fields that every row of a shared sheet has, configured or not. Each case has its own values, even when all other fields are typed
+    /// once for a list.
     /// </summary>
     public virtual ImmutableArray<string> OfRow => [];
 
@@ -175,7 +178,7 @@ public abstract partial record HumanStep
     /// <summary>A body is convened and meets here.</summary>
     public virtual bool IsMeeting => false;
 
-    /// <summary>Whether this part records that people came together on a planned day.</summary>
+    /// <summary>Whether this part records that people came together on a planned date.</summary>
     public virtual bool IsHeldIn(string? part) => false;
 
     /// <summary>Whether the members may vote in this form, such as a show of hands.</summary>
@@ -256,32 +259,34 @@ public abstract partial record HumanStep
 
     /// <summary>
     /// Returns the step with return targets for its outcomes that have no line: the step itself, or the steps that had the case before.
-    /// Optional outcomes that are not drawn are removed.
+    /// Optional outcomes that are not connected are removed.
     /// </summary>
-    /// <param name="nodes">all steps of the drawing; null: nobody had the case before</param>
+    /// <param name="nodes">all steps of the workflow; null: nobody had the case before</param>
     internal HumanStep Returning(ImmutableArray<Line> lines, IReadOnlyDictionary<string, Node>? nodes = null)
     {
         if (!Outcomes.Any(outcome => StaysHere(outcome) || outcome.GoesBack || outcome.Optional))
             return this;
         // at the first step there is no earlier handler who could supply what is missing, so the case waits there
         bool StaysHere(Outcome outcome) => outcome.ReturnsToItself || Opens && outcome.Supplement;
-        bool IsDrawn(Outcome outcome) =>
+        bool IsConnected(Outcome outcome) =>
             !outcome.ReturnsTo.IsEmpty || lines.Any(line => (line.From, line.Port) == (Id, outcome.Id));
-        var hasOptional = Outcomes.Any(outcome => outcome.Optional && IsDrawn(outcome));
-        return this with
+        var hasOptional = Outcomes.Any(outcome => outcome.Optional && IsConnected(outcome));
+        var needed = Outcomes.Where(outcome => !outcome.Optional || !hasOptional || IsConnected(outcome));
+        return this with { Outcomes = [.. needed.Select(WithTargets)] };
+
+        Outcome WithTargets(Outcome outcome)
         {
-            Outcomes =
-            [
-                .. Outcomes
-                    .Where(outcome => !outcome.Optional || !hasOptional || IsDrawn(outcome))
-                    .Select(outcome =>
-                        IsDrawn(outcome) ? outcome
-                        : StaysHere(outcome) ? outcome with { ReturnsTo = [Id], Supplement = false }
-                        : outcome.GoesBack && nodes is not null ? outcome with { ReturnsTo = StepsBefore(lines, nodes) }
-                        : outcome
-                    ),
-            ],
-        };
+            if (IsConnected(outcome))
+                return outcome;
+            if (StaysHere(outcome))
+                return outcome with { ReturnsTo = [Id], Supplement = false };
+            return outcome.GoesBack && nodes is not null
+                ? outcome with
+                {
+                    ReturnsTo = StepsBefore(lines, nodes),
+                }
+                : outcome;
+        }
     }
 
     /// <summary>
@@ -309,7 +314,9 @@ public abstract partial record HumanStep
     /// <summary>Returns the step as part of its procedure. A kind that defines a small inner procedure adds it here.</summary>
     internal virtual HumanStep Within(ProcedureHead procedure) => this;
 
-    /// <summary>Returns the part with this id, or the first part if the id is null or not in the drawing. Null: the step has no parts.</summary>
+    /// <summary>
+    /// Returns the part with this id, or the first part if the id is null or not in the workflow. Null: the step has no parts.
+    /// </summary>
     internal Part? Part(string? id) => Parts.FirstOrDefault(part => part.Id == id) ?? Parts.FirstOrDefault();
 
     /// <summary>Returns the step with the fields and event date of one of its parts.</summary>

@@ -17,7 +17,7 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     public Text? Instructions { get; init; }
     public string? Basis { get; init; }
 
-    /// <summary>Stricter than the case's class: only its circle sees the step; others see <see cref="Neutral"/>.</summary>
+    /// <summary>Stricter than the case's class: only people with access see the step; others see <see cref="Neutral"/>.</summary>
     public Confidentiality? Class { get; init; }
 
     /// <summary>
@@ -35,15 +35,15 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     public bool Key { get; init; }
 
     /// <summary>
-    /// The person concerned may handle the step, for example to write his own review or to count a ballot that lists everybody. At other
-    /// steps nobody handles his own case.
+    /// The case's subject may handle the step, for example to write their own review or to count a ballot that lists everybody. At other
+    /// steps nobody handles their own case.
     /// </summary>
     public bool IsForConcerned => Who.Any(who => who.Own);
 
     /// <summary>Every field of the form; of a step done in parts, those of all its parts.</summary>
     public ImmutableArray<Field> Fields { get; init; } = [];
 
-    /// <summary>The step's parts, each with the drawn fields that belong to it. Empty: the step has no parts.</summary>
+    /// <summary>The step's parts, each with the configured fields that belong to it. Empty: the step has no parts.</summary>
     public ImmutableArray<Part> Parts { get; init; } = [];
     public ImmutableArray<StepDossierLine> Dossier { get; init; } = [];
     public ImmutableArray<Outcome> Outcomes { get; init; } = [];
@@ -69,7 +69,7 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
         ?? (Part(id) is { } part && part.Id == id ? new Outcome(part.Id, part.Label) : null);
 
     /// <summary>
-    /// Returns what people outside the circle see instead of a need-to-know outcome. That is the open outcome whose label equals the
+    /// Returns what people without access see instead of a restricted outcome. That is the open outcome whose label equals the
     /// neutral words, so that nobody can tell the two apart. If there is no such outcome, they see only the neutral words.
     /// </summary>
     public Outcome InPlaceOf(Outcome secret)
@@ -79,7 +79,7 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
             ?? new Outcome(Steps.Outcome.Veiled, words);
     }
 
-    /// <summary>The port, or the outcome, as those outside the circle know it.</summary>
+    /// <summary>The port, or the outcome, as people without access see it.</summary>
     public string Told(string outcome) =>
         Outcome(outcome) is { } found && found.Class.IsNeedToKnow() ? InPlaceOf(found).Id : outcome;
 
@@ -88,9 +88,9 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     /// </summary>
     public string? OnlyWith(Field field) =>
         field is { Required: false }
-        && (field.RequiredWhen ?? field.ShownWhen) is { } asked
-        && IsOfOutcome(asked)
-        && Outcomes.Where(outcome => asked.Holds(new FormValues(this, outcome.Id, null!))).ToArray() is [var only]
+        && (field.RequiredWhen ?? field.ShownWhen) is { } condition
+        && IsOfOutcome(condition)
+        && Outcomes.Where(outcome => condition.Holds(new FormValues(this, outcome.Id, null!))).ToArray() is [var only]
             ? only.Id
             : null;
 
@@ -98,8 +98,8 @@ public abstract partial record HumanStep(string Id, Text Label) : Node(Id, Label
     /// Checks whether a condition reads only the chosen outcome. Such a condition needs no case, and means nothing until an outcome is
     /// chosen.
     /// </summary>
-    internal static bool IsOfOutcome(Condition asked) =>
-        asked.References.All(reference => reference is { Name: "outcome", IsRule: false });
+    internal static bool IsOfOutcome(Condition condition) =>
+        condition.References.All(reference => reference is { Name: "outcome", IsRule: false });
 
     public Field? Field(string id) => Fields.FirstOrDefault(field => field.Id == id);
 }

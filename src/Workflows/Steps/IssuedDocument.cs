@@ -35,10 +35,12 @@ public sealed record IssuedDocument(
     /// <summary>Rule ids whose legal basis the paper cites, or "competence".</summary>
     public ImmutableArray<string> Grounds { get; init; } = [];
 
-    /// <summary>Words that are written in the drawing, in place of a template.</summary>
+    /// <summary>Words that are written in the workflow, in place of a template.</summary>
     public PaperWording? Wording { get; init; }
 
-    /// <summary>The text of its template, as reworded in the drawing. It replaces the text of <see cref="Template"/> for this paper.</summary>
+    /// <summary>
+    /// The text of its template, as reworded in the workflow. It replaces the text of <see cref="Template"/> for this paper.
+    /// </summary>
     public string? Html { get; init; }
 
     internal PrintedPaper PrintedAt(string step) =>
@@ -56,7 +58,7 @@ public sealed record IssuedDocument(
             Html = Html,
         };
 
-    /// <summary>The fields for the number and the date, if the form asks for them. For rows, the drawing defines these fields.</summary>
+    /// <summary>The fields for the number and the date, if the form asks for them. For rows, the workflow defines these fields.</summary>
     internal ImmutableArray<Field> Fields =>
         Rows is not null
             ? []
@@ -80,7 +82,7 @@ public sealed record IssuedDocument(
     private OrganisationId IssuerIn(StepContext context) =>
         (Issuer is Handler or "" ? context.By.Organisation : context.Place(Issuer)) ?? context.Case.Organisation;
 
-    /// <summary>A drawing cannot know which body will act. An inspection commission numbers its papers in its own book.</summary>
+    /// <summary>A workflow cannot know which body will act. An inspection commission numbers its papers in its own book.</summary>
     private string SeriesOfBody(StepContext context, OrganisationId issuer)
     {
         var body = context.Case.LastBodyOf(issuer)
@@ -89,16 +91,16 @@ public sealed record IssuedDocument(
     }
 
     /// <summary>
-    /// Returns the next number of the book. Earlier releases kept every issuer's numbers under the drawn series, so the numbers go on from
-    /// the last one there.
+    /// Returns the next number of the book. Earlier releases kept every issuer's numbers under the configured series, so the numbers go on
+    /// from the last one there.
     /// </summary>
     private int NextIn(StepContext context, PaperBook book, DateOnly on)
     {
         var next = context.Facts.NextPaperNumber(book);
-        var drawn = SeriesOfBody(context, book.Issuer);
-        return drawn == book.Series
+        var formerSeries = SeriesOfBody(context, book.Issuer);
+        return formerSeries == book.Series
             ? next
-            : Math.Max(next, context.Facts.NextPaperNumber(context.Facts.BookOn(book.Issuer, drawn, on)));
+            : Math.Max(next, context.Facts.NextPaperNumber(context.Facts.BookOn(book.Issuer, formerSeries, on)));
     }
 
     /// <summary>The next number of the paper's book as it is written: 05-QĐ/ĐU.</summary>
@@ -182,11 +184,11 @@ public sealed record IssuedDocument(
                     )
                 );
             else if (
-                context.Given?.WrongIn(book, context.Facts) is { } wrong
+                context.Given?.WrongIn(book, context.Facts) is { } error
                 && !IsSamePaper(context, book, number, date ?? context.On)
                 && !IsOwnNumber(context, book, number)
             )
-                errors.Add(path, wrong);
+                errors.Add(path, error);
             else if (
                 papers[..at]
                     .Any(before =>
@@ -202,7 +204,7 @@ public sealed record IssuedDocument(
                     )
                 );
             else if (
-                Stands(context, book, number, NumberStanding.Taken)
+                HasStatus(context, book, number, NumberStanding.Taken)
                 && !IsSamePaper(context, book, number, date ?? context.On)
                 && !IsOwnNumber(context, book, number)
             )
@@ -234,7 +236,7 @@ public sealed record IssuedDocument(
             Again = IsSamePaper(context, book, number, on),
             Held =
                 (NumberField is not null || context.Given is not null)
-                && Stands(context, book, number, NumberStanding.Held),
+                && HasStatus(context, book, number, NumberStanding.Held),
             Replaces = isEnteredAgain ? LapsedPaper(context, book) : null,
         };
     }
@@ -257,8 +259,8 @@ public sealed record IssuedDocument(
     /// Checks whether the number has this standing in the register. A number that was issued after this step read the next number is
     /// ignored here. The store then finds two papers with one number, and the step is decided again.
     /// </summary>
-    private static bool Stands(StepContext context, PaperBook book, string number, NumberStanding standing) =>
-        context.Facts.StandingOf(book, number) == standing
+    private static bool HasStatus(StepContext context, PaperBook book, string number, NumberStanding status) =>
+        context.Facts.StandingOf(book, number) == status
         && PaperNumbers.SerialOf(number) < context.Facts.NextPaperNumber(book);
 
     /// <summary>Whether another case of the list has issued this very paper already.</summary>

@@ -6,7 +6,7 @@ namespace Procedures.Steps;
 /// <summary>An activity of the flowchart. Control nodes act at once; human steps and waits hold their token.</summary>
 public abstract record Node(string Id, Text Label)
 {
-    /// <summary>The kind as pages and robots know it: "vote", "decision".</summary>
+    /// <summary>The kind as pages and API clients know it: "vote", "decision".</summary>
     public abstract string Kind { get; }
 
     /// <summary>Elsa's activity type, as <see cref="StepKind.TypeName"/> has it: "graded-vote" is "Procedures.GradedVote".</summary>
@@ -24,16 +24,16 @@ public abstract record Node(string Id, Text Label)
     /// </summary>
     public virtual IEnumerable<Use> Uses => [];
 
-    /// <summary>The kind's own texts, by path. Each needs an English version, and a mail must not reveal a secret.</summary>
+    /// <summary>The kind's own texts, by path. Each needs an English version, and an email must not reveal a secret.</summary>
     public virtual IEnumerable<(string Path, Text? Words)> Texts => [];
 
     /// <summary>The campaign that the node opens; null: none.</summary>
     public virtual Campaigns.Campaign? Campaign => null;
 
-    /// <summary>It sends a mail or a message and goes on at once. Nothing that follows depends on it.</summary>
+    /// <summary>It sends an email or a message and goes on at once. Nothing that follows depends on it.</summary>
     public virtual bool OnlySends => false;
 
-    /// <summary>Who gets its mail; empty: it sends none.</summary>
+    /// <summary>Who gets its email; empty: it sends none.</summary>
     public virtual ImmutableArray<Who> MailsTo => [];
 
     /// <summary>It changes the register without anybody's act.</summary>

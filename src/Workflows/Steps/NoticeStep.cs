@@ -3,13 +3,13 @@ using Procedures.Running;
 
 namespace Procedures.Steps;
 
-/// <summary>Mails posts or persons of the case.</summary>
-/// <param name="Subject">null: none is drawn, and the step's name is used</param>
+/// <summary>Emails posts or persons of the case.</summary>
+/// <param name="Subject">null: none is configured, and the step's name is used</param>
 /// <param name="Body">null: the same default as for the subject</param>
 public sealed record NoticeStep(string Id, Text Label, ImmutableArray<Who> To, Text? Subject, Text? Body)
     : Node(Id, Label)
 {
-    /// <summary>Path to rows. Each row gets its own mail, sent to the people whom it names. Null: one mail for all.</summary>
+    /// <summary>Path to rows. Each row gets its own email, sent to the people whom it names. Null: one email for all.</summary>
     public string? Each { get; init; }
 
     public override string Kind => "notice";

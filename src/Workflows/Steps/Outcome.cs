@@ -6,7 +6,7 @@ namespace Procedures.Steps;
 public sealed record Outcome(string Id, Text Label)
 {
     /// <summary>
-    /// The id that people outside the circle see instead of a need-to-know outcome, with the neutral label. No drawing can use this id.
+    /// The id that people without access see instead of a restricted outcome, with the neutral label. No workflow can use this id.
     /// </summary>
     public const string Veiled = "~";
 
@@ -16,13 +16,13 @@ public sealed record Outcome(string Id, Text Label)
     /// <summary>The step computes this outcome, for example by counting a vote. Nobody may choose it.</summary>
     public bool Computed { get; init; }
 
-    /// <summary>Leads back to the step itself where no line is drawn from it (a meeting is put off).</summary>
+    /// <summary>Leads back to the step itself if no connection leaves it (a meeting is put off).</summary>
     public bool ReturnsToItself { get; init; }
 
-    /// <summary>Gives the case back to whoever had it before, where neither a line nor a step to go back to is drawn.</summary>
+    /// <summary>Gives the case back to whoever had it before, if the outcome has neither a connection nor a step to return to.</summary>
     public bool GoesBack { get; init; }
 
-    /// <summary>Need not be drawn as long as another such outcome is: the step then ends with that one.</summary>
+    /// <summary>Need not be connected as long as another such outcome is: the step then ends with that one.</summary>
     public bool Optional { get; init; }
     public Text? Consequence { get; init; }
     public ImmutableArray<string> ReturnsTo { get; init; } = [];

@@ -19,7 +19,7 @@ public sealed record RecordPath(string Path, string Type, Text Label)
     public ImmutableArray<RecordPath> Columns { get; init; } = [];
 
     /// <summary>
-    /// The name of a list that is drawn at the step. Each item gets its own path, with its id and name in place of <c>{id}</c> and
+    /// The name of a list that is configured at the step. Each item gets its own path, with its id and name in place of <c>{id}</c> and
     /// <c>{name}</c>.
     /// </summary>
     public string? EachOf { get; init; }

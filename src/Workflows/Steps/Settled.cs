@@ -17,7 +17,7 @@ public sealed record Settled(string? Outcome, Text? Words = null)
     public VoteRecord? Vote { get; init; }
 
     /// <summary>
-    /// False when the event could not take place (too few came). Then the drawn checks and the dossier's papers are not required.
+    /// False when the event could not take place (too few came). Then the workflow's checks and the dossier's papers are not required.
     /// </summary>
     public bool TookPlace { get; init; } = true;
 

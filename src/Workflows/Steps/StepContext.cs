@@ -78,12 +78,12 @@ internal sealed record StepContext
     public RuleValue Rule(string id) => run.Rule(id, On);
 
     /// <summary>Adds a rule's duration to a day, using the working calendar of the case's organisation.</summary>
-    public DateOnly After(DateOnly day, string rule) => Away(day, rule, 1);
+    public DateOnly After(DateOnly day, string rule) => Shift(day, rule, 1);
 
     /// <summary>Subtracts a rule's duration from a day.</summary>
-    public DateOnly Before(DateOnly day, string rule) => Away(day, rule, -1);
+    public DateOnly Before(DateOnly day, string rule) => Shift(day, rule, -1);
 
-    private DateOnly Away(DateOnly day, string rule, int sign)
+    private DateOnly Shift(DateOnly day, string rule, int sign)
     {
         var length = Rule(rule).Duration.Duration;
         return DeadlineArithmetic.Due(day, length with { Amount = sign * Math.Abs(length.Amount) }, run.Calendar);
@@ -104,7 +104,7 @@ internal sealed record StepContext
     public VoteBase Base(VotingBody body) => run.Bodies.BaseOf(body, On);
 
     /// <summary>Returns who counts when the body votes, by the base that a threshold names.</summary>
-    /// <param name="everybody">one ballot lists everybody, so the person concerned also counts for his own row</param>
+    /// <param name="everybody">one ballot lists everybody, so the case's subject also counts for their own row</param>
     public VoteBase Base(VotingBody body, string by, bool everybody) => run.Bodies.BaseOf(body, On, by, everybody);
 
     /// <summary>Whether a sanction keeps somebody from every post and seat on that day.</summary>
@@ -162,17 +162,17 @@ internal sealed record StepContext
     /// Returns the answer, or null and a message when a rule has no value for the day. A failure in the information beside a form must not
     /// hide the form.
     /// </summary>
-    public static T? Try<T>(Func<T?> ask, out Text? trouble)
+    public static T? Try<T>(Func<T?> compute, out Text? error)
         where T : class
     {
-        trouble = null;
+        error = null;
         try
         {
-            return ask();
+            return compute();
         }
         catch (RuleFaultException fault)
         {
-            trouble = fault.Sentence;
+            error = fault.Sentence;
             return null;
         }
     }

@@ -3,7 +3,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-/// <summary>How long a step may take: a rule, or a length of the office's own, counted from a date; or a fixed day.</summary>
+/// <summary>How long a step may take: a rule, or a length of the office's own, counted from a date; or a fixed date.</summary>
 public sealed record StepDeadline(
     string? Rule,
     Term? From,
@@ -20,12 +20,12 @@ public sealed record StepDeadline(
     public ImmutableArray<ChosenLength> Lasts { get; init; } = [];
 
     /// <summary>
-    /// Used instead of a ladder: the days on which the handler is reminded, in order, as working days before (negative) or after the due
-    /// day.
+    /// Used instead of a preset reminder schedule: the days on which the handler is reminded, in order, as working days before (negative)
+    /// or after the due date.
     /// </summary>
     public ImmutableArray<int>? Remind { get; init; }
 
-    /// <summary>The step's own reminder rows, used instead of a ladder and of <see cref="Remind"/>.</summary>
+    /// <summary>The step's own reminder rows, used instead of a preset reminder schedule and of <see cref="Remind"/>.</summary>
     public ImmutableArray<LadderRung>? Schedule { get; init; }
 
     internal ReminderPlan Plan => new(Schedule, Remind, Ladder);
@@ -39,7 +39,9 @@ public sealed record ChosenStart(Condition When, Term From);
 /// <param name="When">null: always</param>
 public sealed record ChosenLength(Condition? When, Duration Length);
 
-/// <summary>Sends one mail for each row that has no answer in the saved form, when the rule's time has passed since the row's date.</summary>
+/// <summary>
+/// Sends one email for each row that has no answer in the saved form, when the rule's time has passed since the row's date.
+/// </summary>
 public sealed record RowReminder(
     string Id,
     string Rows,

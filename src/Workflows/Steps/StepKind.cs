@@ -26,7 +26,7 @@ public sealed record StepKind
     /// <summary>The Lucide name of the icon on its cards. The portal and the designer both include this icon.</summary>
     public string Icon { get; init; } = "circle";
 
-    /// <summary>Somebody does something here; the case waits for him.</summary>
+    /// <summary>Somebody does something here; the case waits for them.</summary>
     public bool IsHuman { get; init; }
 
     /// <summary>What the kind does when no handler is named; null: a handler must be named.</summary>
@@ -36,26 +36,28 @@ public sealed record StepKind
     public bool IsTerminal { get; init; }
     public bool IsStart { get; init; }
 
-    /// <summary>Ports that every step of the kind has; those of drawn outcomes and branches come beside them.</summary>
+    /// <summary>Ports that every step of the kind has; those of configured outcomes and branches come beside them.</summary>
     public ImmutableArray<Port> Ports { get; init; } = [];
 
-    /// <summary>Outcomes that a step has when none are drawn, and whether others may be drawn.</summary>
+    /// <summary>Outcomes that a step has when none are configured.</summary>
     public ImmutableArray<Outcome> Outcomes { get; init; } = [];
+
+    /// <summary>Whether a workflow may define its own outcomes for the step.</summary>
     public bool DrawsOutcomes { get; init; }
 
     /// <summary>The parts in which such a step can be done. A field or an assignee may belong to one of them.</summary>
     public ImmutableArray<Part> Parts { get; init; } = [];
 
     /// <summary>
-    /// The paths that the designer offers for such a step besides its drawn fields: the kind's own fields that other steps read, and its
-    /// computed values, including those for each item of a drawn list.
+    /// The paths that the designer offers for such a step besides its configured fields: the kind's own fields that other steps read, and
+    /// its computed values, including those for each item of a configured list.
     /// </summary>
     public ImmutableArray<RecordPath> Paths { get; init; } = [];
 
     /// <summary>The key of the step's short form in a scenario ("vote"), for <see cref="HumanStep.Lay"/>; null: it has no short form.</summary>
     public string? ToldAs { get; init; }
 
-    /// <summary>The properties with which a new step is drawn, as JSON; null: none.</summary>
+    /// <summary>The properties that a new step starts with, as JSON; null: none.</summary>
     public string? Fresh
     {
         get => field ?? FreshSteps.Of(TypeName);
@@ -307,7 +309,7 @@ public sealed record StepKind
 public sealed record Port(string Id, Text Label);
 
 /// <summary>An input of a kind: its name in PascalCase as Elsa's descriptors have it, its Elsa type and input widget.</summary>
-/// <param name="IsWrapped">Stored as <c>{typeName, expression}</c>; ours stand as bare JSON.</param>
+/// <param name="IsWrapped">Stored as <c>{typeName, expression}</c>; our own inputs are stored as plain JSON.</param>
 public sealed record StepInput(
     string Name,
     string TypeName,
@@ -449,7 +451,7 @@ public enum InputEditor
     Fields,
 }
 
-/// <summary>Whose fields, days and steps a property speaks of.</summary>
+/// <summary>Whose fields, dates and steps a property refers to.</summary>
 public enum Asked
 {
     /// <summary>Each organisation or member for whom a case may be opened.</summary>

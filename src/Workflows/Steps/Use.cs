@@ -4,7 +4,7 @@ using Procedures.Rules;
 namespace Procedures.Steps;
 
 /// <summary>
-/// A reference from a drawn step to something else, with its location. The checks verify all uses, so no kind needs its own check for
+/// A reference from a step to something else, with its location. The checks verify all uses, so no kind needs its own check for
 /// missing things. Each function returns an empty list when nothing is named:
 /// <c>Uses => [.. Use.Rule&lt;ThresholdRule&gt;("quorum", Quorum), .. Use.Step("reroute", Reroute)]</c>.
 /// </summary>
@@ -90,7 +90,7 @@ public abstract record Use(string Path)
     public static ImmutableArray<Use> Text(string path, Text? text, ImmutableArray<Field> beside = default) =>
         text is null ? [] : [new LookUse(path, [.. Merge.References(text)], beside.IsDefault ? [] : beside)];
 
-    /// <summary>A mail that the step sends: to whom, and what it says.</summary>
+    /// <summary>An email that the step sends: to whom, and what it says.</summary>
     /// <param name="path">the path of the subject and the text</param>
     public static ImmutableArray<Use> Mail(
         string to,
@@ -164,6 +164,7 @@ public abstract record Use(string Path)
 
 public sealed record RuleUse(string Path, string Id, Type Content) : Use(Path);
 
+/// <summary>A name that is either a rule id or a path of the case.</summary>
 public sealed record EitherUse(string Path, string Named, Type Content) : Use(Path)
 {
     public Use In(Definition definition) =>
@@ -176,6 +177,7 @@ public sealed record EitherUse(string Path, string Named, Type Content) : Use(Pa
 /// <param name="AsksFirst">a first question may end the step without any grade</param>
 public sealed record BallotUse(string Path, string Grades, string Threshold, bool AsksFirst) : Use(Path);
 
+/// <summary>The paths and rules that a term, condition or text reads.</summary>
 public sealed record LookUse(string Path, ImmutableArray<Reference> References, ImmutableArray<Field> Beside)
     : Use(Path)
 {
@@ -183,7 +185,7 @@ public sealed record LookUse(string Path, ImmutableArray<Reference> References, 
     public Condition? Asks { get; init; }
 }
 
-/// <summary>A mail, so that the checks can find what is missing in it.</summary>
+/// <summary>An email, so that the checks can find what is missing in it.</summary>
 /// <param name="ToPath">the path of its recipients; <c>Path</c> is the path of its text</param>
 public sealed record MailUse(string Path, string ToPath, ImmutableArray<Who> To, Text? Subject, Text? Words) : Use(Path)
 {

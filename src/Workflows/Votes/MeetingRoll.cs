@@ -43,9 +43,9 @@ public static class RollStates
         };
 }
 
-/// <summary>Somebody of the roll, and whether he came.</summary>
+/// <summary>A member on the roll, with their attendance.</summary>
 /// <param name="State">an id of <see cref="RollStates"/></param>
-/// <param name="Missed">meetings in a row at which he was expected and did not come, this one included</param>
+/// <param name="Missed">meetings in a row at which the member was expected and did not come, this one included</param>
 public sealed record RollRow(RollMember Member, string State, int Missed = 0);
 
 /// <summary>Who came to a meeting and who did not: one row for everybody whom the register had on that day.</summary>

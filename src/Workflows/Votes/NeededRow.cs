@@ -10,10 +10,10 @@ public sealed record NeededRow(string Counted, int Needed)
             .. Enumerable
                 .Range(least, Math.Max(0, most - least + 1))
                 .GroupBy(threshold.VotesNeeded)
-                .Select(same => new NeededRow(Written(same.First(), same.Last()), same.Key)),
+                .Select(same => new NeededRow(RangeText(same.First(), same.Last()), same.Key)),
         ];
 
-    private static string Written(int first, int last) =>
+    private static string RangeText(int first, int last) =>
         first == last
             ? first.ToString(CultureInfo.InvariantCulture)
             : string.Create(CultureInfo.InvariantCulture, $"{first}–{last}");

@@ -60,25 +60,25 @@ public sealed record Threshold
                 || !root.TryGetProperty("comparator", out var comparator)
                 || comparator.ValueKind != JsonValueKind.String
                 || !root.TryGetProperty("part", out var part)
-                || !part.TryGetInt32(out var over)
+                || !part.TryGetInt32(out var numerator)
                 || !root.TryGetProperty("whole", out var whole)
-                || !whole.TryGetInt32(out var under)
+                || !whole.TryGetInt32(out var denominator)
             )
                 throw new JsonException("a threshold is {comparator, part, whole}");
             try
             {
                 return comparator.GetString() switch
                 {
-                    "at-least" => AtLeast(over, under),
-                    "more-than" => MoreThan(over, under),
+                    "at-least" => AtLeast(numerator, denominator),
+                    "more-than" => MoreThan(numerator, denominator),
                     var other => throw new JsonException(
                         $"a threshold is \"at-least\" or \"more-than\", not \"{other}\""
                     ),
                 };
             }
-            catch (ArgumentOutOfRangeException wrong)
+            catch (ArgumentOutOfRangeException exception)
             {
-                throw new JsonException(wrong.Message, wrong);
+                throw new JsonException(exception.Message, exception);
             }
         }
 

@@ -4,9 +4,11 @@ using Procedures.Organisations;
 
 namespace Procedures.Votes;
 
-/// <summary>A member of a cell or body as the register has him on the day of the meeting.</summary>
+/// <summary>A member of a cell or body as recorded in the register on the day of the meeting.</summary>
 /// <param name="State">"official" or "probationary"; any other state does not vote</param>
-/// <param name="VotingFrom">first day of the right to vote (the signing of the recognition), apart from the date of official membership</param>
+/// <param name="VotingFrom">
+/// first day of the right to vote (the signing of the recognition), apart from the date of official membership
+/// </param>
 /// <param name="TemporaryElsewhere">in temporary Party activity at another place</param>
 /// <param name="Exempt">exempted from work and activity</param>
 /// <param name="Suspended">Party activity suspended</param>
@@ -22,10 +24,12 @@ public sealed record RollMember(
     bool AwayOnBusiness
 )
 {
-    /// <summary>The member is in temporary Party activity here. He is on the roll of a meeting, but votes in his own organisation.</summary>
+    /// <summary>
+    /// The member is in temporary Party activity here. They are on the roll of a meeting, but vote in their own organisation.
+    /// </summary>
     public bool TemporaryHere { get; init; }
 
-    /// <summary>The member can get mail. A member who cannot is invited on paper.</summary>
+    /// <summary>The member can get email. A member who cannot is invited on paper.</summary>
     public bool HasMail { get; init; }
 
     /// <summary>Creates a roll member from the register's record.</summary>
@@ -153,7 +157,7 @@ public sealed record VoteBase(ImmutableArray<CountedMember> Counted, ImmutableAr
             Counted = [.. Counted.Where(member => attendance.Came.Contains(member.Member))],
         };
 
-    /// <summary>Takes out those whom the chair excludes, with a reason each. Somebody who is not in the base is left as he is.</summary>
+    /// <summary>Takes out those whom the chair excludes, with a reason each. People who are not in the base are ignored.</summary>
     public VoteBase Without(IEnumerable<(PersonId Member, string Reason)> exclusions)
     {
         var reasons = new Dictionary<PersonId, string>();

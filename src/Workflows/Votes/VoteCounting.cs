@@ -37,7 +37,7 @@ public static class VoteCounting
             );
         if (sheet.Present > @base)
             problems.Add(
-                Say(
+                Problem(
                     "present",
                     $"Có mặt {sheet.Present} nhưng chỉ {@base} đồng chí được tính. Đồng chí chỉ ghi số có mặt trong những người được tính.",
                     $"{sheet.Present} present, but only {@base} are in the base. Give only those present who are in the base."
@@ -147,20 +147,20 @@ public static class VoteCounting
 
     private static void CheckCards(VoteSheet sheet, ImmutableArray<VoteProblem>.Builder problems)
     {
-        if (sheet.NoOpinion is not { } none)
+        if (sheet.NoOpinion is not { } noOpinion)
         {
             problems.Add(
                 Missing("noOpinion", "số không có ý kiến (0 nếu không có)", "how many had no opinion (0 if nobody)")
             );
             return;
         }
-        var sum = (long)sheet.For + sheet.Against + none;
+        var sum = (long)sheet.For + sheet.Against + noOpinion;
         if (sum != sheet.Present)
             problems.Add(
-                Say(
+                Problem(
                     "noOpinion",
-                    $"Tán thành {sheet.For} + không tán thành {sheet.Against} + không có ý kiến {none} = {sum}, phải bằng số có mặt {sheet.Present}. Đồng chí đếm lại thẻ.",
-                    $"For {sheet.For} + against {sheet.Against} + no opinion {none} = {sum}, which must equal the {sheet.Present} present. Count the cards again."
+                    $"Tán thành {sheet.For} + không tán thành {sheet.Against} + không có ý kiến {noOpinion} = {sum}, phải bằng số có mặt {sheet.Present}. Đồng chí đếm lại thẻ.",
+                    $"For {sheet.For} + against {sheet.Against} + no opinion {noOpinion} = {sum}, which must equal the {sheet.Present} present. Count the cards again."
                 )
             );
     }
@@ -184,7 +184,7 @@ public static class VoteCounting
 
         if (sheet.Issued > sheet.Present)
             problems.Add(
-                Say(
+                Problem(
                     "issued",
                     $"Phát ra {sheet.Issued} phiếu nhưng chỉ {sheet.Present} đồng chí có mặt. Đồng chí kiểm tra lại số phiếu phát ra hoặc số có mặt.",
                     $"{sheet.Issued} ballots issued, but only {sheet.Present} present. Check the ballots issued or the number present."
@@ -192,7 +192,7 @@ public static class VoteCounting
             );
         if (sheet.Collected > sheet.Issued)
             problems.Add(
-                Say(
+                Problem(
                     "collected",
                     $"Thu về {sheet.Collected} phiếu, nhiều hơn {sheet.Issued} phiếu phát ra. Đồng chí đếm lại phiếu thu về.",
                     $"{sheet.Collected} ballots collected, more than the {sheet.Issued} issued. Count the ballots collected again."
@@ -200,7 +200,7 @@ public static class VoteCounting
             );
         if (sheet.Valid > sheet.Collected)
             problems.Add(
-                Say(
+                Problem(
                     "valid",
                     $"Hợp lệ {sheet.Valid} phiếu, nhiều hơn {sheet.Collected} phiếu thu về. Đồng chí đếm lại phiếu hợp lệ.",
                     $"{sheet.Valid} valid ballots, more than the {sheet.Collected} collected. Count the valid ballots again."
@@ -208,7 +208,7 @@ public static class VoteCounting
             );
         else if (sheet.Valid is { } valid && (long)sheet.For + sheet.Against != valid)
             problems.Add(
-                Say(
+                Problem(
                     "valid",
                     $"Tán thành {sheet.For} + không tán thành {sheet.Against} = {(long)sheet.For + sheet.Against}, phải bằng số phiếu hợp lệ {valid}. Đồng chí kiểm lại phiếu.",
                     $"For {sheet.For} + against {sheet.Against} = {(long)sheet.For + sheet.Against}, which must equal the {valid} valid ballots. Count the ballots again."
@@ -219,7 +219,7 @@ public static class VoteCounting
     private static VoteProblem Missing(string path, string vi, string en) =>
         new(path, $"Đồng chí nhập {vi}.", $"Please enter {en}.");
 
-    private static VoteProblem Say(string path, FormattableString vi, FormattableString en) =>
+    private static VoteProblem Problem(string path, FormattableString vi, FormattableString en) =>
         new(path, Text(vi), Text(en));
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);

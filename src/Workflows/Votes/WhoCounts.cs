@@ -55,7 +55,7 @@ public sealed record WhoCounts
     /// <summary>A member who missed the whole meeting for an accepted reason does not count.</summary>
     public bool WithoutExcused { get; private init; }
 
-    /// <summary>The person whom the case is about counts; else he is taken out.</summary>
+    /// <summary>Whether the subject of the case counts.</summary>
     public bool WithPersonConcerned { get; private init; }
 
     /// <exception cref="UnfitRule">The rule is not a list, or has an unknown word. Ignoring that word could give a wrong result.</exception>

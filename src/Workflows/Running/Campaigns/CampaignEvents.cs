@@ -28,7 +28,7 @@ public sealed record CampaignLaunched(
     public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };
 
     /// <summary>
-    /// Returns the path of a milestone's due day in the plan: either the day itself, or the latest day that a sub-case
+    /// Returns the path of a milestone's due date in the plan: either the day itself, or the latest day that a sub-case
     /// may have. Null if the plan has no such day.
     /// </summary>
     public string? PathOf(Term? due)
@@ -106,7 +106,7 @@ public sealed record ProgressChanged(SubCaseProgress Progress) : CaseEvent
         };
 }
 
-/// <summary>A milestone's due day or the campaign's name has changed.</summary>
+/// <summary>A milestone's due date or the campaign's name has changed.</summary>
 public sealed record CampaignChanged(string Name, ImmutableSortedDictionary<string, JsonElement> Given, string Reason)
     : CaseEvent
 {

@@ -7,7 +7,7 @@ namespace Procedures.Running;
 /// <summary>Handles campaigns: how sub-cases report their progress, and how the step that opened them ends.</summary>
 internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
 {
-    private static readonly Refusal RunsByItself = new(
+    private static readonly Refusal StepIsAutomatic = new(
         "runs-by-itself",
         "Bước này tự chạy và chỉ chờ các hồ sơ khác, nên không giao cho ai được.",
         "This step runs by itself and only waits for other cases, so nobody can be given it."
@@ -32,7 +32,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
             Emit(new ProgressChanged(progress));
     }
 
-    /// <summary>The campaign as it was drawn when it opened the case.</summary>
+    /// <summary>The campaign as it was configured when it opened the case.</summary>
     internal Campaign? CampaignOf(ParentCase parent) =>
         Facts.Drawings?.Invoke(parent.Version)?.Nodes.GetValueOrDefault(parent.Step)?.Campaign;
 
@@ -47,17 +47,17 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     /// Ends the step if the store's counts show that enough is done, or if its last day has come. The command may
     /// arrive late or twice, so the state decides what happens.
     /// </summary>
-    internal Decision EndCampaign(EndCampaign counted)
+    internal Decision EndCampaign(EndCampaign command)
     {
         if (
-            State.WorkItems.Values.FirstOrDefault(item => item.Step == counted.Step) is not { } item
+            State.WorkItems.Values.FirstOrDefault(item => item.Step == command.Step) is not { } item
             || Definition[item.Step] is not HumanStep step
         )
             return Accept(Nothing);
         var context = new StepContext(Run, step, item);
-        if (step.End(context, counted.Counts) is not { } settled)
+        if (step.End(context, command.Counts) is not { } settled)
             return Accept(Nothing);
-        if (settled.Outcome == SubCases.Incomplete && step.Extended(context, counted.Counts) is { } moved)
+        if (settled.Outcome == SubCases.Incomplete && step.Extended(context, command.Counts) is { } moved)
         {
             Emit(moved);
             return Accept(Nothing);
@@ -112,7 +112,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         Run.Finish(ScopeChange.OutOfScope, withdrawn: true);
     }
 
-    /// <summary>Applies a new name of the campaign, or new due days of its milestones.</summary>
+    /// <summary>Applies a new name of the campaign, or new due dates of its milestones.</summary>
     internal Decision ChangeCampaign(ChangeCampaign change)
     {
         if (
@@ -137,7 +137,7 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         );
         RequireReason(move.Reason);
         var campaign = Definition[move.Step].Campaign;
-        var milestone = campaign?.Milestones.FirstOrDefault(otherMilestone => otherMilestone.Id == move.Milestone);
+        var milestone = campaign?.Milestones.FirstOrDefault(candidate => candidate.Id == move.Milestone);
         if (
             campaign is null
             || milestone is null
@@ -155,8 +155,8 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
         if (from == move.To)
             return Accept(Nothing);
         var moved = launch with { Given = launch.Given.SetItem(path, JsonSerializer.SerializeToElement(move.To)) };
-        if (Launch.Disorder([.. Launch.Days(campaign, Facts, new GivenValues(Values(), moved.Given))]) is { } wrong)
-            return Decision.Refuse(Refusal.At("to", wrong.Code, wrong.Sentence));
+        if (Launch.Disorder([.. Launch.Days(campaign, Facts, new GivenValues(Values(), moved.Given))]) is { } refusal)
+            return Decision.Refuse(Refusal.At("to", refusal.Code, refusal.Sentence));
         Emit(new MilestoneMoved(move.Step, milestone.Id, milestone.Label, from, move.To, move.Reason, moved));
         return Accept(Nothing);
     }
@@ -170,10 +170,11 @@ internal sealed class CampaignSteps(Run run) : RunPart(run), IWaiting
     // Each sub-case has its own organisation.
     void IWaiting.OnMoveToCell(CellMove move) { }
 
-    // Sub-cases keep the campaign as it was drawn at the launch.
+    // Sub-cases keep the campaign as it was configured at the launch.
     void IWaiting.OnMoveToVersion(WorkItem item, StepChange change) { }
 
-    Refusal? IWaiting.RefusalToHandOver(WorkItem item) => Definition.Step(item.Step).IsUnattended ? RunsByItself : null;
+    Refusal? IWaiting.RefusalToHandOver(WorkItem item) =>
+        Definition.Step(item.Step).IsUnattended ? StepIsAutomatic : null;
 
     // Each sub-case counts its own deadlines again.
     void IWaiting.OnCalendarChange(string reason) { }

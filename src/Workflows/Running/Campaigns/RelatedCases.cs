@@ -11,27 +11,27 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
     internal Value ValueAt(string path)
     {
         if (
-            path.Split('.') is not [var id, .. var asked]
-            || !Campaigns.Related.Answers(asked)
-            || Definition.Related.FirstOrDefault(otherRelated => otherRelated.Id == id) is not { } related
+            path.Split('.') is not [var id, .. var query]
+            || !Campaigns.Related.Answers(query)
+            || Definition.Related.FirstOrDefault(relation => relation.Id == id) is not { } related
         )
             return Value.Empty;
-        var cases = Facts.Related(FactOf(related)).Where(otherRelated => IsMeant(related, otherRelated)).ToArray();
-        return asked[0] switch
+        var cases = Facts.Related(FactOf(related)).Where(relatedCase => IsMeant(related, relatedCase)).ToArray();
+        return query[0] switch
         {
             Campaigns.Related.Count => Value.Of(cases.Length),
             Campaigns.Related.Open => Value.Of(cases.Count(@case => @case.IsOpen)),
             Campaigns.Related.Names => Value.Of([.. cases.Select(@case => Value.Of(@case.Name))]),
-            Campaigns.Related.Without => Value.Of(Without(related, cases, asked[1])),
-            Campaigns.Related.On => cases.Select(@case => DoneOn(@case, asked[1])).ToArray() is { Length: > 0 } days
+            Campaigns.Related.Without => Value.Of(CountShortOf(related, cases, query[1])),
+            Campaigns.Related.On => cases.Select(@case => DoneOn(@case, query[1])).ToArray() is { Length: > 0 } days
             && days.All(day => day is not null)
                 ? Value.Of(days.Max())
                 : Value.Empty,
             Campaigns.Related.Said => cases
-                .Select(@case => SaidIn(@case, asked[1], string.Join('.', asked[2..])))
+                .Select(@case => ValueIn(@case, query[1], string.Join('.', query[2..])))
                 .LastOrDefault(value => !value.IsEmpty)
                 ?? Value.Empty,
-            _ => Value.Of(cases.Max(@case => DayOf(@case, asked[1]).Due)),
+            _ => Value.Of(cases.Max(@case => DayOf(@case, query[1]).Due)),
         };
     }
 
@@ -56,29 +56,29 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
                 related.When is not null
             );
 
-    internal bool IsMeant(Related related, RelatedCase otherRelated)
+    internal bool IsMeant(Related related, RelatedCase relatedCase)
     {
         // if the case is not available, only the campaign says which procedure it belongs to
         if (
-            otherRelated.Case is null
-            && CampaignOf(otherRelated) is { } campaign
-            && campaign.Opens.ElementAtOrDefault(ScopeKey.Of(otherRelated.Row).Opens)?.Procedure != related.Procedure
+            relatedCase.Case is null
+            && CampaignOf(relatedCase) is { } campaign
+            && campaign.Opens.ElementAtOrDefault(ScopeKey.Of(relatedCase.Row).Opens)?.Procedure != related.Procedure
         )
             return false;
         return related.When is not { } when
-            || otherRelated.Case is { } other
-                && Facts.Drawings?.Invoke(other.DefinitionVersion) is { } drawing
-                && ReadsNoSecret(drawing, when)
-                && when.Holds(new Run(other, drawing, Facts, By, Now).Values());
+            || relatedCase.Case is { } other
+                && Facts.Drawings?.Invoke(other.DefinitionVersion) is { } definition
+                && ReadsNoSecret(definition, when)
+                && when.Holds(new Run(other, definition, Facts, By, Now).Values());
     }
 
-    /// <summary>Checks that the condition reads no secret step. What only the other case's circle may know must decide nothing here.</summary>
-    private static bool ReadsNoSecret(Definition drawing, Condition when) =>
-        drawing.SecretSteps() is var secret
+    /// <summary>Checks that the condition reads no secret step. The other case's restricted content must decide nothing here.</summary>
+    private static bool ReadsNoSecret(Definition definition, Condition when) =>
+        definition.SecretSteps() is var secret
         && !when.References.Any(reference => secret.Contains(reference.Name.Split('.')[0]));
 
     /// <summary>Returns the other case's completed visit of a step; null if the step is not done or is secret.</summary>
-    private Visit? Behind(RelatedCase related, string step) =>
+    private Visit? CompletedVisit(RelatedCase related, string step) =>
         related.Case is { } other
         && other.Visits.GetValueOrDefault(step) is { Lapsed: false } visit
         && other.WorkItems.Values.All(item => item.Step != step)
@@ -87,7 +87,7 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
             : null;
 
     private DateOnly? DoneOn(RelatedCase related, string step) =>
-        EnteredOn(related, step) ?? Behind(related, step)?.EventDate;
+        EnteredOn(related, step) ?? CompletedVisit(related, step)?.EventDate;
 
     /// <summary>
     /// Returns the day of a meeting whose counts are entered and only wait for the second person. Later work on the
@@ -97,9 +97,9 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
         related.Case is { } other
         && other.WorkItems.Values.FirstOrDefault(item => item.Step == step && item.Pending is not null)
             is { Pending: { } entered }
-        && Facts.Drawings?.Invoke(other.DefinitionVersion) is { } drawing
-        && !drawing.SecretSteps().Contains(step)
-        && drawing.Nodes.GetValueOrDefault(step) is HumanStep { EventDate: { } day }
+        && Facts.Drawings?.Invoke(other.DefinitionVersion) is { } definition
+        && !definition.SecretSteps().Contains(step)
+        && definition.Nodes.GetValueOrDefault(step) is HumanStep { EventDate: { } day }
             ? Value.At(JsonElement.Parse(entered.Data), day).Day
             : null;
 
@@ -107,37 +107,38 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
     /// Counts the cases that have not reached a milestone. A cell rates everybody in one table, so there a case has
     /// reached it as soon as its counts are entered.
     /// </summary>
-    private int Without(Related related, RelatedCase[] cases, string milestone)
+    private int CountShortOf(Related related, RelatedCase[] cases, string milestone)
     {
-        HashSet<long> left =
+        HashSet<long> unfinished =
         [
             .. cases
                 .Where(@case => @case.State != "ended" && DayOf(@case, milestone).Reached is null)
                 .Select(@case => @case.Row),
         ];
         if (
-            left.Count == 0
+            unfinished.Count == 0
             || related.Of == Campaigns.Related.Subject
             || Run.Routing.PlaceOf(related.Of) is not { } place
             || !OrganisationTypes.IsCell(Facts.Organisations.TypeAt(place, Today))
         )
-            return left.Count;
+            return unfinished.Count;
         return Facts
             .Related(FactOf(related) with { WithStates = true })
-            .Count(otherRelated =>
-                left.Contains(otherRelated.Row)
+            .Count(relatedCase =>
+                unfinished.Contains(relatedCase.Row)
                 && !(
-                    CampaignOf(otherRelated)?.Milestones.FirstOrDefault(drawn => drawn.Id == milestone)?.Reached ?? []
-                ).Any(step => EnteredOn(otherRelated, step.Split('.')[0]) is not null)
+                    CampaignOf(relatedCase)?.Milestones.FirstOrDefault(candidate => candidate.Id == milestone)?.Reached
+                    ?? []
+                ).Any(step => EnteredOn(relatedCase, step.Split('.')[0]) is not null)
             );
     }
 
-    private Value SaidIn(RelatedCase related, string step, string path)
+    private Value ValueIn(RelatedCase related, string step, string path)
     {
-        if (Behind(related, step) is not { } visit)
+        if (CompletedVisit(related, step) is not { } visit)
             return Value.Empty;
-        var drawing = Facts.Drawings?.Invoke(related.Case!.DefinitionVersion);
-        return visit.ValueAt(path, drawing?.Nodes.GetValueOrDefault(step));
+        var definition = Facts.Drawings?.Invoke(related.Case!.DefinitionVersion);
+        return visit.ValueAt(path, definition?.Nodes.GetValueOrDefault(step));
     }
 
     private Campaign? CampaignOf(RelatedCase related) =>
@@ -147,8 +148,8 @@ internal sealed class RelatedCases(Run run) : RunPart(run)
 
     internal MilestoneDay DayOf(RelatedCase related, string milestone) =>
         CampaignOf(related)
-            ?.Milestones.Select((drawn, at) => (drawn.Id, At: at))
-            .FirstOrDefault(drawn => drawn.Id == milestone)
+            ?.Milestones.Select((candidate, index) => (candidate.Id, At: index))
+            .FirstOrDefault(candidate => candidate.Id == milestone)
             is { Id: not null } found
             ? related.Milestones.ElementAtOrDefault(found.At)
             : default;

@@ -4,19 +4,19 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>
-/// Finds what the day of a finished step has decided outside the drawing's own terms: limits, competence and the order
+/// Finds what the day of a finished step has decided outside the workflow's own terms: limits, competence and the order
 /// of events. An internal deadline decides nothing, so it keeps its day.
 /// </summary>
 internal sealed class CorrectedDays(Run run) : RunPart(run)
 {
-    /// <summary>Whether the case would have gone the same way if the step had happened on this day.</summary>
+    /// <summary>Whether the case would have taken the same path if the step had happened on this day.</summary>
     internal bool MayBe(SentForm sent, DateOnly day)
     {
         var visit = State.Visits[sent.Done.Step];
         return visit.Sitting is null
             && !HoldsOtherSteps(Definition.Step(sent.Done.Step))
             && !HasStartedLimit(sent.Entry, visit.EventDate)
-            && IsAsLate(sent.Entry, visit.EventDate, day)
+            && KeepsLateness(sent.Entry, visit.EventDate, day)
             && KeepsOrder(visit, day)
             && BodiesOn(day) == BodiesOn(visit.EventDate);
     }
@@ -26,14 +26,14 @@ internal sealed class CorrectedDays(Run run) : RunPart(run)
         step is Election or Meeting { IsSitting: true }
         || (step is Meeting && Definition.Nodes.Values.OfType<Election>().Any());
 
-    private static bool HasStartedLimit(CaseEntry entry, DateOnly was) =>
+    private static bool HasStartedLimit(CaseEntry entry, DateOnly oldDate) =>
         entry
             .Events.OfType<DeadlineChanged>()
             .Select(changed => changed.Deadline)
-            .Any(deadline => deadline.Start == was && (deadline.Statutory || deadline.IsSpan || deadline.IsWait));
+            .Any(deadline => deadline.Start == oldDate && (deadline.Statutory || deadline.IsSpan || deadline.IsWait));
 
     /// <summary>A correction neither hides that a step was late, nor makes it late.</summary>
-    private bool IsAsLate(CaseEntry entry, DateOnly was, DateOnly day)
+    private bool KeepsLateness(CaseEntry entry, DateOnly oldDate, DateOnly day)
     {
         var running = Facts.StateBefore(entry.Number).Deadlines;
         return entry
@@ -41,13 +41,13 @@ internal sealed class CorrectedDays(Run run) : RunPart(run)
             .Where(ended => ended.On is not null)
             .Select(ended => running.GetValueOrDefault(ended.Deadline))
             .OfType<Deadline>()
-            .All(deadline => StepDeadlines.IsLate(deadline, was) == StepDeadlines.IsLate(deadline, day));
+            .All(deadline => StepDeadlines.IsLate(deadline, oldDate) == StepDeadlines.IsLate(deadline, day));
     }
 
-    /// <summary>No step that followed this one may come to lie before it.</summary>
+    /// <summary>No step that followed this one may end up with an earlier date.</summary>
     private bool KeepsOrder(Visit corrected, DateOnly day)
     {
-        // a refusal must not tell that the case has passed a secret step
+        // a refusal must not reveal that the case has passed a secret step
         var ofLaterSteps = State
             .Visits.RemoveRange(Definition.SecretStepsIn(State))
             .Values.Where(visit => visit.Number > corrected.Number && !visit.Lapsed)

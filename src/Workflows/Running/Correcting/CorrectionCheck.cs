@@ -18,8 +18,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         "This would change the outcome, or what has followed from the step. Ask the officer above to reopen the case from this step."
     );
 
-    /// <summary>Parts of a step's drawing that only fill or arrange its form and its mails.</summary>
-    private static readonly string[] DecidingNothing = ["fields", "reminders", "together"];
+    /// <summary>Properties of a step that only fill or arrange its form and its emails.</summary>
+    private static readonly string[] CosmeticProperties = ["fields", "reminders", "together"];
 
     internal (StepCorrected Correction, ImmutableArray<RegisterEffect> Effects) Examine(
         SentForm sent,
@@ -31,14 +31,16 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var done = sent.Done;
         var (data, settled, changedIds) = Read(sent, typed);
         var item = Facts.StateBefore(entry.Number).WorkItems[done.WorkItem];
-        var asked = new StepContext(Run, Definition.Step(done.Step), item).Step;
+        var currentStep = new StepContext(Run, Definition.Step(done.Step), item).Step;
         RefuseUnless(
             settled is { Next: null }
                 && settled.Outcome == done.Outcome
-                && !changedIds.Intersect(asked.Uncorrectable).Any(),
+                && !changedIds.Intersect(currentStep.Uncorrectable).Any(),
             ChangesOutcome
         );
-        DateOnly? day = changedIds.Contains(asked.EventDate) ? AsWhenSent(State, entry).EventDateOf(asked, data) : null;
+        DateOnly? day = changedIds.Contains(currentStep.EventDate)
+            ? AsWhenSent(State, entry).EventDateOf(currentStep, data)
+            : null;
         RefuseUnless(day is null || Run.CorrectedDays.MayBe(sent, day.Value), ChangesOutcome);
 
         var correction = new StepCorrected(done.Step, entry.Number, sent.Data, data, reason)
@@ -49,22 +51,22 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             Vote = settled.Vote,
         };
         var corrected = correction.ApplyTo(State);
-        var wrong = AsWhenSent(State, entry).CorrectionCheck;
-        var wrongEffects = wrong.EffectsOf(done.Step);
-        var rightEffects = AsWhenSent(corrected, entry).CorrectionCheck.EffectsOf(done.Step);
-        var gone = Missing(wrongEffects, from: rightEffects);
-        var added = Missing(rightEffects, from: wrongEffects);
-        var ofSubject = SubjectFollowing(sent, [.. gone.OfType<MemberEffect>()], [.. added.OfType<MemberEffect>()]);
+        var oldCheck = AsWhenSent(State, entry).CorrectionCheck;
+        var oldEffects = oldCheck.EffectsOf(done.Step);
+        var newEffects = AsWhenSent(corrected, entry).CorrectionCheck.EffectsOf(done.Step);
+        var removed = Missing(oldEffects, from: newEffects);
+        var added = Missing(newEffects, from: oldEffects);
+        var ofSubject = CorrectSubject(sent, [.. removed.OfType<MemberEffect>()], [.. added.OfType<MemberEffect>()]);
 
         // a date of birth can decide something, but a name cannot
         var subject = State.Subject with { Facts = SubjectCorrections.Apply(State.Subject, ofSubject).Facts };
-        var right = AsWhenSent(corrected with { Subject = subject }, entry).CorrectionCheck;
+        var newCheck = AsWhenSent(corrected with { Subject = subject }, entry).CorrectionCheck;
         RefuseUnless(
-            LookedAtSince(sent).All(mention => wrong.AnswerTo(mention) == right.AnswerTo(mention)),
+            EvaluatedSince(sent).All(mention => oldCheck.AnswerTo(mention) == newCheck.AnswerTo(mention)),
             ChangesOutcome
         );
-        var records = RecordsFollowing(
-            [.. gone.Where(effect => effect is not MemberEffect)],
+        var records = CorrectRecords(
+            [.. removed.Where(effect => effect is not MemberEffect)],
             [.. added.Where(effect => effect is not MemberEffect)]
         );
         return (correction, [.. ofSubject, .. records]);
@@ -76,11 +78,11 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         var entry = sent.Entry;
         var done = sent.Done;
         var before = Facts.StateBefore(entry.Number);
-        var (wasRead, _, errorsBefore) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, sent.Data);
-        var (isRead, settled, errors) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, typed);
+        var (oldForm, _, errorsBefore) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, sent.Data);
+        var (newForm, settled, errors) = AsWhenSent(before, entry).CorrectionCheck.ReadAgain(done, typed);
 
         // what merely reads differently today, such as a computed field, stays as it was sent
-        var changedIds = FormFields.Differing(wasRead, isRead);
+        var changedIds = FormFields.Differing(oldForm, newForm);
         // an untouched field may fail its check today because of what the case has done since, such as awarding the badge
         RefuseOn(
             errors.Without(path =>
@@ -90,7 +92,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         RefuseUnless(changedIds.Length > 0, new("nothing-changed", "Chưa có gì thay đổi.", "Nothing was changed."));
         var data = FormFields.Of([
             .. sent.Data.EnumerateObject().Where(field => !changedIds.Contains(field.Name)),
-            .. isRead.EnumerateObject().Where(field => changedIds.Contains(field.Name)),
+            .. newForm.EnumerateObject().Where(field => changedIds.Contains(field.Name)),
         ]);
         return (data, settled, changedIds);
     }
@@ -101,16 +103,16 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     ) => [.. effects.ExceptBy(from.Keys, effect => effect.Key).Select(effect => effect.Value)];
 
     /// <summary>Returns the effects that put the subject's own row right. Refuses if a later step has written the same.</summary>
-    private ImmutableArray<RegisterEffect> SubjectFollowing(SentForm sent, MemberEffect[] gone, MemberEffect[] added)
+    private ImmutableArray<RegisterEffect> CorrectSubject(SentForm sent, MemberEffect[] removed, MemberEffect[] added)
     {
-        RefuseUnless(gone.Length == added.Length, ChangesOutcome);
+        RefuseUnless(removed.Length == added.Length, ChangesOutcome);
         var later = Run.EventsSince(sent.Entry.Number + 1)
             .OfType<RegisterChanged>()
             .Where(change => change.Step != sent.Done.Step && State.Visits.ContainsKey(change.Step))
             .Where(change => !Definition.SecretStepsIn(State).Contains(change.Step))
             .SelectMany(change => change.Effects);
         var effects = ImmutableArray.CreateBuilder<RegisterEffect>();
-        foreach (var (wrong, right) in gone.Zip(added))
+        foreach (var (wrong, right) in removed.Zip(added))
         {
             var effect = SubjectCorrections.Replacing(wrong, right);
             var isSuperseded = later.Any(other => other.GetType() == wrong.GetType());
@@ -141,24 +143,30 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             Chosen = outcome.Computed ? null : outcome,
         };
         context = context with { Typed = step.Fill(context) };
-        var asked = context.Step with { Fields = step.Sheet(context), Foresees = null };
-        var graded = Run.Scores.Graded(asked, context.Typed);
-        var again = CompleteWorkItem.Of(done.WorkItem, done.Outcome, graded, By) with { Comment = done.Comment };
-        var data = Run.FormChecks.ReadForm(asked, context.Chosen, again, step.DayOfEvent(context), out var errors);
+        var currentStep = context.Step with { Fields = step.Sheet(context), Foresees = null };
+        var graded = Run.Scores.Graded(currentStep, context.Typed);
+        var completion = CompleteWorkItem.Of(done.WorkItem, done.Outcome, graded, By) with { Comment = done.Comment };
+        var data = Run.FormChecks.ReadForm(
+            currentStep,
+            context.Chosen,
+            completion,
+            step.DayOfEvent(context),
+            out var errors
+        );
         if (!errors.IsEmpty || step.Settle(context with { Typed = data }, data, errors) is not { } settled)
             return (data, null, errors);
-        (data, settled) = Run.Scores.Measured(asked, data, settled);
+        (data, settled) = Run.Scores.Measured(currentStep, data, settled);
         if (settled.Outcome == done.Outcome)
-            Run.FormChecks.Check(asked, outcome, again, data, errors, ends: false);
+            Run.FormChecks.Check(currentStep, outcome, completion, data, errors, ends: false);
         return (data, settled, errors);
     }
 
-    /// <summary>Returns every term and condition of the drawing that the case evaluated with this form or after it.</summary>
-    private IEnumerable<Mention> LookedAtSince(SentForm sent)
+    /// <summary>Returns every term and condition of the workflow that the case evaluated with this form or after it.</summary>
+    private IEnumerable<Mention> EvaluatedSince(SentForm sent)
     {
         var step = sent.Done.Step;
-        // a refusal must not tell whether the case has passed a need-to-know step, so there every node counts
-        var hasSecrets = Definition.Nodes.Values.OfType<HumanStep>().Any(drawn => drawn.Class.IsNeedToKnow());
+        // a refusal must not reveal whether the case has passed a restricted step, so there every node counts
+        var hasSecrets = Definition.Nodes.Values.OfType<HumanStep>().Any(node => node.Class.IsNeedToKnow());
         var passed = hasSecrets
             ? Definition.Nodes.Keys
             : Run.EventsSince(sent.Entry.Number).Select(NodeOf).Append(step).OfType<string>().Distinct();
@@ -169,7 +177,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             .SelectMany(Mentions.Of)
             .Where(mention =>
                 HasCarriedRows(mention)
-                || !DecidingNothing.Any(part => mention.Path.StartsWith(part, StringComparison.Ordinal))
+                || !CosmeticProperties.Any(part => mention.Path.StartsWith(part, StringComparison.Ordinal))
             )
             // the step's own checks have passed, and its own effects are compared one by one
             .Where(mention =>
@@ -182,7 +190,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             @event switch
             {
                 TokenPlaced placed => placed.Token.Node,
-                RouteTaken taken => taken.Node,
+                RouteTaken route => route.Node,
                 RegisterChanged changed => changed.Step,
                 _ => null,
             };
@@ -209,7 +217,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         try
         {
             // a branch's condition covers all rows at once, and only its result counts
-            var isOfBranch = mention.Node is { } asker && Definition.Nodes[asker] is FlowDecision or FlowSwitch;
+            var isOfBranch = mention.Node is { } nodeId && Definition.Nodes[nodeId] is FlowDecision or FlowSwitch;
             if (
                 mention.Asks is { } condition
                 && (isOfBranch || mention.References.All(reference => reference.Rows.IsEmpty))
@@ -218,7 +226,7 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
             var paths = mention
                 .References.Where(reference => !reference.IsRule)
                 .SelectMany(reference => reference.Rows.Take(1).Append(reference.Name));
-            return string.Join(' ', paths.Select(path => Compared(values.At(path), path, mention)));
+            return string.Join(' ', paths.Select(path => ComparableText(values.At(path), path, mention)));
         }
         catch (RuleFaultException fault)
         {
@@ -226,8 +234,8 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>Who was elected decides what follows. Their votes do so only where the drawing names them.</summary>
-    private string? Compared(Value value, string path, Mention mention)
+    /// <summary>Who was elected decides what follows. Their votes do so only where the workflow names them.</summary>
+    private string? ComparableText(Value value, string path, Mention mention)
     {
         var isOfElection = Definition.Nodes.GetValueOrDefault(path.Split('.')[0]) is Election;
         if (!isOfElection || !path.EndsWith(".elected", StringComparison.Ordinal) || HasCarriedRows(mention))
@@ -260,29 +268,29 @@ internal sealed class CorrectionCheck(Run run) : RunPart(run)
     /// Annuls the records that the wrong form caused and adds those of the right one. Any other change is refused,
     /// because it would decide something.
     /// </summary>
-    private ImmutableArray<RegisterEffect> RecordsFollowing(RegisterEffect[] gone, RegisterEffect[] added)
+    private ImmutableArray<RegisterEffect> CorrectRecords(RegisterEffect[] removed, RegisterEffect[] added)
     {
         RefuseUnless(
-            gone.Concat(added).All(effect => effect is Recorded { Replaces: false, Which: null }),
+            removed.Concat(added).All(effect => effect is Recorded { Replaces: false, Which: null }),
             ChangesOutcome
         );
 
         var effects = ImmutableArray.CreateBuilder<RegisterEffect>();
-        var annulments = gone.Cast<RecordEffect>().Select(AnnulmentOf).OfType<RecordEffect>();
+        var annulments = removed.Cast<RecordEffect>().Select(AnnulmentOf).OfType<RecordEffect>();
         foreach (var effect in annulments.Concat(added.Cast<RecordEffect>()))
         {
             var resolved = Run.Effects.Resolved(effect);
-            if (Run.PendingRegister.Note(resolved) is { } refused)
-                throw new RefusedException(new Refusal("register-refuses", refused.Vi, refused.En));
+            if (Run.PendingRegister.Note(resolved) is { } refusal)
+                throw new RefusedException(new Refusal("register-refuses", refusal.Vi, refusal.En));
             effects.Add(resolved);
         }
         return effects.ToImmutable();
     }
 
     /// <summary>Returns the effect that annuls a record; null if the record no longer counts anyway.</summary>
-    private RecordChanged? AnnulmentOf(RecordEffect drawn)
+    private RecordChanged? AnnulmentOf(RecordEffect unresolved)
     {
-        var effect = Run.Effects.Resolved(drawn);
+        var effect = Run.Effects.Resolved(unresolved);
         var row = Run
             .PendingRegister.Records(
                 effect.Row.Kind,

@@ -16,7 +16,9 @@ public sealed record CorrectStep(string Step, JsonElement Data, string? Reason) 
     /// </summary>
     public bool Reopens { get; init; }
 
-    /// <summary>The officer above must agree even in the author's time, as when another's paper states the value.</summary>
+    /// <summary>
+    /// The officer above must agree even while the author may still correct alone, for example if somebody else's paper states the value.
+    /// </summary>
     public bool NeedsConsent { get; init; }
 
     /// <summary>For a dry run only: the event has the form as the step reads it, and nothing asks what would follow.</summary>
@@ -38,7 +40,7 @@ public sealed record CorrectPaper(string Code, string Number, string? Wrong, str
     /// <summary>The number that another system has given to the correcting paper. Null: it takes the next one of its book.</summary>
     public string? GivenNumber { get; init; }
 
-    /// <summary>The paper's day. Null: the latest paper with this number is meant.</summary>
+    /// <summary>The paper's date. Null: the latest paper with this number is meant.</summary>
     public DateOnly? Date { get; init; }
 
     public override bool FitsIn(CaseState seen) => seen.Papers.Any(paper => paper.Is(Code, Number, Date));

@@ -63,12 +63,12 @@ public sealed class CorrectionRights(
     {
         if (@case.Visits.GetValueOrDefault(step) is not { Lapsed: false } visit)
             return null;
-        var entry = history.FirstOrDefault(written => written.Number == visit.Number);
+        var entry = history.FirstOrDefault(candidate => candidate.Number == visit.Number);
         if (entry?.Events.OfType<WorkItemCompleted>().LastOrDefault(done => done.Step == step) is not { } done)
             return null;
         var data = done.Data;
         var versions = new Stack<(int Entry, JsonElement Before)>();
-        foreach (var later in history.Where(written => written.Number > entry.Number))
+        foreach (var later in history.Where(candidate => candidate.Number > entry.Number))
         foreach (var @event in later.Events)
             if (@event is StepCorrected corrected && corrected.Step == step && corrected.Entry == entry.Number)
             {
@@ -90,9 +90,9 @@ public sealed class CorrectionRights(
     public Refusal? RefusalToCorrect(string step)
     {
         if (
-            definition.Nodes.GetValueOrDefault(step) is not HumanStep drawn
+            definition.Nodes.GetValueOrDefault(step) is not HumanStep humanStep
             || SentAt(step) is not { } sent
-            || !IsCorrectable(drawn, sent)
+            || !IsCorrectable(humanStep, sent)
         )
             return new(
                 "cannot-correct",
@@ -186,17 +186,17 @@ public sealed class CorrectionRights(
     private bool IsOfficerAbove(string step, PersonId officer)
     {
         var visit = @case.Visits.GetValueOrDefault(step);
-        var acted = visit?.Body?.Organisation ?? visit?.Handler ?? @case.Organisation;
+        var handler = visit?.Body?.Organisation ?? visit?.Handler ?? @case.Organisation;
         return officer != @case.Subject.Person
-            && new Oversight(@case, directory, today).Has(officer, [acted], fromAbove: true);
+            && new Oversight(@case, directory, today).Has(officer, [handler], fromAbove: true);
     }
 
     private bool HoldsPostOfAuthor(SentForm sent)
     {
-        var written = sent.Entered ?? sent.Entry;
+        var entry = sent.Entered ?? sent.Entry;
         return directory
             .PostsOf(person, today)
-            .Any(post => post.Role == written.Role && post.Organisation == written.Organisation);
+            .Any(post => post.Role == entry.Role && post.Organisation == entry.Organisation);
     }
 
     /// <summary>Returns the entry with the sheet that a second person has confirmed; null if one person did the step.</summary>
@@ -226,11 +226,11 @@ public sealed class CorrectionRights(
         var wasRedrawn = Migrations.After(sent.Entry.Number, history).Any(migrated => migrated.HasRedrawn(step.Id));
         var isDueAgain = @case.WorkItems.Values.Any(item => item.Step == step.Id);
         // an outsider reads a secret outcome as an open one whose form is empty
-        var isVeiled =
+        var isConcealed =
             hasForm && sent.Data.GetPropertyCount() == 0 && FieldsOf(step, sent).Any(field => field.Required);
         return hasForm
             && endedOpenly
-            && !isVeiled
+            && !isConcealed
             && !wasRedrawn
             && !isDueAgain
             && sent.Entry.Number > 1

@@ -80,16 +80,16 @@ internal sealed class Corrections(Run run) : RunPart(run)
         // the rest of the form stays out of a proposal, because it may belong to a secret outcome
         var before = FormFields.Of(sent.Data.EnumerateObject().Where(field => changedIds.Contains(field.Name)));
         var after = FormFields.Of(data.EnumerateObject().Where(field => changedIds.Contains(field.Name)));
-        var wanted = new StepCorrected(correct.Step, sent.Entry.Number, before, after, correct.Reason!.Trim());
+        var requested = new StepCorrected(correct.Step, sent.Entry.Number, before, after, correct.Reason!.Trim());
         return refusal is null
-            ? ReopenWith(wanted)
-            : Propose(new(wanted, [], rights.OfficersWhoReopen(correct.Step)) { Reopens = true });
+            ? ReopenWith(requested)
+            : Propose(new(requested, [], rights.OfficersWhoReopen(correct.Step)) { Reopens = true });
     }
 
-    private Decision ReopenWith(StepCorrected wanted)
+    private Decision ReopenWith(StepCorrected requested)
     {
-        var form = wanted.ApplyTo(State).Visits[wanted.Step].Data;
-        var decision = Run.Undoing.ReopenFrom(new(wanted.Step, wanted.Reason) { By = By }, form);
+        var form = requested.ApplyTo(State).Visits[requested.Step].Data;
+        var decision = Run.Undoing.ReopenFrom(new(requested.Step, requested.Reason) { By = By }, form);
         return decision is Accepted accepted ? accepted with { Answer = Reopened } : decision;
     }
 
@@ -97,12 +97,12 @@ internal sealed class Corrections(Run run) : RunPart(run)
     {
         var rights = Rights;
         RefuseUnless(rights.IsOfficerAbove(answer.Step), Refusal.NotAllowed);
-        var (asked, proposal) = rights.Waiting.FirstOrDefault(waiting =>
+        var (proposalEntry, proposal) = rights.Waiting.FirstOrDefault(waiting =>
             waiting.Proposal.Correction.Step == answer.Step
         );
         RefuseUnless(proposal is not null, Refusal.AlreadyDone);
         var label = Definition.Nodes.GetValueOrDefault(answer.Step)?.Label ?? new Text(answer.Step);
-        ImmutableArray<Recipient> proposer = [new(asked.Person!.Value, asked.PersonName, "author")];
+        ImmutableArray<Recipient> proposer = [new(proposalEntry.Person!.Value, proposalEntry.PersonName, "author")];
         if (!answer.Agrees)
         {
             RequireReason(answer.Reason);
@@ -119,10 +119,10 @@ internal sealed class Corrections(Run run) : RunPart(run)
             return Accept(Nothing);
         }
 
-        var wanted = proposal!.Correction;
+        var requested = proposal!.Correction;
         var isPossible = proposal.Reopens || rights.RefusalToCorrect(answer.Step) is null;
         var sent = isPossible ? rights.SentAt(answer.Step) : null;
-        RefuseUnless(sent?.Entry.Number == wanted.Entry, Outdated);
+        RefuseUnless(sent?.Entry.Number == requested.Entry, Outdated);
         if (proposal.Reopens)
         {
             Emit(
@@ -133,11 +133,11 @@ internal sealed class Corrections(Run run) : RunPart(run)
                     new("Đề nghị kiểm tra và gửi lại bước này.", "Check the step and send it again.")
                 )
             );
-            return ReopenWith(wanted);
+            return ReopenWith(requested);
         }
 
-        RefuseUnless(JsonElement.DeepEquals(sent!.Data, wanted.Before), Outdated);
-        var (correction, effects) = Run.CorrectionCheck.Examine(sent, wanted.Data, wanted.Reason);
+        RefuseUnless(JsonElement.DeepEquals(sent!.Data, requested.Before), Outdated);
+        var (correction, effects) = Run.CorrectionCheck.Examine(sent, requested.Data, requested.Reason);
         RefuseUnless(!PeopleOf(effects).Contains(By.Person!.Value), Refusal.PersonConcerned);
         Emit(
             new NoticeSent(
@@ -147,7 +147,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
                 new("Nội dung đã được sửa. Lịch sử giữ bản cũ.", "It is corrected. The history keeps the old version.")
             )
         );
-        return Write(correction with { ProposedBy = asked.PersonName }, effects);
+        return Write(correction with { ProposedBy = proposalEntry.PersonName }, effects);
     }
 
     internal Decision CorrectPaper(CorrectPaper correct)
@@ -173,8 +173,8 @@ internal sealed class Corrections(Run run) : RunPart(run)
         var series = Run.EventsSince(1).OfType<PaperIssued>().Last(issued => issued.Paper == paper).Series;
         var book = Facts.BookOn(paper!.Issuer, series, Today);
         var given = correct.GivenNumber is { } typed ? new GivenNumber(typed, Today) : null;
-        if (given?.WrongIn(book, Facts) is { } wrongNumber)
-            errors.Add("number", wrongNumber);
+        if (given?.WrongIn(book, Facts) is { } numberError)
+            errors.Add("number", numberError);
         RefuseOn(errors);
 
         var number = given?.In(book) ?? PaperNumbers.Written(Facts.NextPaperNumber(book), series);
@@ -227,7 +227,7 @@ internal sealed class Corrections(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Proposes the correction to the officers above. Refuses for a need-to-know case or step, because they would learn of it.
+    /// Proposes the correction to the officers above. Refuses for a restricted case or step, because they would learn of it.
     /// </summary>
     private Accepted Propose(CorrectionProposed proposal)
     {

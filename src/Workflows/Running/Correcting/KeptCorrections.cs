@@ -31,8 +31,8 @@ public sealed class KeptCorrections
             }
             else if (@event is CaseRewound { KeepsCorrections: false } rewound)
             {
-                entries.RemoveAll(lost => lost.Number >= rewound.Entry);
-                papers.RemoveAll(lost => lost.Entry.Number >= rewound.Entry);
+                entries.RemoveAll(voided => voided.Number >= rewound.Entry);
+                papers.RemoveAll(voided => voided.Entry.Number >= rewound.Entry);
             }
     }
 

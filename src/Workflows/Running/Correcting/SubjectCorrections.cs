@@ -2,7 +2,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>Carries a corrected form into what the register and the case say about the person concerned.</summary>
+/// <summary>Carries a corrected form into what the register and the case say about the subject.</summary>
 public static class SubjectCorrections
 {
     /// <summary>Returns the subject of a case as the effects of a correction leave it.</summary>
@@ -14,13 +14,17 @@ public static class SubjectCorrections
         (wrong, right) switch
         {
             _ when (wrong.Of ?? right.Of) is not null => null,
-            (PersonBecameApplicant was, PersonBecameApplicant now) when was.Cell == now.Cell && was.From == now.From =>
-                DetailsOf(now).Without(DetailsOf(was)),
-            (MovedIn was, MovedIn now) when WithoutDetails(was) == WithoutDetails(now) => DetailsOf(now)
-                .Without(DetailsOf(was)),
-            // the wrong helper must not keep the first days
-            (HelperAssigned was, HelperAssigned now) => now with { From = was.From < now.From ? was.From : now.From },
-            (MemberRecordMade was, MemberRecordMade now) when was.From == now.From => now,
+            (PersonBecameApplicant original, PersonBecameApplicant corrected)
+                when original.Cell == corrected.Cell && original.From == corrected.From => DetailsOf(corrected)
+                .Without(DetailsOf(original)),
+            (MovedIn original, MovedIn corrected) when WithoutDetails(original) == WithoutDetails(corrected) =>
+                DetailsOf(corrected).Without(DetailsOf(original)),
+            // the correct helper replaces the wrong one from the earlier date
+            (HelperAssigned original, HelperAssigned corrected) => corrected with
+            {
+                From = original.From < corrected.From ? original.From : corrected.From,
+            },
+            (MemberRecordMade original, MemberRecordMade corrected) when original.From == corrected.From => corrected,
             _ => null,
         };
 

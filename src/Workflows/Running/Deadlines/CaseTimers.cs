@@ -17,20 +17,22 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         if (deadline.Reminder is not null)
             Run.Reminders.SendReminder(deadline);
         else if (deadline.IsWait)
-            PassWait(deadline);
+            EndWaitIfDue(deadline);
         else
         {
             Run.DeadlineReminders.SendDue(deadline);
-            Pass(State.Deadlines[passed.Deadline]);
-            FollowRungs(deadline);
+            MarkOverdue(State.Deadlines[passed.Deadline]);
+            Reschedule(deadline);
         }
         if (!State.IsClosed)
             Run.Settle();
         return Accept(Nothing);
     }
 
-    /// <summary>A day off may have moved a reminder without moving the due day. The timer then found nothing to do, and is set again.</summary>
-    private void FollowRungs(Deadline deadline)
+    /// <summary>
+    /// A day off may have moved a reminder without moving the due date. The timer then found nothing to do, and is set again.
+    /// </summary>
+    private void Reschedule(Deadline deadline)
     {
         var scheduled = Run.Counting.Schedule(deadline);
         if (Run.Events.Count > 0 || scheduled.Next == deadline.Next)
@@ -44,16 +46,16 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
     {
         var deadline = State.Deadlines[passed.Deadline];
         var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
-        var own = deadline.Token ?? item?.Token;
+        var tokenId = deadline.Token ?? item?.Token;
         // a span belongs to the whole case, so any token can be parked for it
-        var token = State.Tokens.Values.FirstOrDefault(token => own is null || token.Id == own);
+        var token = State.Tokens.Values.FirstOrDefault(token => tokenId is null || token.Id == tokenId);
         Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
         if (token is not null && !State.IsClosed)
             Run.Park(token, fault.Sentence);
         return Accept(Nothing);
     }
 
-    private void PassWait(Deadline wait)
+    private void EndWaitIfDue(Deadline wait)
     {
         if (Now < Instant.StartOf(wait.Due))
             return;
@@ -64,28 +66,28 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
         Run.Leave(token, WaitStep.Due, token.From);
     }
 
-    /// <summary>On the day after the due day, records the lateness and starts the overdue path. This happens once.</summary>
-    private void Pass(Deadline deadline)
+    /// <summary>On the day after the due date, records the lateness and starts the overdue path. This happens once.</summary>
+    private void MarkOverdue(Deadline deadline)
     {
         if (deadline.Passed || Now < Instant.StartOf(deadline.Due.AddDays(1)))
             return;
         if (
             deadline.IsSpan
-            && Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of) is { ComesByItself: true } drawn
+            && Definition.Spans.FirstOrDefault(span => span.Id == deadline.Of) is { ComesByItself: true } automaticSpan
         )
         {
-            if (drawn.Until.IsEmpty)
+            if (automaticSpan.Until.IsEmpty)
                 Emit(new DeadlineEnded(deadline.Id, deadline.Of, deadline.Due, 0, null));
             else
                 Emit(new DeadlineChanged(Run.Counting.Schedule(deadline with { Passed = true }), "reached", null));
             return;
         }
         if (
-            deadline.WorkItem is { } asking
+            deadline.WorkItem is { } itemId
             && Definition.Nodes.GetValueOrDefault(deadline.Of) is HumanStep { AsksSystem: true } step
         )
         {
-            Run.Systems.EndWithoutAnswer(State.WorkItems[asking], step);
+            Run.Systems.EndWithoutAnswer(State.WorkItems[itemId], step);
             return;
         }
         Emit(new DeadlineChanged(Run.Counting.Schedule(deadline with { Passed = true }), "passed", null));
@@ -148,14 +150,12 @@ internal sealed class CaseTimers(Run run) : RunPart(run), IWaiting
     {
         foreach (var review in State.Deadlines.Values.Where(timer => timer.Reminder == Deadline.Review))
             Run.Deadlines.End(review, null, null);
-        var resting = State.Deadlines.Values.Where(timer =>
-            timer is { RestingWith: not null, AwaitsSupplement: false }
-        );
-        foreach (var deadline in resting)
+        var paused = State.Deadlines.Values.Where(timer => timer is { RestingWith: not null, AwaitsSupplement: false });
+        foreach (var deadline in paused)
             Emit(new DeadlineChanged(Run.Counting.AfterRest(deadline, suspendedOn), "resumed", reason));
         // a wait whose day came during the suspension ends at once
         foreach (var wait in State.Deadlines.Values.Where(timer => timer.IsWait))
-            PassWait(wait);
+            EndWaitIfDue(wait);
     }
 
     // The new cell may have other days off.

@@ -8,10 +8,10 @@ namespace Procedures.Running;
 internal sealed class ComputedDays(Run run) : RunPart(run)
 {
     /// <summary>
-    /// Returns the kept deadline of a step with its new day, if a finished part or a loop has entered data that moves it.
+    /// Returns the kept deadline of a step with its new date, if a finished part or a loop has entered data that moves it.
     /// Null: the day stays, with its extensions.
     /// </summary>
-    internal Deadline? MovedByStep(Deadline kept, HumanStep step)
+    internal Deadline? MovedByStep(Deadline deadline, HumanStep step)
     {
         if (step.Deadline?.Due is not { } formula)
             return null;
@@ -22,10 +22,10 @@ internal sealed class ComputedDays(Run run) : RunPart(run)
         if (!isBetweenParts && !hasLooped)
             return null;
 
-        var begun = isBetweenParts ? kept : kept with { Start = Today };
-        if (DayOf(formula, begun) is not { } day || day == kept.OriginalDue || day == kept.Due)
+        var current = isBetweenParts ? deadline : deadline with { Start = Today };
+        if (DayOf(formula, current) is not { } day || day == deadline.OriginalDue || day == deadline.Due)
             return null;
-        return Run.Counting.Afresh(DeadlineCounting.Until(begun, day));
+        return Run.Counting.Afresh(DeadlineCounting.Until(current, day));
     }
 
     /// <param name="head">the first segment of the paths that have changed: an event's id, or "campaign"</param>
@@ -88,7 +88,7 @@ internal sealed class ComputedDays(Run run) : RunPart(run)
     private static bool HasGrantedDay(Deadline deadline) =>
         deadline.Extensions > 0 || deadline.Due != deadline.OriginalDue && deadline.Start > deadline.OriginalDue;
 
-    /// <summary>A timer that acts by itself is brought forward to tomorrow at most.</summary>
+    /// <summary>A timer that completes work automatically is brought forward to tomorrow at most.</summary>
     private DateOnly NotIntoPast(Deadline timer, DateOnly day)
     {
         var earliest = timer.Due > Today ? Today.AddDays(1) : timer.Due;

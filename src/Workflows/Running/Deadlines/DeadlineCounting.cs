@@ -11,14 +11,14 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     private const string CatchUpRule = "opening.catch-up";
 
     /// <summary>
-    /// Gives an internal deadline a new day if it had passed before the case was opened.
+    /// Gives an internal deadline a new date if it had passed before the case was opened.
     /// A statutory deadline keeps its day: a program cannot give more time than the law does.
     /// </summary>
     internal Deadline CaughtUp(Deadline deadline)
     {
         var openedOn = State.OpenedAt.Day;
-        var isOfCalendar = Definition.Start.OpensByItself && State.Parent is null;
-        if (!isOfCalendar || deadline.Statutory || deadline.Due >= openedOn)
+        var opensAutomatically = Definition.Start.OpensByItself && State.Parent is null;
+        if (!opensAutomatically || deadline.Statutory || deadline.Due >= openedOn)
             return deadline;
         var length = Rule(CatchUpRule, Today).Duration.Duration;
         var counted = DeadlineArithmetic.Explain(Today, length, Calendar);
@@ -35,8 +35,8 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Gives an internal deadline a new day if it has passed when the work arrives: its whole length from today,
-    /// or the next working day in place of a fixed day.
+    /// Gives an internal deadline a new date if it has passed when the work arrives: its whole length from today,
+    /// or the next working day in place of a fixed date.
     /// </summary>
     internal Deadline InTimeOnArrival(Deadline deadline)
     {
@@ -62,8 +62,8 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     /// <summary>The time of day at which reminders are sent.</summary>
     internal static readonly TimeSpan Morning = TimeSpan.FromHours(7.5);
 
-    internal Duration? LengthOf(StepDeadline drawn, DateOnly start, IValues values) =>
-        drawn.Rule is { } rule ? RuleOn(rule, start).Duration.Duration : drawn.LengthFor(values);
+    internal Duration? LengthOf(StepDeadline settings, DateOnly start, IValues values) =>
+        settings.Rule is { } rule ? RuleOn(rule, start).Duration.Duration : settings.LengthFor(values);
 
     internal static Deadline Until(Deadline deadline, DateOnly due) =>
         deadline with
@@ -86,7 +86,7 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         return Rule(id, State.LatestDay(field) ?? start);
     }
 
-    /// <summary>Computes the due day and its explanation from the start, length, extensions and pauses.</summary>
+    /// <summary>Computes the due date and its explanation from the start, length, extensions and pauses.</summary>
     internal Deadline Count(Deadline deadline)
     {
         if (deadline.Length is not { } length)
@@ -114,10 +114,10 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Marks the rungs that are already in the past as sent, so that they are not sent late. A statutory limit that
-    /// turns out to be over already keeps its rungs after the due day: nobody has been notified of the delay yet.
+    /// Marks the reminders that are already in the past as sent, so that they are not sent late. A statutory limit that
+    /// turns out to be over already keeps its reminders after the due date: nobody has been notified of the delay yet.
     /// </summary>
-    private Deadline Skip(Deadline deadline)
+    private Deadline SkipPastReminders(Deadline deadline)
     {
         var mustEscalate =
             deadline is { Statutory: true, Passed: false } && Run.Spans.Drawn(deadline) is not { ComesByItself: true };
@@ -127,17 +127,18 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
         return deadline with { Sent = [.. skipped.Select(rung => rung.Index)] };
     }
 
-    /// <summary>With a new due day the ladder starts again.</summary>
-    internal Deadline Afresh(Deadline deadline) => Schedule(Skip(deadline));
+    /// <summary>With a new due date the reminder schedule starts again.</summary>
+    internal Deadline Afresh(Deadline deadline) => Schedule(SkipPastReminders(deadline));
 
     internal IEnumerable<(int Index, DateOnly On, LadderRung Rung)> Rungs(Deadline deadline) =>
-        LadderOf(deadline)?.InOrder(deadline.Due, Calendar).Select((rung, index) => (index, rung.On, rung.Rung)) ?? [];
+        ScheduleOf(deadline)?.InOrder(deadline.Due, Calendar).Select((rung, index) => (index, rung.On, rung.Rung))
+        ?? [];
 
-    private Ladder? LadderOf(Deadline deadline) =>
+    private Ladder? ScheduleOf(Deadline deadline) =>
         deadline.Plan.Designed
         ?? (deadline.Ladder is { } preset ? Facts.Rules.At(preset, deadline.Start, Facts.Province).Ladder : null);
 
-    /// <summary>Sets the next timer: the next reminder, or the day after the due day. A paused deadline has no timer.</summary>
+    /// <summary>Sets the next timer: the next reminder, or the day after the due date. A paused deadline has no timer.</summary>
     internal Deadline Schedule(Deadline deadline)
     {
         if (deadline.RestingWith is not null)
@@ -159,19 +160,19 @@ internal sealed class DeadlineCounting(Run run) : RunPart(run)
             Next = null,
         };
 
-    /// <summary>Resumes a deadline with the working days that were left, or as late as it was. A fixed day does not move.</summary>
+    /// <summary>Resumes a deadline with the working days that were left, or as late as it was. A fixed date does not move.</summary>
     /// <param name="since">the day on which the pause began; null: only the days left are known</param>
     internal Deadline AfterRest(Deadline deadline, DateOnly? since)
     {
-        var awake = deadline with { RestingWith = null, AwaitsSupplement = false };
+        var resumed = deadline with { RestingWith = null, AwaitsSupplement = false };
         if (deadline.Length is null)
-            return Schedule(awake);
+            return Schedule(resumed);
         // days of the pause before the deadline's start are not added
         var from = since < deadline.Start ? deadline.Start : since;
-        var rest = from is { } day
+        var pausedDays = from is { } day
             ? Math.Max(0, Calendar.WorkingDaysBetween(day, Today))
             : deadline.RestingWith!.Value - Calendar.WorkingDaysBetween(Today, deadline.Due);
-        var counted = Count(awake with { RestedFor = deadline.RestedFor + rest });
+        var counted = Count(resumed with { RestedFor = deadline.RestedFor + pausedDays });
         return counted.Due == deadline.Due ? counted : Afresh(counted);
     }
 }

@@ -7,17 +7,17 @@ namespace Procedures.Running;
 /// <summary>Counts the deadlines of a case again when it moves to another version.</summary>
 internal sealed class DeadlineMigration(Run run) : RunPart(run)
 {
-    /// <summary>Ends the reminders that the new step does not draw, and counts the deadline of the work item.</summary>
+    /// <summary>Ends the reminders that the new step does not have, and counts the deadline of the work item.</summary>
     internal void CarryTimersOver(WorkItem item, StepChange change)
     {
         var step = change.Step;
         var obsolete = State.Deadlines.Values.Where(timer =>
             timer.WorkItem == item.Id
-            && timer.Reminder is { } named
-            && named != Deadline.Review
-            && named != WrittenRound.Closing
-            && !(change.IsUnchanged && named == Deadline.ByItself)
-            && step.Reminders.All(drawn => drawn.Id != named.Split(':')[0])
+            && timer.Reminder is { } purpose
+            && purpose != Deadline.Review
+            && purpose != WrittenRound.Closing
+            && !(change.IsUnchanged && purpose == Deadline.ByItself)
+            && step.Reminders.All(rowReminder => rowReminder.Id != purpose.Split(':')[0])
         );
         foreach (var reminder in obsolete)
             Run.Deadlines.End(reminder, null, null);
@@ -28,37 +28,41 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Migrates a step's deadline. If it is drawn as before, it stays with its pauses and extensions. Otherwise it is
+    /// Migrates a step's deadline. If it is configured as before, it stays with its pauses and extensions. Otherwise it is
     /// recounted from the same start.
     /// </summary>
-    internal void CarryDeadlineOver(Deadline own, HumanStep step, string reason)
+    internal void CarryDeadlineOver(Deadline deadline, HumanStep step, string reason)
     {
-        if (step.Deadline is not { } drawn)
+        if (step.Deadline is not { } settings)
         {
-            Run.Deadlines.End(own, null, null);
+            Run.Deadlines.End(deadline, null, null);
             return;
         }
         var values = Values();
-        if (step.Part(own.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id)?.Part : null)?.Due is { } ofPart)
-            drawn = drawn with { Rule = null, From = null, Due = ofPart };
-        var start = (drawn.When.FirstOrDefault(start => start.When.Holds(values))?.From ?? drawn.From)?.Of(values).Day
-            ?? own.Start;
-        var length = drawn is { Rule: null, Due: null } ? drawn.LengthFor(values) : null;
-        if (drawn is { Rule: null, Due: null } && length is null)
-            Run.Deadlines.End(own, null, null);
+        if (
+            step.Part(deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id)?.Part : null)?.Due is
+            { } ofPart
+        )
+            settings = settings with { Rule = null, From = null, Due = ofPart };
+        var start = (settings.When.FirstOrDefault(start => start.When.Holds(values))?.From ?? settings.From)
+            ?.Of(values)
+            .Day ?? deadline.Start;
+        var length = settings is { Rule: null, Due: null } ? settings.LengthFor(values) : null;
+        if (settings is { Rule: null, Due: null } && length is null)
+            Run.Deadlines.End(deadline, null, null);
         else
             Change(
-                own with
+                deadline with
                 {
                     Of = step.Id,
-                    Statutory = drawn.Statutory,
-                    Ladder = drawn.Ladder,
-                    Remind = drawn.Remind,
-                    Schedule = drawn.Schedule,
+                    Statutory = settings.Statutory,
+                    Ladder = settings.Ladder,
+                    Remind = settings.Remind,
+                    Schedule = settings.Schedule,
                 },
-                own,
-                drawn.Rule,
-                drawn.Due?.Of(values).Day,
+                deadline,
+                settings.Rule,
+                settings.Due?.Of(values).Day,
                 start,
                 reason,
                 length
@@ -69,18 +73,18 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
     {
         foreach (var running in State.Deadlines.Values.Where(deadline => deadline is { IsSpan: true, Reminder: null }))
         {
-            if (Definition.Spans.FirstOrDefault(span => span.Id == running.Of) is { } drawn)
+            if (Definition.Spans.FirstOrDefault(span => span.Id == running.Of) is { } newSpan)
                 Change(
                     running with
                     {
-                        Statutory = drawn.Statutory,
-                        Ladder = drawn.Ladder,
-                        Schedule = drawn.Schedule,
+                        Statutory = newSpan.Statutory,
+                        Ladder = newSpan.Ladder,
+                        Schedule = newSpan.Schedule,
                     },
                     running,
-                    drawn.Rule,
-                    drawn.Due?.Of(Values()).Day,
-                    drawn.From?.Of(Values()).Day ?? running.Start,
+                    newSpan.Rule,
+                    newSpan.Due?.Of(Values()).Day,
+                    newSpan.From?.Of(Values()).Day ?? running.Start,
                     reason
                 );
             else
@@ -101,21 +105,21 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
         return span.Until.All(step => !State.Visits.TryGetValue(step, out var end) || end.Number < start.Number);
     }
 
-    /// <param name="drawnLength">the length that the drawing gives in place of a rule</param>
+    /// <param name="ownLength">the length that the workflow gives in place of a rule</param>
     private void Change(
         Deadline next,
-        Deadline was,
+        Deadline previous,
         string? rule,
         DateOnly? fixedDay,
         DateOnly start,
         string reason,
-        Duration? drawnLength = null
+        Duration? ownLength = null
     )
     {
         if (fixedDay is { } day)
         {
-            // if the drawn day is unchanged, any extension that was granted since is kept
-            if (was.Length is not null || was.OriginalDue != day)
+            // if the configured day is unchanged, any extension that was granted since is kept
+            if (previous.Length is not null || previous.OriginalDue != day)
                 next = next with
                 {
                     Rule = null,
@@ -128,34 +132,42 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                     Explanation = new($"Hạn cố định {day.Print()}", $"Fixed day {day.Print()}"),
                 };
         }
-        else if (drawnLength is not null || rule is not null)
+        else if (ownLength is not null || rule is not null)
         {
-            var length = drawnLength ?? Run.Counting.RuleOn(rule!, start).Duration.Duration;
-            var usual = was.Rule is { } before ? Run.Counting.RuleOn(before, was.Start).Duration.Duration : was.Length;
+            var length = ownLength ?? Run.Counting.RuleOn(rule!, start).Duration.Duration;
+            var usual = previous.Rule is { } before
+                ? Run.Counting.RuleOn(before, previous.Start).Duration.Duration
+                : previous.Length;
             next = next with { Rule = rule };
-            if (was.Length == usual)
+            if (previous.Length == usual)
                 next = Run.Counting.Count(next with { Start = start, Length = length });
             // A stored length may already be shortened by pauses, so only the difference between the old and new rule is added.
             else if (
-                was.Length is { } own
+                previous.Length is { } storedLength
                 && usual is { Unit: DeadlineUnit.WorkingDays }
                 && length.Unit == DeadlineUnit.WorkingDays
             )
                 next = Run.Counting.Count(
                     next with
                     {
-                        Length = own with { Amount = Math.Max(1, own.Amount + length.Amount - usual.Amount) },
+                        Length = storedLength with
+                        {
+                            Amount = Math.Max(1, storedLength.Amount + length.Amount - usual.Amount),
+                        },
                     }
                 );
-            if (next.Due != was.Due)
+            if (next.Due != previous.Due)
                 next = next with { OriginalDue = next.Due };
         }
-        if (was.RestingWith is { } left)
-            next = next with { RestingWith = left + Calendar.WorkingDaysBetween(was.Due, next.Due) };
-        if (Same(next, was))
+        if (previous.RestingWith is { } left)
+            next = next with { RestingWith = left + Calendar.WorkingDaysBetween(previous.Due, next.Due) };
+        if (AreSame(next, previous))
             return;
-        next = next with { Passed = was.Passed && (next.RestingWith is { } rest ? rest < 0 : next.Due < Today) };
-        var keepsSent = next.Plan.IsSameAs(was.Plan) && (next.Due == was.Due || next.RestingWith is not null);
+        next = next with
+        {
+            Passed = previous.Passed && (next.RestingWith is { } daysLeft ? daysLeft < 0 : next.Due < Today),
+        };
+        var keepsSent = next.Plan.IsSameAs(previous.Plan) && (next.Due == previous.Due || next.RestingWith is not null);
         Emit(
             new DeadlineChanged(keepsSent ? Run.Counting.Schedule(next) : Run.Counting.Afresh(next), "migrated", reason)
         );
@@ -170,17 +182,17 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
         foreach (var deadline in State.Deadlines.Values.Where(timer => timer is { Reminder: null, IsWait: false }))
         {
             var step = Definition.Nodes.GetValueOrDefault(deadline.Of) as HumanStep;
-            if ((Run.Spans.Drawn(deadline)?.Plan ?? step?.Deadline?.Plan) is not { } drawn)
+            if ((Run.Spans.Drawn(deadline)?.Plan ?? step?.Deadline?.Plan) is not { } plan)
                 continue;
             var replaced = Run.Before!.Deadlines.GetValueOrDefault(deadline.Id) ?? deadline;
-            if (drawn.IsSameAs(deadline.Plan) && drawn.IsSameAs(replaced.Plan))
+            if (plan.IsSameAs(deadline.Plan) && plan.IsSameAs(replaced.Plan))
                 continue;
-            var redrawn = deadline with { Schedule = drawn.Schedule, Remind = drawn.Days, Ladder = drawn.Preset };
-            Emit(new DeadlineChanged(Run.Counting.Afresh(redrawn), "kept", null));
+            var updated = deadline with { Schedule = plan.Schedule, Remind = plan.Days, Ladder = plan.Preset };
+            Emit(new DeadlineChanged(Run.Counting.Afresh(updated), "kept", null));
         }
     }
 
-    private static bool Same(Deadline a, Deadline b) =>
+    private static bool AreSame(Deadline a, Deadline b) =>
         (a.Of, a.Due, a.Start, a.Length, a.Rule, a.Statutory, a.RestingWith)
             == (b.Of, b.Due, b.Start, b.Length, b.Rule, b.Statutory, b.RestingWith)
         && a.Plan.IsSameAs(b.Plan);
@@ -188,9 +200,9 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
     internal static bool IsRunning(Deadline deadline) =>
         deadline is { Reminder: null, IsWait: false, RestingWith: null };
 
-    /// <summary>Sends one mail to the handlers when the due day changed although nobody acted in the case.</summary>
-    /// <param name="readers">set if the new version was undone; only these people have read about its due day</param>
-    internal void NotifyHandlers(Deadline deadline, DateOnly was, ImmutableHashSet<PersonId>? readers = null)
+    /// <summary>Sends one email to the handlers when the due date changed although nobody acted in the case.</summary>
+    /// <param name="readers">set if the new version was undone; only these people have read about its due date</param>
+    internal void NotifyHandlers(Deadline deadline, DateOnly previousDue, ImmutableHashSet<PersonId>? readers = null)
     {
         var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
         var handlers = item is not null
@@ -221,8 +233,8 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                         $"Case {State.Number}: now due {deadline.Due.Print()}"
                     ),
                     new(
-                        $"Quy trình có phiên bản {Definition.Version}. Hạn của “{name.Vi}” nay là {deadline.Due.Print()} thay vì {was.Print()} ({deadline.Explanation.Vi}).",
-                        $"The procedure has version {Definition.Version}. “{name.En}” is now due on {deadline.Due.Print()} instead of {was.Print()} ({deadline.Explanation.En})."
+                        $"Quy trình có phiên bản {Definition.Version}. Hạn của “{name.Vi}” nay là {deadline.Due.Print()} thay vì {previousDue.Print()} ({deadline.Explanation.Vi}).",
+                        $"The procedure has version {Definition.Version}. “{name.En}” is now due on {deadline.Due.Print()} instead of {previousDue.Print()} ({deadline.Explanation.En})."
                     )
                 )
             );
@@ -236,8 +248,8 @@ internal sealed class DeadlineMigration(Run run) : RunPart(run)
                         $"Case {State.Number}: still due {deadline.Due.Print()}"
                     ),
                     new(
-                        $"Phiên bản mới của quy trình đã được thu hồi. Hạn của “{name.Vi}” vẫn là {deadline.Due.Print()}, không phải {was.Print()}.",
-                        $"The new version of the procedure was taken back. “{name.En}” is still due on {deadline.Due.Print()}, not on {was.Print()}."
+                        $"Phiên bản mới của quy trình đã được thu hồi. Hạn của “{name.Vi}” vẫn là {deadline.Due.Print()}, không phải {previousDue.Print()}.",
+                        $"The new version of the procedure was taken back. “{name.En}” is still due on {deadline.Due.Print()}, not on {previousDue.Print()}."
                     )
                 )
             );

@@ -44,12 +44,12 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
         return new Reminded(deadline.Id, deadline.Of, index, on, deadline.Due, daysLeft, recipients, afterSending.Next)
         {
             IsDesigned = isDesigned,
-            Note = isDesigned && !IsRestricted(deadline) ? Filled(row.Note) : null,
+            Note = isDesigned && !IsRestricted(deadline) ? FillNote(row.Note) : null,
         };
     }
 
     /// <summary>A rule that has no value today must not stop the reminder, so it prints as dots.</summary>
-    private Text? Filled(Text? note)
+    private Text? FillNote(Text? note)
     {
         if (note is null)
             return null;
@@ -67,12 +67,12 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
 
     private ImmutableArray<Recipient> Recipients(Deadline deadline, LadderRung row)
     {
-        var working = WorkUnder(deadline).SelectMany(HoldersOf).ToArray();
-        var answerable = (Run.Spans.Drawn(deadline)?.Who ?? [])
+        var assignees = WorkUnder(deadline).SelectMany(AssigneesOf).ToArray();
+        var responsible = (Run.Spans.Drawn(deadline)?.Who ?? [])
             .SelectMany(who => OrNobody(() => Run.Routing.Addressees(who, null, IsRestricted(deadline))))
             .ToArray();
         // a span escalates from the unit that answers for it, wherever its work is today
-        var units = (answerable.Length > 0 ? answerable : working)
+        var units = (responsible.Length > 0 ? responsible : assignees)
             .Select(handler => handler.Organisation)
             .Distinct()
             .ToArray();
@@ -86,7 +86,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
         IEnumerable<Assignee> PeopleNamed(string to) =>
             to.Split('@') switch
             {
-                [LadderRung.Handler] => answerable.Concat(working),
+                [LadderRung.Handler] => responsible.Concat(assignees),
                 [LadderRung.Head] => units.SelectMany(unit => Heads(unit)),
                 [var role, var place] => PostHolders(role, place, units.Length > 0 ? units[0] : null),
                 _ => Run.Routing.Addressees(
@@ -113,7 +113,7 @@ internal sealed class DeadlineReminders(Run run) : RunPart(run)
         return open.Where(item => span.Covers(item.Step, Definition) && IsSecret(item.Step) == IsSecret(span.StartsAt));
     }
 
-    private static IEnumerable<Assignee> HoldersOf(WorkItem item) =>
+    private static IEnumerable<Assignee> AssigneesOf(WorkItem item) =>
         item.Assignees.Where(assignee => item.ClaimedBy is null || assignee.Person == item.ClaimedBy);
 
     private ImmutableArray<Assignee> PostHolders(string role, string place, OrganisationId? unit) =>

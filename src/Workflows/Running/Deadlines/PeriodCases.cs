@@ -44,13 +44,9 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
         Run.Deadlines.End(closing, null, null);
         if (HasEntry())
             return;
-        Run.Finish(
-            !IsStillConcerned() ? PeriodEnds.OutOfScope
-                : State.Visits.Values.Any(visit => !visit.Lapsed && visit.Outcome == Outcome.NoMeeting)
-                    ? Outcome.NoMeeting
-                : PeriodEnds.NoEntry,
-            withdrawn: false
-        );
+        var lackedQuorum = State.Visits.Values.Any(visit => !visit.Lapsed && visit.Outcome == Outcome.NoMeeting);
+        var outcome = lackedQuorum ? Outcome.NoMeeting : PeriodEnds.NoEntry;
+        Run.Finish(IsStillConcerned() ? outcome : PeriodEnds.OutOfScope, withdrawn: false);
     }
 
     private bool IsStillConcerned() =>
@@ -99,26 +95,23 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
             || !IsMissed(outcome) && !State.EnteredLater
         )
             return;
-        if (
-            Definition.Start.Openings.FirstOrDefault(otherOpening => otherOpening.AlertAfter is not null)
-            is not { } opening
-        )
+        if (Definition.Start.Openings.FirstOrDefault(candidate => candidate.AlertAfter is not null) is not { } opening)
             return;
-        var after = Rule(opening.AlertAfter!, Today).Count;
-        var before = InARow(Earlier());
+        var threshold = Rule(opening.AlertAfter!, Today).Count;
+        var before = CountMissedInARow(Earlier());
         if (!IsMissed(outcome))
-            WithdrawAlert(opening, period, before, after);
-        else if (before + 1 == after)
+            WithdrawAlert(opening, period, before, threshold);
+        else if (before + 1 == threshold)
             Alert(
                 opening,
                 PeriodNews.Missed,
                 new(
-                    $"{State.Subject.Name}: {after} kỳ liền chưa có “{Definition.Name.Vi}”",
-                    $"{State.Subject.Name}: {after} periods in a row without “{Definition.Name.En}”"
+                    $"{State.Subject.Name}: {threshold} kỳ liền chưa có “{Definition.Name.Vi}”",
+                    $"{State.Subject.Name}: {threshold} periods in a row without “{Definition.Name.En}”"
                 ),
                 new(
-                    $"{State.Subject.Name} chưa có thông tin về “{Definition.Name.Vi}” {after} kỳ liền, gần nhất là {period.Name.Vi}. Đề nghị đồng chí trao đổi với đơn vị.",
-                    $"{State.Subject.Name} has no entry of “{Definition.Name.En}” for {after} periods in a row, the last being {period.Name.En}. Please speak with them."
+                    $"{State.Subject.Name} chưa có thông tin về “{Definition.Name.Vi}” {threshold} kỳ liền, gần nhất là {period.Name.Vi}. Đề nghị đồng chí trao đổi với đơn vị.",
+                    $"{State.Subject.Name} has no entry of “{Definition.Name.En}” for {threshold} periods in a row, the last being {period.Name.En}. Please speak with them."
                 )
             );
     }
@@ -127,14 +120,14 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
     /// Notifies the alert's recipients that it no longer applies, unless enough other periods in a row are still without an entry.
     /// </summary>
     /// <param name="before">periods in a row without an entry before this one</param>
-    private void WithdrawAlert(Opening opening, Period period, int before, int after)
+    private void WithdrawAlert(Opening opening, Period period, int before, int threshold)
     {
-        var later = InARow(
+        var later = CountMissedInARow(
             Others(null)
-                .Where(earlier => string.CompareOrdinal(earlier.Period, period.Id) > 0)
-                .OrderBy(earlier => earlier.Period, StringComparer.Ordinal)
+                .Where(other => string.CompareOrdinal(other.Period, period.Id) > 0)
+                .OrderBy(other => other.Period, StringComparer.Ordinal)
         );
-        if (before + 1 + later < after || Math.Max(before, later) >= after)
+        if (before + 1 + later < threshold || Math.Max(before, later) >= threshold)
             return;
         Alert(
             opening,
@@ -150,7 +143,7 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
         );
     }
 
-    private void Alert(Opening opening, string of, Text subject, Text body)
+    private void Alert(Opening opening, string noticeKind, Text subject, Text body)
     {
         var holders = opening
             .AlertTo.SelectMany(who => Run.Routing.Addressees(who, null))
@@ -163,13 +156,13 @@ internal sealed class PeriodCases(Run run) : RunPart(run)
                 .Select(assignee => new Recipient(assignee.Person, assignee.Name, assignee.Role)),
         ];
         if (!to.IsEmpty)
-            Emit(new NoticeSent(of, to, subject, body));
+            Emit(new NoticeSent(noticeKind, to, subject, body));
     }
 
     private static bool IsMissed(string? outcome) =>
         outcome is PeriodEnds.NoEntry or PeriodEnds.NotHeld or ClosingReasons.Lapsed;
 
-    private static int InARow(IEnumerable<EarlierCase> cases) =>
+    private static int CountMissedInARow(IEnumerable<EarlierCase> cases) =>
         cases
             .Where(earlier => earlier.Outcome != PeriodEnds.OutOfScope)
             .TakeWhile(earlier => IsMissed(earlier.Outcome))

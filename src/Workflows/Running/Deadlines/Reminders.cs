@@ -4,11 +4,11 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Timed mails that are not about a deadline, such as for an unanswered letter or for the review of a suspended case.</summary>
+/// <summary>Timed emails that are not about a deadline, such as for an unanswered letter or for the review of a suspended case.</summary>
 internal sealed class Reminders(Run run) : RunPart(run)
 {
     /// <summary>
-    /// Schedules one mail for each row of a drawn reminder, at the rule's time after the row's date. Days in the past are skipped.
+    /// Schedules one email for each row of a configured reminder, at the rule's time after the row's date. Days in the past are skipped.
     /// </summary>
     internal void RememberRows(int item, HumanStep step)
     {
@@ -33,11 +33,11 @@ internal sealed class Reminders(Run run) : RunPart(run)
     {
         if (timer.Reminder?.Split(':') is not [var id, var number])
             return null;
-        if (step.Reminders.FirstOrDefault(reminder => reminder.Id == id) is not { } drawn)
+        if (step.Reminders.FirstOrDefault(reminder => reminder.Id == id) is not { } rowReminder)
             return null;
-        var rows = Values().At(drawn.Rows).Items.OfType<ObjectValue>();
+        var rows = Values().At(rowReminder.Rows).Items.OfType<ObjectValue>();
         var row = rows.ElementAtOrDefault(int.Parse(number, CultureInfo.InvariantCulture) - 1);
-        return row is null ? null : DayOf(drawn, row);
+        return row is null ? null : DayOf(rowReminder, row);
     }
 
     private DateOnly? DayOf(RowReminder reminder, ObjectValue row)
@@ -63,17 +63,17 @@ internal sealed class Reminders(Run run) : RunPart(run)
 
     private static Text ExplanationOf(DateOnly day) => new($"Nhắc ngày {day.Print()}", $"A mail on {day.Print()}");
 
-    internal void Remember(DateOnly day, string what, WorkItem? item) =>
+    internal void Remember(DateOnly day, string purpose, WorkItem? item) =>
         Emit(
             new DeadlineChanged(
                 new Deadline
                 {
                     Id = Run.NextId(),
-                    Of = item?.Step ?? what,
+                    Of = item?.Step ?? purpose,
                     IsSpan = false,
                     WorkItem = item?.Id,
                     Token = item?.Token,
-                    Reminder = what,
+                    Reminder = purpose,
                     Start = Today,
                     Due = day,
                     OriginalDue = day,
@@ -85,72 +85,72 @@ internal sealed class Reminders(Run run) : RunPart(run)
             )
         );
 
-    internal void SendReminder(Deadline mail)
+    internal void SendReminder(Deadline timer)
     {
-        if (Now < mail.Next)
+        if (Now < timer.Next)
             return;
-        if (mail.Reminder == Deadline.ByItself)
+        if (timer.Reminder == Deadline.ByItself)
         {
-            Run.Deadlines.End(mail, null, null);
-            if (mail.WorkItem is { } untouched && State.WorkItems.TryGetValue(untouched, out var waiting))
-                Run.AutomaticCompletion.DoByItself(waiting);
+            Run.Deadlines.End(timer, null, null);
+            if (timer.WorkItem is { } itemId && State.WorkItems.TryGetValue(itemId, out var untouchedItem))
+                Run.AutomaticCompletion.DoByItself(untouchedItem);
             return;
         }
-        if (mail.Reminder == WrittenRound.Closing)
+        if (timer.Reminder == WrittenRound.Closing)
         {
-            Run.WrittenRounds.CloseRound(mail);
+            Run.WrittenRounds.CloseRound(timer);
             return;
         }
-        if (mail.Reminder == Deadline.Closing)
+        if (timer.Reminder == Deadline.Closing)
         {
-            Run.Periods.ClosePeriod(mail);
+            Run.Periods.ClosePeriod(timer);
             return;
         }
-        if (mail.Reminder == Deadline.Lapse)
-            Run.HeldSanctions.HoldSanctions(mail.Due);
-        else if (mail.Reminder == Deadline.Review)
-            RemindOfReview(mail);
-        else if (mail.WorkItem is { } id && State.WorkItems.TryGetValue(id, out var item))
-            RemindOfRow(mail, item);
-        Run.Deadlines.End(mail, null, null);
+        if (timer.Reminder == Deadline.Lapse)
+            Run.HeldSanctions.HoldSanctions(timer.Due);
+        else if (timer.Reminder == Deadline.Review)
+            RemindOfReview(timer);
+        else if (timer.WorkItem is { } id && State.WorkItems.TryGetValue(id, out var item))
+            RemindOfRow(timer, item);
+        Run.Deadlines.End(timer, null, null);
     }
 
-    private void RemindOfReview(Deadline mail)
+    private void RemindOfReview(Deadline timer)
     {
         var handlers = State
-            .WorkItems.Values.Where(item => item.Id == mail.WorkItem)
+            .WorkItems.Values.Where(item => item.Id == timer.WorkItem)
             .SelectMany(item => item.Assignees)
             .DistinctBy(assignee => assignee.Person);
         Emit(
             new NoticeSent(
-                mail.Of,
+                timer.Of,
                 [.. handlers.Select(assignee => new Recipient(assignee.Person, assignee.Name, "handler"))],
                 new($"Xem lại hồ sơ tạm dừng {State.Number}", $"Look again at the suspended case {State.Number}"),
                 new(
-                    $"Hồ sơ {State.Number} tạm dừng, hẹn xem lại ngày {mail.Due.Print()}.",
-                    $"The case {State.Number} is suspended and was to be looked at again on {mail.Due.Print()}."
+                    $"Hồ sơ {State.Number} tạm dừng, hẹn xem lại ngày {timer.Due.Print()}.",
+                    $"The case {State.Number} is suspended and was to be looked at again on {timer.Due.Print()}."
                 )
             )
         );
     }
 
-    private void RemindOfRow(Deadline mail, WorkItem item)
+    private void RemindOfRow(Deadline timer, WorkItem item)
     {
         var step = Definition.Step(item.Step);
-        var parts = mail.Reminder!.Split(':');
+        var parts = timer.Reminder!.Split(':');
         if (
-            step.Reminders.FirstOrDefault(reminder => reminder.Id == parts[0]) is not { } drawn
-            || IsAnswered(drawn, parts[1], item.Id)
+            step.Reminders.FirstOrDefault(reminder => reminder.Id == parts[0]) is not { } rowReminder
+            || IsAnswered(rowReminder, parts[1], item.Id)
         )
             return;
         var values = Values();
-        var rows = values.At(drawn.Rows).Items;
+        var rows = values.At(rowReminder.Rows).Items;
         var row = int.Parse(parts[1], CultureInfo.InvariantCulture) - 1;
         if (row < rows.Length && rows[row] is ObjectValue found)
             values = values.InRow(found);
         ImmutableArray<Recipient> to =
         [
-            .. drawn
+            .. rowReminder
                 .To.SelectMany(who => Run.Routing.Addressees(who, null, step.Class.IsNeedToKnow()))
                 .DistinctBy(assignee => assignee.Person)
                 .Select(assignee => new Recipient(assignee.Person, assignee.Name, assignee.Role)),
@@ -159,28 +159,29 @@ internal sealed class Reminders(Run run) : RunPart(run)
             new NoticeSent(
                 item.Step,
                 to,
-                Merge.Fill(drawn.Subject ?? step.Label, values),
-                Merge.Fill(drawn.Body ?? step.Label, values)
+                Merge.Fill(rowReminder.Subject ?? step.Label, values),
+                Merge.Fill(rowReminder.Body ?? step.Label, values)
             )
         );
     }
 
-    private bool IsAnswered(RowReminder drawn, string row, int item) =>
+    private bool IsAnswered(RowReminder rowReminder, string row, int item) =>
         Facts.Draft(item) is { } draft
         && Value
-            .At(draft, drawn.Answers)
+            .At(draft, rowReminder.Answers)
             .Items.OfType<ObjectValue>()
             .Any(answer =>
-                Value.At(answer.Json, drawn.Key).Print() == row && !Value.At(answer.Json, drawn.Answered).IsEmpty
+                Value.At(answer.Json, rowReminder.Key).Print() == row
+                && !Value.At(answer.Json, rowReminder.Answered).IsEmpty
             );
 
     internal void EndReminders(WorkItem item)
     {
         foreach (
-            var mail in State.Deadlines.Values.Where(deadline =>
+            var timer in State.Deadlines.Values.Where(deadline =>
                 deadline.Reminder is not null && deadline.WorkItem == item.Id
             )
         )
-            Run.Deadlines.End(mail, null, null);
+            Run.Deadlines.End(timer, null, null);
     }
 }

@@ -9,12 +9,12 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
 {
     internal void StartFor(int item, HumanStep step)
     {
-        if (step.Deadline is not { } drawn || TryContinue(item, step))
+        if (step.Deadline is not { } settings || TryContinue(item, step))
             return;
         if (step.Part(State.WorkItems[item].Part)?.Due is { } ofPart)
-            drawn = drawn with { Rule = null, From = null, Due = ofPart };
+            settings = settings with { Rule = null, From = null, Due = ofPart };
         var values = Values();
-        var from = drawn.When.FirstOrDefault(start => start.When.Holds(values))?.From ?? drawn.From;
+        var from = settings.When.FirstOrDefault(start => start.When.Holds(values))?.From ?? settings.From;
         var start = from?.Of(values).Day ?? State.WorkItems[item].OpenedOn;
         var deadline = new Deadline
         {
@@ -23,17 +23,17 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             IsSpan = false,
             WorkItem = item,
             Token = State.WorkItems[item].Token,
-            Statutory = drawn.Statutory,
-            Rule = drawn.Rule,
-            Ladder = drawn.Ladder,
-            Remind = drawn.Remind,
-            Schedule = drawn.Schedule,
+            Statutory = settings.Statutory,
+            Rule = settings.Rule,
+            Ladder = settings.Ladder,
+            Remind = settings.Remind,
+            Schedule = settings.Schedule,
             Start = start,
             Due = start,
             OriginalDue = start,
             Explanation = new(""),
         };
-        if (drawn.Due is { } fixedDay)
+        if (settings.Due is { } fixedDay)
         {
             if (fixedDay.Of(values).Day is not { } due)
                 return;
@@ -41,7 +41,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         }
         else
         {
-            if (Run.Counting.LengthOf(drawn, start, values) is not { } length)
+            if (Run.Counting.LengthOf(settings, start, values) is not { } length)
                 return;
             deadline = Run.Counting.Count(deadline with { Length = length });
             deadline = deadline with { OriginalDue = deadline.Due };
@@ -138,7 +138,7 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
             State.Deadlines.TryGetValue(extend.Deadline, out var deadline),
             new Refusal("no-such-deadline", "Thời hạn này không còn.", "There is no such deadline any more.")
         );
-        var span = Definition.Spans.FirstOrDefault(otherSpan => otherSpan.Id == deadline!.Of);
+        var span = Definition.Spans.FirstOrDefault(candidate => candidate.Id == deadline!.Of);
         RefuseUnless(
             span?.Extension is not null,
             new Refusal("not-extendable", "Thời hạn này không được gia hạn.", "This deadline may not be extended.")
@@ -234,12 +234,12 @@ internal sealed class StepDeadlines(Run run) : RunPart(run)
         static bool IsProvisional(Deadline deadline) => DeadlineExplanation.SaysProvisional(deadline.Explanation);
     }
 
-    /// <summary>Treats work that somebody else has reopened as newly arrived, so that a passed internal deadline gets a new day.</summary>
+    /// <summary>Treats work that somebody else has reopened as newly arrived, so that a passed internal deadline gets a new date.</summary>
     internal void GiveReopenedWorkTime(string reason)
     {
         foreach (
-            var deadline in State.Deadlines.Values.Where(own =>
-                own is { WorkItem: not null, Reminder: null, RestingWith: null }
+            var deadline in State.Deadlines.Values.Where(timer =>
+                timer is { WorkItem: not null, Reminder: null, RestingWith: null }
             )
         )
         {

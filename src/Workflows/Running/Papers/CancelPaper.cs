@@ -1,11 +1,11 @@
 namespace Procedures.Running;
 
 /// <summary>Cancels a paper before it is sent out.</summary>
-/// <param name="Code">the paper's code in the drawing</param>
+/// <param name="Code">the paper's code in the workflow</param>
 /// <param name="Number">the paper's number, as stored in the case</param>
 public sealed record CancelPaper(string Code, string Number, string Reason) : Command
 {
-    /// <summary>The paper's day. Null: the latest paper with this number is meant.</summary>
+    /// <summary>The paper's date. Null: the latest paper with this number is meant.</summary>
     public DateOnly? Date { get; init; }
 
     public override bool FitsIn(CaseState seen) => seen.Papers.Any(paper => paper.Is(Code, Number, Date));

@@ -11,7 +11,7 @@ internal sealed class PaperCancellation(Run run) : RunPart(run)
         "The paper has gone out, or something was done by it. Issue a new one that revokes it."
     );
 
-    private static readonly Refusal PaperOfMany = new(
+    private static readonly Refusal IssuedWithOthers = new(
         "paper-of-many",
         "Văn bản này ban hành cùng văn bản khác trong một bước. Đề nghị trả lại bước đó trong hồ sơ.",
         "This paper was issued together with others. Return that step in the case."
@@ -24,30 +24,35 @@ internal sealed class PaperCancellation(Run run) : RunPart(run)
         RefuseUnless(paper is { Lapsed: false }, Refusal.AlreadyDone);
         RefuseUnless(
             !State.IsClosed
-                && State.Visits.TryGetValue(paper!.Step, out var issued)
-                && !issued.Lapsed
-                && State.Visits.Values.All(visit => visit.Number <= issued.Number)
-                && Facts.StaysInside(issued.Number),
+                && State.Visits.TryGetValue(paper!.Step, out var issuingVisit)
+                && !issuingVisit.Lapsed
+                && State.Visits.Values.All(visit => visit.Number <= issuingVisit.Number)
+                && Facts.StaysInside(issuingVisit.Number),
             PaperIsOut
         );
         var step = Definition.Step(paper!.Step);
         RefuseUnless(
             step.Issues is { List: false }
-                && State.Papers.Count(otherPaper => otherPaper.Code == paper.Code && !otherPaper.Lapsed) == 1,
-            PaperOfMany
+                && State.Papers.Count(other => other.Code == paper.Code && !other.Lapsed) == 1,
+            IssuedWithOthers
         );
         RefuseUnless(
             State.Tokens.Values.Where(token => token.From == step.Id && token.Host is null).ToArray() is [_],
             PaperIsOut
         );
-        var here = State.Tokens.Values.Single(token => token.From == step.Id && token.Host is null);
-        foreach (var item in State.WorkItems.Values.Where(item => item.Token == here.Id))
+        var nextToken = State.Tokens.Values.Single(token => token.From == step.Id && token.Host is null);
+        foreach (var item in State.WorkItems.Values.Where(item => item.Token == nextToken.Id))
             Run.WorkItems.Close(item, cancel.Reason);
-        foreach (var deadline in State.Deadlines.Values.Where(deadline => deadline.Token == here.Id))
+        foreach (var deadline in State.Deadlines.Values.Where(deadline => deadline.Token == nextToken.Id))
             Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
         var from = State.Visits[step.Id].From;
         Run.Lapse([paper.Code], [step.Id], $"Hủy số {paper.Number}: {cancel.Reason.Trim()}");
-        Run.GoBack(State.Tokens[here.Id], step.Id, from, new Returned(step.Id, By.Name, cancel.Reason.Trim(), Now));
+        Run.GoBack(
+            State.Tokens[nextToken.Id],
+            step.Id,
+            from,
+            new Returned(step.Id, By.Name, cancel.Reason.Trim(), Now)
+        );
         Run.Settle();
         return Accept(Nothing);
     }

@@ -4,20 +4,20 @@ namespace Procedures.Running;
 internal sealed class ScanFiles(Run run) : RunPart(run)
 {
     /// <summary>The maximum number of files at a time. A longer paper should be scanned into one file.</summary>
-    private const int MostScans = 30;
+    private const int MaxScans = 30;
 
     internal Decision Add(AddScans scans)
     {
         RefuseUnless(
-            scans.Files is { IsDefaultOrEmpty: false, Length: <= MostScans } files
+            scans.Files is { IsDefaultOrEmpty: false, Length: <= MaxScans } files
                 && files.Distinct().Count() == files.Length
                 && files.All(Facts.FileExists),
             Refusal.At(
                 "files",
                 "invalid",
                 new(
-                    $"Đề nghị chọn ảnh hoặc bản quét, nhiều nhất {MostScans} tệp một lần.",
-                    $"Choose photos or scans, {MostScans} files at a time at most."
+                    $"Đề nghị chọn ảnh hoặc bản quét, nhiều nhất {MaxScans} tệp một lần.",
+                    $"Choose photos or scans, {MaxScans} files at a time at most."
                 )
             )
         );

@@ -87,13 +87,16 @@ internal sealed class CaseCompetence(Run run) : RunPart(run)
         State
             .Visits.Where(pair => !pair.Value.Lapsed || MeetsAgain(pair.Key, pair.Value))
             .OrderByDescending(pair => pair.Value.Number)
-            .Select(pair =>
-                Definition.Nodes.GetValueOrDefault(pair.Key) is HumanStep step ? step.Voted(pair.Value)
-                : Definition.Interrupts.Any(interrupt => interrupt.Id == pair.Key && interrupt.TakesOver)
-                    ? new LastBallot(null, pair.Value.Handler ?? State.Organisation, null, IsDecided: false)
-                : null
-            )
+            .Select(pair => BallotAt(pair.Key, pair.Value))
             .FirstOrDefault(ballot => ballot is not null);
+
+    private LastBallot? BallotAt(string stepOrInterrupt, Visit visit)
+    {
+        if (Definition.Nodes.GetValueOrDefault(stepOrInterrupt) is HumanStep step)
+            return step.Voted(visit);
+        var isTakeover = Definition.Interrupts.Any(interrupt => interrupt.Id == stepOrInterrupt && interrupt.TakesOver);
+        return isTakeover ? new LastBallot(null, visit.Handler ?? State.Organisation, null, IsDecided: false) : null;
+    }
 
     /// <summary>Whether a meeting did not take place and the step waits for the next one.</summary>
     private bool MeetsAgain(string step, Visit visit) =>

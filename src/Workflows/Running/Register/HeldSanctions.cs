@@ -3,7 +3,7 @@ using Procedures.Organisations;
 namespace Procedures.Running;
 
 /// <summary>
-/// A sanction lapses automatically, except while a case that only its circle knows is open about the person. Then the sanction is kept in
+/// A sanction lapses automatically, except while a restricted case is open about the person. Then the sanction is kept in
 /// force on its last day, and the case's handlers are asked about it. Nobody else sees a difference.
 /// </summary>
 internal sealed class HeldSanctions(Run run) : RunPart(run)
@@ -32,7 +32,7 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
         RegisterRecord[] ending = [.. SanctionsOfSubject.Where(record => record.State is null && record.To == last)];
         if (ending.Length == 0)
             return;
-        Renote(ending, RegisterRecord.UnderReview);
+        SetState(ending, RegisterRecord.UnderReview);
         var names = string.Join(
             ", ",
             ending.Select(record => Sanctions.NameOf(Sanctions.GradeOf(record)).Vi.ToLowerInvariant())
@@ -74,10 +74,10 @@ internal sealed class HeldSanctions(Run run) : RunPart(run)
             .. SanctionsOfSubject.Where(record => record.State == RegisterRecord.UnderReview && record.To < Today),
         ];
         if (held.Length > 0 && !Facts.IsUnderReview(new(person, State.Id)))
-            Renote(held, null);
+            SetState(held, null);
     }
 
-    private void Renote(IEnumerable<RegisterRecord> rows, string? state)
+    private void SetState(IEnumerable<RegisterRecord> rows, string? state)
     {
         ImmutableArray<RegisterEffect> effects =
         [

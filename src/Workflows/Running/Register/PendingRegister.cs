@@ -81,7 +81,7 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
 
     private Text? ApplyTo(MemberEffect effect, PersonId person, CheckedOn day)
     {
-        DateOnly? foreseen = day == CheckedOn.ItsFirstDay && effect.From > Today ? effect.From : null;
+        DateOnly? futureDate = day == CheckedOn.ItsFirstDay && effect.From > Today ? effect.From : null;
         if (RecordBefore(effect, person) is not { } record)
             return new("Không tìm thấy đảng viên này trong danh sách.", "There is no such member in the register.");
         if (effect.MayApply(record) is { } reason)
@@ -91,15 +91,15 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
             effect is MovedToCell or MovedOut or MovedIn or MembershipRestored
             && effect.From < Today
             && !changed.ContainsKey(person)
-            && Facts.Member(person, effect.From) is { } then
-            && effect.MayApply(then) is { } early
+            && Facts.Member(person, effect.From) is { } recordThen
+            && effect.MayApply(recordThen) is { } reasonThen
         )
-            return new(early);
+            return new(reasonThen);
         var after = effect.Apply(record);
         var arrival = AcrossMergers(effect)[^1];
         // on each day of membership, a member must be counted by exactly one cell
-        if (MemberActs.Homeless(arrival, record, after, Facts.Organisations, foreseen ?? Today) is { } homeless)
-            return homeless;
+        if (MemberActs.Homeless(arrival, record, after, Facts.Organisations, futureDate ?? Today) is { } fault)
+            return fault;
         changed = changed.SetItem(person, after);
         return null;
     }
@@ -113,12 +113,12 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
         var tree = Facts.Organisations;
         if (effect is not BecameProbationary admitted || !(admitted.From < tree.Find(admitted.Cell)?.Founded))
             return [effect];
-        var then = Facts.Member(effect.Of ?? Concerned!.Value, admitted.From);
-        if (then is null || tree.SuccessorAt(then.Cell, Today) != admitted.Cell)
+        var recordThen = Facts.Member(effect.Of ?? Concerned!.Value, admitted.From);
+        if (recordThen is null || tree.SuccessorAt(recordThen.Cell, Today) != admitted.Cell)
             return [effect];
 
-        List<MemberEffect> effects = [admitted with { Cell = then.Cell }];
-        var cell = tree.Get(then.Cell);
+        List<MemberEffect> effects = [admitted with { Cell = recordThen.Cell }];
+        var cell = tree.Get(recordThen.Cell);
         while (cell.Id != admitted.Cell && cell is { Dissolved: { } lastDay, Successor: { } successor })
         {
             effects.Add(new MovedToCell(successor, lastDay.AddDays(1)) { Of = effect.Of });
@@ -129,11 +129,11 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
 
     private Text? ChangeTree(TreeEffect effect, CheckedOn day)
     {
-        var later = day == CheckedOn.ItsFirstDay && effect.From > Today;
-        var look = new TreeLook(
+        var isInFuture = day == CheckedOn.ItsFirstDay && effect.From > Today;
+        var tree = new TreeLook(
             Facts.Organisations,
-            later ? effect.From : Today,
-            later ? Instant.StartOf(effect.From) : Now,
+            isInFuture ? effect.From : Today,
+            isInFuture ? Instant.StartOf(effect.From) : Now,
             Run.RegisterValues.SeatsOf,
             (organisation, on) =>
                 Facts
@@ -143,9 +143,9 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
                         || moved.IsMember && moved.Cell == organisation
                     )
         );
-        if (effect.Refusal(look) is { } refused)
-            return refused;
-        var change = effect.Change(look);
+        if (effect.Refusal(tree) is { } refusal)
+            return refusal;
+        var change = effect.Change(tree);
         if (effect is OrganisationFounded)
             Founded = change.Organisations[0].Id;
         Run.ReplaceFacts(Facts.With(Facts.Organisations.With(change)));
@@ -158,9 +158,8 @@ internal sealed class PendingRegister(Run run) : RunPart(run)
     internal Text? Note(RecordEffect effect)
     {
         var row = effect.Row;
-        var (person, organisation) = effect.Organisation is { } at
-            ? ((PersonId?)null, (OrganisationId?)at)
-            : (effect.Of, null);
+        var organisation = effect.Organisation;
+        var person = organisation is null ? effect.Of : null;
         if (Run.RegisterValues.KindOfRecord(row.Kind) is not { } kind)
             return new($"Không có loại ghi nhận “{row.Kind}”.", $"There is no kind of record “{row.Kind}”.");
         if (effect is RecordChanged or Recorded { Which: not null } && effect.Replaced is null)

@@ -3,7 +3,7 @@ using Procedures.Organisations;
 namespace Procedures.Running;
 
 /// <summary>
-/// Checks what bars a person from a transfer, a post or an honour: a case that only its circle knows, or a sanction.
+/// Checks what bars a person from a transfer, a post or an honour: a restricted case, or a sanction.
 /// The actor learns only with whom to speak. The barring case is notified of the attempt.
 /// </summary>
 internal sealed class RegisterBars(Run run) : RunPart(run)
@@ -25,9 +25,9 @@ internal sealed class RegisterBars(Run run) : RunPart(run)
                 named,
             SeatsSet { Rows.IsDefault: false } seats => seats
                 .Rows.Select(row => row.Member)
-                .Where(otherPerson => !HasSeat(otherPerson, seats))
+                .Where(member => !HasSeat(member, seats))
                 .Cast<PersonId?>()
-                .FirstOrDefault(otherPerson => MayHoldNoPost(otherPerson!.Value, seats.From)),
+                .FirstOrDefault(member => MayHoldNoPost(member!.Value, seats.From)),
             Recorded { Record: RecordKinds.Award or RecordKinds.Badge } honour
                 when person is { } honoured
                     && (

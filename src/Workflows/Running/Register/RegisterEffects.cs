@@ -11,29 +11,33 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     /// Applies the effects. If the register refuses, parks the token with the reason and returns false. Input that was
     /// just typed is refused instead, so that the person can still correct it.
     /// </summary>
-    internal bool ChangeRegister(Token token, string step, IEnumerable<Effect> drawn, IValues values)
+    internal bool ChangeRegister(Token token, string step, IEnumerable<Effect> stepEffects, IValues values)
     {
-        var (effects, hindrance) = ApplyAll(step, drawn, values, CheckedOn.Today);
-        if (hindrance is { } no)
+        var (effects, failure) = ApplyAll(step, stepEffects, values, CheckedOn.Today);
+        if (failure is { } failed)
         {
-            if (no.Barred is { } barred && By.Person is not null)
+            if (failed.Barred is { } barred && By.Person is not null)
                 throw new RefusedException(
-                    no.At is { } path ? Refusal.At(path, Refusal.SpeakFirst.Code, no.Sentence) : Refusal.SpeakFirst
+                    failed.At is { } path
+                        ? Refusal.At(path, Refusal.SpeakFirst.Code, failed.Sentence)
+                        : Refusal.SpeakFirst
                 )
                 {
                     Barred = barred,
                 };
             var node = Definition.Nodes.GetValueOrDefault(step);
-            var mayWait = no.Effect is MemberEffect { Of: null } || node is not HumanStep;
+            var mayWait = failed.Effect is MemberEffect { Of: null } || node is not HumanStep;
             var isMistypedDay =
-                By.Person is not null && node is not RegisterChange && Run.PendingRegister.ArrivesTooEarly(no.Effect);
+                By.Person is not null
+                && node is not RegisterChange
+                && Run.PendingRegister.ArrivesTooEarly(failed.Effect);
             RefuseUnless(
                 mayWait && !isMistypedDay,
-                no.At is { } at
-                    ? Refusal.At(at, "register-refuses", no.Sentence)
-                    : new Refusal("register-refuses", no.Sentence.Vi, no.Sentence.En)
+                failed.At is { } at
+                    ? Refusal.At(at, "register-refuses", failed.Sentence)
+                    : new Refusal("register-refuses", failed.Sentence.Vi, failed.Sentence.En)
             );
-            Run.Park(token, no.Sentence, no.Lacking);
+            Run.Park(token, failed.Sentence, failed.Lacking);
             return false;
         }
         if (effects.IsEmpty)
@@ -45,9 +49,9 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     }
 
     /// <summary>Applies the effects in order, either all or none.</summary>
-    private (ImmutableArray<RegisterEffect> Done, Hindrance? Hindrance) ApplyAll(
+    private (ImmutableArray<RegisterEffect> Done, Failure? Failure) ApplyAll(
         string step,
-        IEnumerable<Effect> drawn,
+        IEnumerable<Effect> stepEffects,
         IValues values,
         CheckedOn day
     )
@@ -55,38 +59,40 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         var before = Run.PendingRegister.Save();
         var effects = ImmutableArray.CreateBuilder<RegisterEffect>();
         foreach (
-            var (effect, row, at) in drawn
+            var (effect, row, at) in stepEffects
                 .SelectMany(effect => Rows(effect, values, step))
                 .Where(entry => entry.Effect.When?.Holds(entry.Values) != false)
         )
         {
-            if (Read(effect, row) is not { } read)
+            if (Read(effect, row) is not { } unresolved)
             {
                 Run.PendingRegister.RollBackTo(before);
                 Term[] lacking = [.. effect.Values.Values.Where(term => effect.Each is null && term.Of(row).IsEmpty)];
-                return ([], new(null, Incomplete(effect, row), null, null, lacking));
+                return ([], new(null, MissingValueError(effect, row), null, null, lacking));
             }
-            if (Resolved(read) is not { } found)
+            if (Resolved(unresolved) is not { } resolved)
                 continue;
             // the death may have been recorded in the register before it was entered in the case
             if (
-                found is MembershipEnded { State: MemberStates.Deceased } death
+                resolved is MembershipEnded { State: MemberStates.Deceased } death
                 && Run.PendingRegister.Member(death.Of ?? Concerned!.Value)?.State == death.State
             )
                 continue;
-            var barred = Run.Bars.BarredBy(found);
+            var barred = Run.Bars.BarredBy(resolved);
             var reason = barred is null
-                ? SentTwice(found, effects) ?? HitsSuccessor(found) ?? Run.PendingRegister.Apply(found, day)
+                ? DoubleMoveError(resolved, effects)
+                    ?? SuccessorError(resolved)
+                    ?? Run.PendingRegister.Apply(resolved, day)
                 : BarredSentence;
             if (reason is not null)
             {
                 Run.PendingRegister.RollBackTo(before);
-                return ([], new(found, reason, at, barred));
+                return ([], new(resolved, reason, at, barred));
             }
-            if (found is MemberEffect ofMember)
+            if (resolved is MemberEffect ofMember)
                 effects.AddRange(Run.PendingRegister.AcrossMergers(ofMember));
             else
-                effects.Add(found);
+                effects.Add(resolved);
         }
         foreach (var ending in EndsOfPosts(effects).Concat(EndsOfLateSeats(effects)).ToArray())
         {
@@ -97,7 +103,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     }
 
     /// <summary>Returns an error if one decision sends a member to two cells on the same day.</summary>
-    private Text? SentTwice(RegisterEffect effect, IEnumerable<RegisterEffect> before) =>
+    private Text? DoubleMoveError(RegisterEffect effect, IEnumerable<RegisterEffect> before) =>
         effect is MovedToCell { Of: { } person } move
         && before
             .OfType<MovedToCell>()
@@ -110,7 +116,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             : null;
 
     /// <summary>A case follows its ended organisation to the successor. It must not dissolve, rename or elect that one instead.</summary>
-    private Text? HitsSuccessor(RegisterEffect effect)
+    private Text? SuccessorError(RegisterEffect effect)
     {
         if (
             effect is not (OrganisationDissolved or OrganisationChanged or SeatsSet)
@@ -134,7 +140,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     private Text BarredSentence =>
         State.Subject.Kind == Subject.OrganisationKind ? SpeakWithInspection : Refusal.SpeakFirst.Sentence;
 
-    private Text Incomplete(Effect effect, IValues row)
+    private Text MissingValueError(Effect effect, IValues row)
     {
         var named =
             effect.Values.GetValueOrDefault("of") is { } of && !IsOrganisation(of, effect.Each)
@@ -155,15 +161,15 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         var before = Run.PendingRegister.Save();
         try
         {
-            var (effects, hindrance) = ApplyAll(
+            var (effects, failure) = ApplyAll(
                 step,
                 later.Effects.Where(effect => effect.On is null || effect.On == later.Outcomes[0].Id),
                 values,
                 CheckedOn.ItsFirstDay
             );
             // until the step is due, a form may still supply the missing place or date
-            var isEarly = hindrance is { Effect: null } && State.WorkItems.Values.All(item => item.Step != step);
-            return (effects, isEarly ? null : hindrance?.Sentence);
+            var isEarly = failure is { Effect: null } && State.WorkItems.Values.All(item => item.Step != step);
+            return (effects, isEarly ? null : failure?.Sentence);
         }
         finally
         {
@@ -180,7 +186,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     /// <param name="Effect">null: a value that it needs is missing</param>
     /// <param name="At">the path of the field in the current form that names the effect's subject</param>
     /// <param name="Barred">the person who is barred from the change</param>
-    private sealed record Hindrance(
+    private sealed record Failure(
         RegisterEffect? Effect,
         Text Sentence,
         string? At,
@@ -274,7 +280,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
             effect.Organisation is null ? effect.Of : null,
             effect.Organisation
         );
-        var latest = all.LastOrDefault(row => IsAbout(effect.Row, row));
+        var latest = all.LastOrDefault(row => HasSameKeys(effect.Row, row));
         if (effect is Recorded recorded)
         {
             var former = recorded.Replaces ? latest : null;
@@ -300,13 +306,14 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
     }
 
     /// <summary>Whether two records have the same key values, such as the year and the object.</summary>
-    private bool IsAbout(RegisterRecord said, RegisterRecord row) =>
+    private bool HasSameKeys(RegisterRecord wanted, RegisterRecord row) =>
         Run.RegisterValues.KindOfRecord(row.Kind) is not { } kind
         || kind.Keys.All(key =>
-            Value.At(said.Data, key) is var asked && (asked.IsEmpty || asked.IsSameAs(Value.At(row.Data, key)))
+            Value.At(wanted.Data, key) is var keyValue
+            && (keyValue.IsEmpty || keyValue.IsSameAs(Value.At(row.Data, key)))
         );
 
-    /// <summary>Builds a register effect from the drawn one; null if a value that it needs is missing.</summary>
+    /// <summary>Builds a register effect from the configured one; null if a value that it needs is missing.</summary>
     internal RegisterEffect? Read(Effect effect, IValues values)
     {
         // The discriminator has to come first.
@@ -315,8 +322,8 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         {
             if (term.Of(values) is not { IsEmpty: false } value)
                 continue;
-            if (name.Split('.', 2) is ["values", var noted])
-                ((JsonObject)(json["values"] ??= new JsonObject()))[noted] = value.ToJson();
+            if (name.Split('.', 2) is ["values", var valueName])
+                ((JsonObject)(json["values"] ??= new JsonObject()))[valueName] = value.ToJson();
             else if (name == "rows")
                 json[name] = Roster(effect, value, values);
             // "of" names either a person or an organisation; the type of the path decides
@@ -367,13 +374,13 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         ];
     }
 
-    internal bool IsOrganisation(Term term, string? each)
+    internal bool IsOrganisation(Term term, string? rowsPath)
     {
         if (term is not PathTerm { Path: var path })
             return false;
         if (SystemPaths.Find(path, Facts.Organisations.Roles) is { } system)
             return system.Type == "organisation";
-        var names = ((each is null ? "" : each + ".") + path).Split('.');
+        var names = ((rowsPath is null ? "" : rowsPath + ".") + path).Split('.');
         var fields = Definition.Nodes.GetValueOrDefault(names[0]) is HumanStep step ? step.Fields : [];
         Field? found = null;
         foreach (var name in names.Skip(1))
@@ -384,7 +391,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         return found?.Type == FieldType.Organisation;
     }
 
-    /// <summary>Ends the posts and seats of a member who leaves the Party or the province, even if the drawing does not say so.</summary>
+    /// <summary>Ends the posts and seats of a member who leaves the Party or the province, even if the workflow does not say so.</summary>
     private IEnumerable<RegisterEffect> EndsOfPosts(IReadOnlyCollection<RegisterEffect> effects) =>
         from leaving in effects.OfType<MemberEffect>()
         where leaving is MembershipEnded or StruckOffProbationary or MovedOut
@@ -395,7 +402,7 @@ internal sealed class RegisterEffects(Run run) : RunPart(run)
         where change.Posts.Length + change.Seats.Length > 0
         select ending;
 
-    /// <summary>An election may be entered after one of the elected has left. His seat then ends on the day when he left.</summary>
+    /// <summary>An election may be entered after one of the elected has left. Their seat then ends on the date when they left.</summary>
     private IEnumerable<RegisterEffect> EndsOfLateSeats(IReadOnlyCollection<RegisterEffect> effects) =>
         from given in effects.OfType<TreeEffect>()
         from person in ReceiversOf(given)

@@ -206,14 +206,14 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         [
             .. Facts
                 .Organisations.WithinAt(organisation, on)
-                .Where(otherOrganisation => OrganisationTypes.IsCell(Facts.Organisations.TypeAt(otherOrganisation, on)))
+                .Where(unit => OrganisationTypes.IsCell(Facts.Organisations.TypeAt(unit, on)))
                 .SelectMany(cell => Facts.Roll(cell, on)),
         ];
 
     /// <summary>Returns the rows of an earlier case whose sub-cases are not done.</summary>
-    private Value Left(CaseState before, Node step, string? column)
+    private Value UnfinishedRows(CaseState before, Node step, string? column)
     {
-        var left = ImmutableArray.CreateBuilder<Value>();
+        var unfinished = ImmutableArray.CreateBuilder<Value>();
         var missing = new List<FactKey>();
         foreach (var (index, opens) in step.Campaign!.Opens.Index())
             if (
@@ -228,18 +228,18 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
                             Facts.InScope(before.Id, step.Id, new ScopeKey(index, number + 1).Row) is
                             { IsMeant: true, State: not "done" }
                         )
-                            left.Add(column is null ? row : Value.At(row.Json, column));
+                            unfinished.Add(column is null ? row : Value.At(row.Json, column));
                     }
                     // collects the missing facts, so that they are loaded together
-                    catch (FactMissing otherMissing)
+                    catch (FactMissing exception)
                     {
-                        missing.AddRange(otherMissing.Keys);
+                        missing.AddRange(exception.Keys);
                     }
-        return missing.Count == 0 ? Value.Of(left.ToImmutable()) : throw new FactMissing([.. missing]);
+        return missing.Count == 0 ? Value.Of(unfinished.ToImmutable()) : throw new FactMissing([.. missing]);
     }
 
     /// <summary>
-    /// Returns what was entered in the subject's last case of this procedure. Values of a need-to-know step are never returned.
+    /// Returns what was entered in the subject's last case of this procedure. Values of a restricted step are never returned.
     /// </summary>
     internal Value Previous(string rest)
     {
@@ -254,7 +254,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
             field.Split('.', 2) is [SubCases.Left, .. var column]
             && Definition.Nodes.GetValueOrDefault(step) is { Campaign: not null } opened
         )
-            return before.Class > State.Class ? Value.Empty : Left(before, opened, column.FirstOrDefault());
+            return before.Class > State.Class ? Value.Empty : UnfinishedRows(before, opened, column.FirstOrDefault());
         if (before.Visits.GetValueOrDefault(step) is not { } visit || before.Class > State.Class)
             return Value.Empty;
         return field switch
@@ -325,7 +325,7 @@ internal sealed class RegisterValues(Run run) : RunPart(run)
         return [.. records.Select(record => KeptRecord.EndedBy(record, ending))];
     }
 
-    /// <summary>The organisation of the case keeps a new record, unless the drawing names another.</summary>
+    /// <summary>The organisation of the case keeps a new record, unless the workflow names another.</summary>
     internal RecordEffect WithKeeper(RecordEffect effect)
     {
         if (effect is not Recorded recorded || Facts.Rules.OfficeKind(recorded.Record, Today) is null)

@@ -10,7 +10,7 @@ namespace Procedures.Running;
 internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
 {
     // several fields of a form choose among the same people
-    private readonly Dictionary<string, ImmutableArray<FieldOption>> listed = [];
+    private readonly Dictionary<string, ImmutableArray<FieldOption>> optionsBySource = [];
 
     /// <summary>The day for which people are listed. It is never in the future, because nobody knows who will be there.</summary>
     private DateOnly Day => on < run.Today ? on : run.Today;
@@ -22,9 +22,11 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     public bool IsFile(string id) => run.Facts.FileExists(id);
 
     public ImmutableArray<FieldOption> Options(string optionsFrom) =>
-        listed.TryGetValue(optionsFrom, out var options) ? options : listed[optionsFrom] = List(optionsFrom);
+        optionsBySource.TryGetValue(optionsFrom, out var options)
+            ? options
+            : optionsBySource[optionsFrom] = List(optionsFrom);
 
-    /// <summary>Takes the person concerned out of those who are offered for a duty at a meeting, such as the chair.</summary>
+    /// <summary>Takes the case's subject out of those who are offered for a duty at a meeting, such as the chair.</summary>
     public ImmutableArray<FieldOption> WithoutConcerned(Field field, ImmutableArray<FieldOption> options) =>
         field.OptionsFrom is "meeting-officials" or "meeting-members"
             ? options.RemoveAll(option => option.Id == run.Concerned?.ToString())
@@ -42,11 +44,11 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
             // a committee has no roll of its own
             "members" => Members(Roll()) is { IsEmpty: false } roll
                 ? roll
-                : Sitting(OnTheDay(day => run.Facts.Organisations.Committee(run.State.Organisation, day))),
+                : SeatOptions(OnTheDay(day => run.Facts.Organisations.Committee(run.State.Organisation, day))),
             "committee-members" => CommitteeMembers(),
             "assigned-members" => AssignedMembers(),
-            "meeting-officials" => WhoMeets(member => member.State == MemberStates.Official),
-            "meeting-members" => WhoMeets(_ => true),
+            "meeting-officials" => MeetingMembers(member => member.State == MemberStates.Official),
+            "meeting-members" => MeetingMembers(_ => true),
             "dossier-codes" =>
             [
                 .. run
@@ -56,7 +58,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                         new Text($"{line.Code} – {line.Name.Vi}", $"{line.Code} – {line.Name.En}")
                     )),
             ],
-            "organisations" => Organisations(Near()),
+            "organisations" => Organisations(OwnAndAncestors()),
             FormReader.Cells => Organisations(
                 run.Facts.Organisations.WithinAt(run.State.Organisation, Day)
                     .Where(id => OrganisationTypes.IsCell(run.Facts.Organisations.TypeAt(id, Day)))
@@ -74,19 +76,24 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                         )
                     )),
             ],
-            _ when optionsFrom.StartsWith(FormReader.Records, StringComparison.Ordinal) => Noted(
+            _ when optionsFrom.StartsWith(FormReader.Records, StringComparison.Ordinal) => RecordOptions(
                 optionsFrom[FormReader.Records.Length..]
             ),
             _ => RuleChoices.RuleOf(optionsFrom) is { } rule ? RuleChoices.Of(run.Rule(rule, run.Today)) : [],
         };
 
     /// <summary>Lists the subject's records of a kind as options, by record id. An example is the sanction to appeal against.</summary>
-    private ImmutableArray<FieldOption> Noted(string kind) =>
-        run.RegisterValues.KindOfRecord(kind) is not { } known
+    private ImmutableArray<FieldOption> RecordOptions(string kind) =>
+        run.RegisterValues.KindOfRecord(kind) is not { } recordKind
             ? []
-            : [.. run.RegisterValues.OfSubject(kind).Select(row => new FieldOption($"{row.Id}", WordsOf(known, row)))];
+            :
+            [
+                .. run
+                    .RegisterValues.OfSubject(kind)
+                    .Select(row => new FieldOption($"{row.Id}", LabelOf(recordKind, row))),
+            ];
 
-    private static Text WordsOf(RecordKind kind, RegisterRecord row)
+    private static Text LabelOf(RecordKind kind, RegisterRecord row)
     {
         var grade = Sanctions.GradeOf(row);
         var name =
@@ -111,8 +118,8 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
     /// <summary>The register may begin after the day of the event. Then it offers the people of today.</summary>
     private ImmutableArray<T> OnTheDay<T>(Func<DateOnly, IEnumerable<T>> peopleOn)
     {
-        ImmutableArray<T> then = [.. peopleOn(Day)];
-        return then.IsEmpty ? [.. peopleOn(run.Today)] : then;
+        ImmutableArray<T> people = [.. peopleOn(Day)];
+        return people.IsEmpty ? [.. peopleOn(run.Today)] : people;
     }
 
     private ImmutableArray<FieldOption> Members(IEnumerable<RollMember> members) =>
@@ -123,10 +130,10 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
         ];
 
     /// <summary>
-    /// Lists the members of the bodies that act now. The person concerned is included, and handles the other rows of a
+    /// Lists the members of the bodies that act now. The case's subject is included, and handles the other rows of a
     /// list that includes that person.
     /// </summary>
-    private ImmutableArray<FieldOption> WhoMeets(Func<RollMember, bool> may) =>
+    private ImmutableArray<FieldOption> MeetingMembers(Func<RollMember, bool> qualifies) =>
         [
             .. run
                 .State.WorkItems.Values.Select(item => run.Routing.SeatOf(run.Definition.Step(item.Step)))
@@ -134,8 +141,8 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
                 .Distinct()
                 .SelectMany(seat =>
                     seat.Body == Bodies.CellMeeting
-                        ? RollOf(seat.Organisation).Where(may).Select(member => (member.Person, member.Name))
-                        : MembersOf(seat).Select(otherSeat => (otherSeat.Person, otherSeat.Name))
+                        ? RollOf(seat.Organisation).Where(qualifies).Select(member => (member.Person, member.Name))
+                        : MembersOf(seat).Select(member => (member.Person, member.Name))
                 )
                 .DistinctBy(entry => entry.Person)
                 .Select(entry => new FieldOption(entry.Person.ToString(), new Text(entry.Name))),
@@ -163,7 +170,7 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
             );
 
     /// <summary>The case's own organisation and those above it.</summary>
-    private IEnumerable<OrganisationId> Near() =>
+    private IEnumerable<OrganisationId> OwnAndAncestors() =>
         [run.State.Organisation, .. run.Facts.Organisations.AncestorsAt(run.State.Organisation, Day)];
 
     private ImmutableArray<FieldOption> Organisations(IEnumerable<OrganisationId> ids) =>
@@ -176,10 +183,10 @@ internal sealed class RunDirectory(Run run, DateOnly on) : IFormDirectory
             .OfType<Seat>()
             .Where(seat => seat.Body != Bodies.CellMeeting)
             .Distinct();
-        return Sitting(seats.SelectMany(seat => MembersOf(seat)));
+        return SeatOptions(seats.SelectMany(seat => MembersOf(seat)));
     }
 
-    private ImmutableArray<FieldOption> Sitting(IEnumerable<BodyMember> members) =>
+    private ImmutableArray<FieldOption> SeatOptions(IEnumerable<BodyMember> members) =>
         [
             .. members
                 .DistinctBy(seat => seat.Person)

@@ -9,10 +9,10 @@ namespace Procedures.Running;
 /// <summary>Finds a voting body on a day: its organisation, the members who count, and the threshold that its votes must reach.</summary>
 internal sealed class VotingBodies(Run run) : RunPart(run)
 {
-    /// <summary>The base of the cell's votes on a day, without the person concerned.</summary>
+    /// <summary>The base of the cell's votes on a day, without the case's subject.</summary>
     internal VoteBase CellBase(DateOnly on) => CellBase(on, Concerned);
 
-    /// <param name="except">The person concerned, if there is one.</param>
+    /// <param name="except">The case's subject, if there is one.</param>
     internal VoteBase CellBase(DateOnly on, PersonId? except)
     {
         return VoteBase.OfCell(
@@ -28,7 +28,7 @@ internal sealed class VotingBodies(Run run) : RunPart(run)
         body.IsCell ? CellBase(on) : VoteBase.OfCommittee(WhoCounts.Everybody, MembersOf(body, on), Concerned);
 
     /// <param name="by">base of a threshold: a rule, or all members of the body</param>
-    /// <param name="everybody">whether the person concerned counts too</param>
+    /// <param name="everybody">whether the case's subject counts too</param>
     internal VoteBase BaseOf(VotingBody body, DateOnly on, string by, bool everybody)
     {
         var (organisation, kind) = Seat(body, on);

@@ -6,81 +6,86 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>
-/// Keeps the circle of a need-to-know case in step with its work. Every entry records who joins the circle and who leaves it.
+/// Keeps the circle (the people with access to a restricted case) up to date. Every entry records who gains or loses access.
 /// </summary>
 internal sealed class CaseCircle(Run run) : RunPart(run)
 {
     /// <summary>For this long, a person who has just sent something may still see it and take it back.</summary>
-    private static readonly TimeSpan HandedOn = TimeSpan.FromHours(1);
+    private static readonly TimeSpan GracePeriod = TimeSpan.FromHours(1);
 
     internal void Update()
     {
         if (State.Circle is null)
             return;
         Run.Involvement.TakeFromInvolved();
-        var then = State.Circle.Values.ToImmutableArray();
-        var rows = State.IsClosed ? OnceClosed(then) : WhileOpen(then);
+        var previous = State.Circle.Values.ToImmutableArray();
+        var rows = State.IsClosed ? OnceClosed(previous) : WhileOpen(previous);
         ImmutableArray<Knower> changed =
         [
-            .. rows.Where(row => !then.Contains(row))
+            .. rows.Where(row => !previous.Contains(row))
                 .Select(row => row.Id == 0 ? row with { Id = Run.NextId(), By = By.Name } : row),
         ];
-        ImmutableArray<int> gone =
+        ImmutableArray<int> removed =
         [
-            .. then.Where(row => rows.All(knower => knower.Id != row.Id)).Select(row => row.Id),
+            .. previous.Where(row => rows.All(knower => knower.Id != row.Id)).Select(row => row.Id),
         ];
-        if (!changed.IsEmpty || !gone.IsEmpty)
-            Emit(new CircleChanged(changed, gone));
+        if (!changed.IsEmpty || !removed.IsEmpty)
+            Emit(new CircleChanged(changed, removed));
     }
 
     /// <summary>
     /// Returns the circle of an open case: the people with open work, those admitted for a time, and the actor. New rows have no id yet.
     /// </summary>
-    private ImmutableArray<Knower> WhileOpen(ImmutableArray<Knower> then)
+    private ImmutableArray<Knower> WhileOpen(ImmutableArray<Knower> previous)
     {
-        var never = Run.Involvement.Excluded;
+        var excluded = Run.Involvement.Excluded;
         var rows = ImmutableArray.CreateBuilder<Knower>();
         // a case that waits for a day or for a repair stays with the people who had it last
-        var needed = State.WorkItems.IsEmpty ? then.Where(row => row is { Until: null, Person: not null }) : Needed();
-        foreach (var row in needed.Where(row => !never.Contains(row.Person!.Value)).Concat(never.Select(KeptOut)))
+        var needed = State.WorkItems.IsEmpty
+            ? previous.Where(row => row is { Until: null, Person: not null })
+            : PeopleWithWork();
+        foreach (
+            var row in needed.Where(row => !excluded.Contains(row.Person!.Value)).Concat(excluded.Select(ExclusionOf))
+        )
             if (!rows.Any(row.IsSameAs))
-                rows.Add(then.FirstOrDefault(row.IsSameAs) is { } same ? same with { Until = null } : row);
+                rows.Add(previous.FirstOrDefault(row.IsSameAs) is { } same ? same with { Until = null } : row);
         rows.AddRange(
-            then.Where(row =>
+            previous.Where(row =>
                 row is { Until: not null, Person: { } person }
                 && row.KnowsAt(Now)
-                && !never.Contains(person)
+                && !excluded.Contains(person)
                 && rows.All(knower => knower.Id != row.Id)
             )
         );
-        if (By.Person is { } actor && !never.Contains(actor) && rows.All(row => row.Person != actor))
+        if (By.Person is { } actor && !excluded.Contains(actor) && rows.All(row => row.Person != actor))
         {
             var organisation = By.Organisation ?? State.Organisation;
-            var actorRow = then.FirstOrDefault(row => row.Person == actor)
+            var actorRow = previous.FirstOrDefault(row => row.Person == actor)
                 ?? KnowerOf(actor, By.Name, By.Role ?? "", organisation, Knower.Handles, null);
-            rows.Add(actorRow with { Until = Now + HandedOn });
+            rows.Add(actorRow with { Until = Now + GracePeriod });
         }
-        return [.. rows, .. Keepers()];
+        return [.. rows, .. BoardRows()];
     }
 
     /// <summary>
     /// Returns the circle of a closed case. Its last members may read it for a while. After that, the inspection
     /// commission of the deciding body may.
     /// </summary>
-    private ImmutableArray<Knower> OnceClosed(ImmutableArray<Knower> then)
+    private ImmutableArray<Knower> OnceClosed(ImmutableArray<Knower> previous)
     {
-        if (then.Any(row => row.As == Knower.Inspects))
-            return then;
-        var never = Run.Involvement.Excluded;
-        var end = Definition.Circle?.AfterClose is { } rule ? EndOf(rule) : Now + HandedOn;
+        if (previous.Any(row => row.As == Knower.Inspects))
+            return previous;
+        var excluded = Run.Involvement.Excluded;
+        var end = Definition.Circle?.AfterClose is { } rule ? EndOf(rule) : Now + GracePeriod;
         ImmutableArray<Knower> people =
         [
-            .. never.Select(KeptOut).Select(row => then.FirstOrDefault(row.IsSameAs) ?? row),
-            .. then.Where(row => row.KnowsAt(Now) && row.Person is { } person && !never.Contains(person))
+            .. excluded.Select(ExclusionOf).Select(row => previous.FirstOrDefault(row.IsSameAs) ?? row),
+            .. previous
+                .Where(row => row.KnowsAt(Now) && row.Person is { } person && !excluded.Contains(person))
                 .Select(row => row with { Until = row.Until is { } sooner && sooner < end ? sooner : end }),
         ];
         if (IsPersonnel)
-            return [.. people, .. then.Where(row => row.As == Knower.Keeps)];
+            return [.. people, .. previous.Where(row => row.As == Knower.Keeps)];
         var lastMeeting = State.Visits.Values.Where(visit => visit.Body is not null).MaxBy(visit => visit.Number);
         var commission = CommissionOf(lastMeeting?.Body?.Organisation ?? State.Organisation);
         return [.. people, new Knower(0, null, "", Roles.InspectionOfficer, commission, Knower.Inspects, null, end)];
@@ -104,7 +109,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
     ) => new(0, person, name, role, organisation, @as, step, Now);
 
     /// <summary>Creates the row that excludes an involved person by name, so that no future post gives that person access.</summary>
-    private Knower KeptOut(PersonId person) =>
+    private Knower ExclusionOf(PersonId person) =>
         KnowerOf(
             person,
             person == Concerned ? State.Subject.Name : Run.Names.NameOf(person),
@@ -114,7 +119,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
             null
         );
 
-    private IEnumerable<Knower> Needed()
+    private IEnumerable<Knower> PeopleWithWork()
     {
         // a person whom the case names works for the inspection commission that named that person
         var commission = IsPersonnel ? Boards().First() : CommissionOf(State.Organisation);
@@ -130,18 +135,18 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
                     item.Step
                 );
             // delegated work and a disputed count both go back, so the people who had them stay in the circle
-            if (item.DelegatedBy is { } lender && item.Assignees is [.., var borrower])
+            if (item.DelegatedBy is { } delegator && item.Assignees is [.., var colleague])
                 yield return KnowerOf(
-                    lender,
-                    Run.Names.NameOf(lender),
-                    Roles.PostOf(borrower.Role),
-                    borrower.Organisation,
+                    delegator,
+                    Run.Names.NameOf(delegator),
+                    Roles.PostOf(colleague.Role),
+                    colleague.Organisation,
                     Knower.Handles,
                     item.Step
                 );
             if (item.Pending is { } sheet)
             {
-                foreach (var assignee in sheet.First.Where(otherAssignee => otherAssignee.Person == sheet.EnteredBy))
+                foreach (var assignee in sheet.First.Where(first => first.Person == sheet.EnteredBy))
                     yield return KnowerOf(
                         assignee.Person,
                         assignee.Name,
@@ -150,12 +155,12 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
                         Knower.Handles,
                         item.Step
                     );
-                foreach (var part in IsPersonnel ? [] : OfMeeting)
-                    if (Value.At(JsonElement.Parse(sheet.Data), part).Whole is { } leads)
+                foreach (var duty in IsPersonnel ? [] : OfMeeting)
+                    if (Value.At(JsonElement.Parse(sheet.Data), duty).Whole is { } personId)
                         yield return KnowerOf(
-                            new(leads),
-                            Run.Names.NameOf(new(leads)),
-                            part,
+                            new(personId),
+                            Run.Names.NameOf(new(personId)),
+                            duty,
                             commission,
                             Knower.Named,
                             item.Step
@@ -197,13 +202,12 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
     /// <summary>Whether a person may know of the case at all. Always true for a case without a circle.</summary>
     internal bool Knows(PersonId? person) =>
         State.Circle is not { } circle
-        || person is not { } otherPerson
-        || !Run.Involvement.Excluded.Contains(otherPerson)
+        || person is not { } id
+        || !Run.Involvement.Excluded.Contains(id)
             && (
-                State.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == otherPerson))
+                State.WorkItems.Values.Any(item => item.Assignees.Any(assignee => assignee.Person == id))
                 || circle.Values.Any(row =>
-                    row.KnowsAt(Now)
-                    && (row.Person == otherPerson || row.Person is null && HoldsPostOf(otherPerson, row))
+                    row.KnowsAt(Now) && (row.Person == id || row.Person is null && HoldsPostOf(id, row))
                 )
             );
 
@@ -230,20 +234,22 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
                 Facts.Organisations.Root
             );
 
-    /// <summary>Removes recipients outside the circle from a mail. A reminder that has no recipient left goes to the step's handlers.</summary>
+    /// <summary>
+    /// Removes recipients without access from an email. A reminder that has no recipient left goes to the step's handlers.
+    /// </summary>
     internal CaseEvent WithinCircle(CaseEvent @event) =>
         @event switch
         {
             Reminded reminded => reminded with
             {
-                To = Inside(reminded.To) is { IsEmpty: false } known ? known : HandlersOf(reminded.Deadline),
+                To = WithAccess(reminded.To) is { IsEmpty: false } known ? known : HandlersOf(reminded.Deadline),
             },
-            NoticeSent notice => notice with { To = Inside(notice.To) },
-            MeetingCalled called => called with { To = Inside(called.To) },
+            NoticeSent notice => notice with { To = WithAccess(notice.To) },
+            MeetingCalled called => called with { To = WithAccess(called.To) },
             _ => @event,
         };
 
-    private ImmutableArray<Recipient> Inside(ImmutableArray<Recipient> to) =>
+    private ImmutableArray<Recipient> WithAccess(ImmutableArray<Recipient> to) =>
         [.. to.Where(recipient => Knows(recipient.Person))];
 
     private ImmutableArray<Recipient> HandlersOf(int deadline) =>
@@ -257,7 +263,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
     internal bool IsReview => State.Class.IsNeedToKnow() && !IsPersonnel;
 
     /// <summary>The rows of the circle by which the boards know the case.</summary>
-    private IEnumerable<Knower> Keepers() =>
+    private IEnumerable<Knower> BoardRows() =>
         from board in IsPersonnel ? Boards() : []
         let row = new Knower(0, null, "", Roles.OrganisationOfficer, board, Knower.Keeps, null, Now)
         select State.Circle!.Values.FirstOrDefault(row.IsSameAs) ?? row;
@@ -268,7 +274,7 @@ internal sealed class CaseCircle(Run run) : RunPart(run)
             ? new[] { table.Proposer ?? table.Decider, table.Decider }.Distinct()
             : [Run.Routing.PlaceOf(Places.Grassroots)!.Value];
 
-    /// <summary>Discloses the steps that were drawn as secret until this step is done, or done with this outcome.</summary>
+    /// <summary>Discloses the steps that were configured as secret until this step is done, or done with this outcome.</summary>
     internal void Disclose(string step, string outcome)
     {
         ImmutableArray<string> open =

@@ -5,7 +5,7 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>
-/// Keeps involved people from getting work in a need-to-know case. The head of a body that handles the case, or may
+/// Keeps involved people from getting work in a restricted case. The head of a body that handles the case, or may
 /// take it over, is admitted after giving a reason.
 /// </summary>
 internal sealed class Involvement(Run run) : RunPart(run)
@@ -16,8 +16,8 @@ internal sealed class Involvement(Run run) : RunPart(run)
     internal Decision Ask(AskToKnow ask)
     {
         var post =
-            By.Person is { } asks && State is { Circle: not null, IsClosed: false } && !Excluded.Contains(asks)
-                ? HeadingPost(asks) ?? PostAbove(asks)
+            By.Person is { } actor && State is { Circle: not null, IsClosed: false } && !Excluded.Contains(actor)
+                ? HeadingPost(actor) ?? PostAbove(actor)
                 : null;
         RefuseUnless(post is not null, Refusal.NoSuchCase);
         RefuseUnless(
@@ -60,14 +60,14 @@ internal sealed class Involvement(Run run) : RunPart(run)
                 )
             );
 
-    /// <summary>The inspection post of a body above that may take the case over, as the drawing says.</summary>
+    /// <summary>The inspection post of a body above that may take the case over, as the workflow says.</summary>
     private Position? PostAbove(PersonId person) =>
-        NamedBy(Definition.Interrupts.Where(interrupt => interrupt.TakesOver), person) is { } may
+        NamedBy(Definition.Interrupts.Where(interrupt => interrupt.TakesOver), person) is { } assignee
             ? Facts
                 .Organisations.PostsOf(person, Today)
                 .FirstOrDefault(post =>
-                    post.Role == may.Role
-                    && post.Organisation == may.Organisation
+                    post.Role == assignee.Role
+                    && post.Organisation == assignee.Organisation
                     && Facts.Organisations.Roles.IsInspection(post.Role)
                 )
             : null;
@@ -80,7 +80,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
 
     /// <summary>
     /// Whether the actor may know of the case at all. An interrupt may also come from outside the circle, from a post
-    /// that the drawing names.
+    /// that the workflow names.
     /// </summary>
     internal bool Admits(Command command) =>
         Run.Circle.Knows(command.By.Person)
@@ -91,10 +91,10 @@ internal sealed class Involvement(Run run) : RunPart(run)
     /// <summary>Reassigns the open work of anybody who turns out to be involved.</summary>
     internal void TakeFromInvolved()
     {
-        var never = Excluded;
+        var excluded = Excluded;
         foreach (var item in State.WorkItems.Values)
         {
-            if (item.Assignees.FirstOrDefault(assignee => never.Contains(assignee.Person)) is not { } involved)
+            if (item.Assignees.FirstOrDefault(assignee => excluded.Contains(assignee.Person)) is not { } involved)
                 continue;
             var reason = Refusal.Involved(involved.Name).Sentence.Vi;
             var others = Run.Routing.Assignees(Definition.Step(item.Step), State.Tokens[item.Token]);
@@ -105,9 +105,9 @@ internal sealed class Involvement(Run run) : RunPart(run)
                         item.Id,
                         By.Person ?? default,
                         reason,
-                        sheet.First.All(assignee => never.Contains(assignee.Person))
+                        sheet.First.All(assignee => excluded.Contains(assignee.Person))
                             ? others
-                            : [.. sheet.First.Where(assignee => !never.Contains(assignee.Person))],
+                            : [.. sheet.First.Where(assignee => !excluded.Contains(assignee.Person))],
                         new Returned(item.Step, By.Name, reason, Now)
                     )
                 );
@@ -132,7 +132,7 @@ internal sealed class Involvement(Run run) : RunPart(run)
     {
         if (State.Circle is null)
             return;
-        var never = Excluded;
+        var excluded = Excluded;
         var named = Definition
             .Nodes.Values.OfType<HumanStep>()
             .SelectMany(node => node.Who)
@@ -159,12 +159,12 @@ internal sealed class Involvement(Run run) : RunPart(run)
 
         void Refuse(string path, Value value)
         {
-            if (value.Whole is { } id && never.Contains(new PersonId(id)) && !errors.Has(path))
+            if (value.Whole is { } id && excluded.Contains(new PersonId(id)) && !errors.Has(path))
                 errors.Add(path, Refusal.Involved(Run.Names.NameOf(new PersonId(id))).Sentence);
         }
     }
 
-    /// <summary>The people who may handle nothing in this case: the person concerned and the others who are involved.</summary>
+    /// <summary>The people who may handle nothing in this case: the subject and the others who are involved.</summary>
     internal ImmutableHashSet<PersonId> Excluded
     {
         get

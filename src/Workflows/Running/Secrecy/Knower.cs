@@ -3,8 +3,10 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>A dated row of a circle: somebody who may know a need-to-know case, or who never may.</summary>
-/// <param name="Person">null: whoever holds an inspection post of the organisation, or with <see cref="Keeps"/> a post of its organisation board</param>
+/// <summary>A dated row of a circle, which is the access list of a restricted case. It grants or denies access.</summary>
+/// <param name="Person">
+/// null: whoever holds an inspection post of the organisation, or with <see cref="Keeps"/> a post of its organisation board
+/// </param>
 /// <param name="Role">the post through which the person joined the circle; losing it ends the access</param>
 /// <param name="Organisation">the organisation for which the person acts in the case</param>
 /// <param name="As">
@@ -50,7 +52,7 @@ public sealed record Knower(
         (Person, Role, Organisation, As, Step) == (other.Person, other.Role, other.Organisation, other.As, other.Step);
 }
 
-/// <summary>The circle of the case has changed.</summary>
+/// <summary>The people with access to the case have changed.</summary>
 /// <param name="In">rows that are new, or whose end has changed</param>
 /// <param name="Out">rows that have ended</param>
 public sealed record CircleChanged(ImmutableArray<Knower> In, ImmutableArray<int> Out) : CaseEvent

@@ -23,7 +23,7 @@ public sealed record AgendaItem(CaseId Case, int WorkItem, string Number, Text M
 /// <summary>How a sitting deals with an item.</summary>
 public static class ItemWays
 {
-    /// <summary>The field of an entry that names the way.</summary>
+    /// <summary>The field of an entry that says how the item is dealt with.</summary>
     public const string Field = "way";
 
     public const string Block = "block",

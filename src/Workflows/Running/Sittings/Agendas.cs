@@ -61,12 +61,12 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
     /// <summary>Whether the actor has work in the sitting, or convenes or holds it.</summary>
     private bool KeepsAgendaOf(Sitting sitting) =>
         State.WorkItems.Values.Any(item =>
-            item.Assignees.Any(holder => holder.Person == By.Person)
+            item.Assignees.Any(assignee => assignee.Person == By.Person)
             || Run.Rights.IsOnBehalf(Definition.Step(item.Step))
         )
         || sitting
             .Step.Who.SelectMany(who => Run.Routing.Assignees(who, null))
-            .Any(holder => holder.Person == By.Person);
+            .Any(assignee => assignee.Person == By.Person);
 
     /// <summary>Requires and returns the reason for adding an item; null if nobody is invited yet, so that no reason is needed.</summary>
     private static string? ReasonToAdd(Sitting sitting, string? reason)
@@ -80,7 +80,7 @@ internal sealed class Agendas(Run run) : RunPart(run), IWaiting
     internal Sitting? SittingOf(CaseId id)
     {
         var other = Facts.OtherCase(id);
-        return Facts.Drawings?.Invoke(other.DefinitionVersion) is { } drawing ? Sitting.Of(other, drawing) : null;
+        return Facts.Drawings?.Invoke(other.DefinitionVersion) is { } definition ? Sitting.Of(other, definition) : null;
     }
 
     // The vote keeps its place. The sitting cannot enter it while its case is suspended.

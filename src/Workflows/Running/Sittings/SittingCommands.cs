@@ -14,7 +14,7 @@ public sealed record PlaceAtSitting(int WorkItem, CaseId Sitting, int Before, st
 /// <param name="Data">the vote's form without its day and its counts</param>
 public sealed record AskInWriting(int WorkItem, JsonElement Data) : WorkItemCommand(WorkItem);
 
-/// <summary>A member answers. The holder of the vote may enter an answer that came on paper.</summary>
+/// <summary>A member answers. The assignee of the vote may enter an answer that came on paper.</summary>
 public sealed record AnswerInWriting(int WorkItem, PersonId Member, string Answer, string? Remark)
     : WorkItemCommand(WorkItem);
 

@@ -26,11 +26,11 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
     internal WaitingVote AsWaitingVote(WorkItem item)
     {
         var step = Definition.Step(item.Step);
-        var drawn = Run.Offers.Drawn(step);
+        var prefill = Run.Offers.Drawn(step);
         var ofSheet = step.OwnFields.Select(field => field.Id);
         var asksForMore = step
             .Fields.ExceptBy(ofSheet, field => field.Id)
-            .Any(field => field.Required && !drawn.ContainsKey(field.Id));
+            .Any(field => field.Required && !prefill.ContainsKey(field.Id));
         var mayBeOpen = WaitingVote.MayBeOpen(State, step, VoteSheetFields.MemberCard);
         return new(
             SeatOfVote(item),
@@ -54,22 +54,25 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
             Refusal.AlreadyDone
         );
         RefuseUnless(SeatOfVote(item) == call.Seat, OtherBody);
-        var way = Value.TextAt(done.Data, ItemWays.Field) ?? ItemWays.Own;
-        if (way == ItemWays.PutOff)
+        var treatment = Value.TextAt(done.Data, ItemWays.Field) ?? ItemWays.Own;
+        if (treatment == ItemWays.PutOff)
             return PutOffAtSitting(item, done.Data, call.Link);
-        RefuseUnless(way is ItemWays.Own or ItemWays.Block, Refusal.UnknownOutcome);
-        RefuseUnless(way == ItemWays.Own || WaitingVote.MayBeOpen(State, step, VoteSheetFields.MemberCard), NotInBlock);
+        RefuseUnless(treatment is ItemWays.Own or ItemWays.Block, Refusal.UnknownOutcome);
+        RefuseUnless(
+            treatment == ItemWays.Own || WaitingVote.MayBeOpen(State, step, VoteSheetFields.MemberCard),
+            NotInBlock
+        );
 
         var form = Run.Offers.Drawn(step);
-        if (way == ItemWays.Own)
+        if (treatment == ItemWays.Own)
             Offers.Lay(form, done.Data, step);
         var sheet = new ItemSheet(new StepContext(Run, step, item) { Typed = call.Form }, call.Link.Item);
         var errors = new Errors([]);
         sheet.FillHead(form, errors);
-        sheet.FillCounts(form, withoutObjection: way == ItemWays.Block, errors);
+        sheet.FillCounts(form, withoutObjection: treatment == ItemWays.Block, errors);
         RefuseOn(errors);
 
-        var how = item.Assignees.FirstOrDefault(holder => holder.Person == By.Person)?.How ?? AsSitting;
+        var how = item.Assignees.FirstOrDefault(assignee => assignee.Person == By.Person)?.How ?? AsSitting;
         return Run.Completion.Enter(item, step, done with { Data = JsonSerializer.SerializeToElement(form) }, how);
     }
 
@@ -98,7 +101,7 @@ internal sealed class SittingVotes(Run run) : RunPart(run)
         if (!sitting.HasResults)
             return;
         new ItemSheet(context with { Typed = sitting.Form }, link.Item, isBefore: true).FillHead(start, new Errors([]));
-        // the second person is admitted to the circle, so the holder must choose that person again
+        // the second person gains access to the case, so the assignee must choose that person again
         start.Remove(VoteSheetFields.SecondPerson);
     }
 

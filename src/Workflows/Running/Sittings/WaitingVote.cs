@@ -16,7 +16,7 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
     public static bool MayJoin(CaseState @case, HumanStep step) =>
         IsAt(step) && (step.FitsSittingForm || IsRestricted(@case, step));
 
-    /// <summary>Whether only a circle may know of the vote, or of its outcome.</summary>
+    /// <summary>Whether the vote or its outcome is restricted.</summary>
     public static bool IsRestricted(CaseState @case, HumanStep step) =>
         @case.Circle is not null
         || @case.Class.IsNeedToKnow()
@@ -36,6 +36,7 @@ public sealed record WaitingVote(Seat? Seat, bool FitsBlock) : OfferResult
             _ => null,
         };
 
+    /// <summary>Returns the task as a waiting vote, or the facts that must be loaded first.</summary>
     public static OfferResult Look(CaseState @case, Definition definition, Facts facts, int workItem, Instant now)
     {
         try

@@ -75,6 +75,6 @@ public sealed record TimeToAnswer(DateOnly From, Duration Length)
 /// <param name="Answer">null: the member has not answered</param>
 public sealed record AskedMember(PersonId Person, string Name, string? Answer = null, string? Remark = null)
 {
-    /// <summary>The holder of the vote has entered the answer.</summary>
+    /// <summary>The assignee of the vote has entered the answer.</summary>
     public bool OnPaper { get; init; }
 }

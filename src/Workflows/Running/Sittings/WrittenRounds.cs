@@ -94,11 +94,11 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
             || Today > round.Until
         )
             return Decision.Refuse(AnswersOver);
-        var member = round.Members.FirstOrDefault(asked => asked.Person == answer.Member)
+        var member = round.Members.FirstOrDefault(voter => voter.Person == answer.Member)
             ?? throw new RefusedException(Refusal.NotYours);
         var onPaper = member.Person != By.Person;
-        var hasAnsweredHimself = member is { Answer: not null, OnPaper: false };
-        RefuseUnless(!onPaper || round.IsKeptBy(By.Person) && !hasAnsweredHimself, Refusal.NotYours);
+        var hasAnsweredDirectly = member is { Answer: not null, OnPaper: false };
+        RefuseUnless(!onPaper || round.IsKeptBy(By.Person) && !hasAnsweredDirectly, Refusal.NotYours);
         RefuseUnless(
             answer.Answer is WrittenRound.Agree or WrittenRound.Disagree or WrittenRound.Discuss,
             Refusal.At("answer", "invalid", new("Đề nghị chọn một ý kiến.", "Choose an answer."))
@@ -134,7 +134,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
                 )
                 : new($"Đồng chí {member.Name} đã cho ý kiến.", $"{member.Name} has answered.")
         );
-        if (round.Members.All(asked => asked.Answer is not null))
+        if (round.Members.All(voter => voter.Answer is not null))
             CountAnswers(State.WorkItems[item.Id], Today);
         return Accept(Nothing);
     }
@@ -150,7 +150,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     }
 
     /// <summary>
-    /// Updates the round's holders and members. A member who has lost the seat is no longer asked, and that member's
+    /// Updates the round's assignees and members. A member who has lost the seat is no longer asked, and that member's
     /// answer does not count.
     /// </summary>
     private void FollowAskedMembers(WorkItem item)
@@ -158,26 +158,26 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         var round = item.InWriting!;
         var step = Definition.Step(item.Step);
         var seated = Run.Bodies.BaseOf(step.Voters!, Today).Counted.Select(member => member.Member).ToHashSet();
-        var gone = round.Members.RemoveAll(member => seated.Contains(member.Person));
+        var leavers = round.Members.RemoveAll(member => seated.Contains(member.Person));
         var holders = HoldersOf(item);
-        if (gone.IsEmpty && holders.SequenceEqual(round.Holders))
+        if (leavers.IsEmpty && holders.SequenceEqual(round.Holders))
             return;
 
-        var names = string.Join(", ", gone.Select(member => member.Name));
-        Text words = gone.IsEmpty
+        var names = string.Join(", ", leavers.Select(member => member.Name));
+        Text words = leavers.IsEmpty
             ? new("Người theo dõi việc xin ý kiến đã thay đổi.", "Somebody else keeps the asking now.")
             : new(
                 $"Đồng chí {names} không còn trong tập thể được hỏi; ý kiến đã gửi, nếu có, không được tính.",
                 $"{names} no longer sits in the body that is asked. An answer that was given does not count."
             );
-        round = round with { Holders = holders, Members = round.Members.RemoveRange(gone) };
+        round = round with { Holders = holders, Members = round.Members.RemoveRange(leavers) };
         ChangeRound(item, round, words);
-        if (State.Status == CaseStatus.Running && round.Members.All(asked => asked.Answer is not null))
+        if (State.Status == CaseStatus.Running && round.Members.All(voter => voter.Answer is not null))
             CountAnswers(State.WorkItems[item.Id], Today < round.Until ? Today : round.Until);
     }
 
     /// <summary>Nobody can answer in a suspended case, so the members get those working days back.</summary>
-    private void Prolong(DateOnly suspendedOn)
+    private void ExtendAfterSuspension(DateOnly suspendedOn)
     {
         foreach (
             var item in State.WorkItems.Values.Where(open =>
@@ -220,7 +220,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         }
     }
 
-    /// <summary>The members were told another day, so those who have not answered are notified.</summary>
+    /// <summary>The members were given another date, so those who have not answered are notified.</summary>
     private void MoveLastDay(WorkItem item, WrittenRound round, Text words, string? reason = null)
     {
         Emit(new WrittenRoundChanged(item with { InWriting = round }, words, reason));
@@ -265,8 +265,8 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         {
             Members = [.. round.Members.Select(member => member with { Answer = WrittenRound.Agree })],
         };
-        var tried = EnterAnswers(item, unanimous, Today);
-        RefuseUnless(tried.Answer.Outcome != Answer.Rerouted, SittingVotes.OtherBody);
+        var trial = EnterAnswers(item, unanimous, Today);
+        RefuseUnless(trial.Answer.Outcome != Answer.Rerouted, SittingVotes.OtherBody);
     }
 
     private void CountAnswers(WorkItem item, DateOnly closingDay)
@@ -287,9 +287,9 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         {
             Run.Adopt(EnterAnswers(State.WorkItems[item.Id], round, closingDay));
         }
-        catch (Exception refused) when (refused is RefusedException or Rules.RuleFaultException)
+        catch (Exception exception) when (exception is RefusedException or Rules.RuleFaultException)
         {
-            // The form now lacks something, such as a reason for being late. The work stays open for its holder, with the form prefilled.
+            // The form now lacks something, such as a reason for being late. The work stays open for its assignee, with the form prefilled.
         }
     }
 
@@ -320,7 +320,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
         Emit(new WrittenRoundChanged(waiting, words));
     }
 
-    /// <summary>Who holds the vote today. Where the rules name nobody, as after a merger, the keepers of the round do.</summary>
+    /// <summary>Today's assignees of the vote. Where the rules name nobody, as after a merger, the round keeps its assignees.</summary>
     private ImmutableArray<Assignee> HoldersOf(WorkItem item) =>
         Run.Routing.HoldersToday(item with { Assignees = item.InWriting!.Holders });
 
@@ -340,7 +340,7 @@ internal sealed class WrittenRounds(Run run) : RunPart(run), IWaiting
     // The round stays open, and the engine refuses answers until the case is resumed.
     void IWaiting.OnSuspension(string reason) { }
 
-    void IWaiting.OnResumption(DateOnly suspendedOn, string reason) => Prolong(suspendedOn);
+    void IWaiting.OnResumption(DateOnly suspendedOn, string reason) => ExtendAfterSuspension(suspendedOn);
 
     // The committee that has asked goes on asking, but the new cell may have other days off.
     void IWaiting.OnMoveToCell(CellMove move) => Recount(move.Reason);

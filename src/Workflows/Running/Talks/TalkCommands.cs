@@ -1,7 +1,7 @@
 namespace Procedures.Running;
 
 /// <summary>
-/// Asks a colleague about an open or closed case. The person concerned and people outside the circle cannot be asked. The host checks that
+/// Asks a colleague about an open or closed case. The subject and people without access cannot be asked. The host checks that
 /// the colleague has an account and sees the case. A repeated question is accepted and not asked again.
 /// </summary>
 /// <param name="Id">a new id, from the host</param>

@@ -123,11 +123,11 @@ internal sealed class CaseJoining(Run run) : RunPart(run)
             data.Remove(file.Id);
         // this case may be older than the other one, and so be late when the other is not
         if (
-            step.Deadline?.BreachReason is { } late
-            && data[late] is null
+            step.Deadline?.BreachReason is { } reasonField
+            && data[reasonField] is null
             && Run.Deadlines.LateDeadline(item, step) is not null
         )
-            data[late] = $"Trả lời cùng hồ sơ {alike.With}.";
+            data[reasonField] = $"Trả lời cùng hồ sơ {alike.With}.";
         var completion = CompleteWorkItem.Of(item.Id, alike.Outcome, JsonSerializer.SerializeToElement(data), By);
         return Run.Completion.Complete(completion with { Comment = alike.Comment });
     }

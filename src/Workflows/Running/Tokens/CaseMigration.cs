@@ -6,7 +6,7 @@ namespace Procedures.Running;
 /// <summary>
 /// Migrates a running case to another version of its procedure, deliberately and with a reason. The run's definition is
 /// the new one. A work item continues if its step still exists. Otherwise the mapping names the step that replaces it.
-/// Deadlines that are drawn differently are recounted.
+/// Deadlines that are configured differently are recounted.
 /// </summary>
 internal sealed class CaseMigration(Run run) : RunPart(run)
 {
@@ -27,8 +27,8 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             .ToImmutableSortedDictionary(node => node, node => PlaceOf(node, migrate), StringComparer.Ordinal);
         var deadlinesBefore = State.Deadlines;
         // a case that has already been opened to everybody does not become secret again
-        var isEased = State.Class < migrate.From.Class;
-        var redrawn = DrawnNodes.Redrawn(migrate.From, Definition);
+        var isDeclassified = State.Class < migrate.From.Class;
+        var changedNodes = DrawnNodes.Redrawn(migrate.From, Definition);
         Emit(
             new CaseMigrated(
                 State.DefinitionVersion,
@@ -36,7 +36,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 Definition.Version,
                 migrate.Reason.Trim(),
                 places.Where(pair => pair.Key != pair.Value).ToImmutableSortedDictionary(StringComparer.Ordinal),
-                Definition.Class > State.Class && !isEased ? Definition.Class : State.Class,
+                Definition.Class > State.Class && !isDeclassified ? Definition.Class : State.Class,
                 [.. Definition.Dossier.Select(line => line.Code).Where(code => !State.Dossier.ContainsKey(code))],
                 [
                     .. State
@@ -47,19 +47,19 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 ]
             )
             {
-                HasCircle = Definition.HasCircle && !isEased,
-                Redrawn = redrawn,
+                HasCircle = Definition.HasCircle && !isDeclassified,
+                Redrawn = changedNodes,
             }
         );
         foreach (var token in State.Tokens.Values)
-            CarryOver(token, places[token.Node], !redrawn.Contains(token.Node), migrate.Reason);
+            MigrateToken(token, places[token.Node], !changedNodes.Contains(token.Node), migrate.Reason);
         MigrateOtherDeadlines(migrate);
         foreach (var deadline in DeadlinesMovedSince(deadlinesBefore))
             Run.DeadlineMigration.NotifyHandlers(deadline, deadlinesBefore[deadline.Id].Due);
         if (State.Status == CaseStatus.Running)
             Run.Settle();
         if (
-            redrawn.IsEmpty
+            changedNodes.IsEmpty
             && State.Dossier.Keys.SequenceEqual(Run.Before!.Dossier.Keys)
             && State.Class == Run.Before.Class
         )
@@ -115,7 +115,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
             )
         );
         Run.DeadlineMigration.FollowDrawnReminders();
-        // notices that still wait for the morning mail are dropped; whoever has read about the new day is notified that
+        // notices that still wait for the morning email are dropped; whoever has read about the new date is notified that
         // the old one applies
         foreach (var deadline in DeadlinesMovedSince(deadlinesBefore))
             Run.DeadlineMigration.NotifyHandlers(
@@ -128,13 +128,13 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Returns the node of the new drawing at which a token waits: the mapped node, or else the same node if it can hold the token.
+    /// Returns the node of the new workflow at which a token waits: the mapped node, or else the same node if it can hold the token.
     /// </summary>
     private string PlaceOf(string node, MigrateCase migrate)
     {
         var place = migrate.Mapping.GetValueOrDefault(node, node);
         var name = migrate.From.Nodes.GetValueOrDefault(node)?.Label ?? new Text(node);
-        var holds = Definition.Nodes.GetValueOrDefault(place) switch
+        var canHoldToken = Definition.Nodes.GetValueOrDefault(place) switch
         {
             { Holds: true } or FlowJoin or FlowFork => true,
             // any other node will do if it forked by two lines of one port, or if the token is parked there
@@ -146,7 +146,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
         var norMapped =
             place == node ? (Vi: "", En: "") : (Vi: $" và cũng không có bước “{place}”", En: $", nor “{place}”");
         RefuseUnless(
-            holds,
+            canHoldToken,
             Refusal.At(
                 $"mapping.{node}",
                 "step-vanished",
@@ -156,7 +156,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
                 )
             )
         );
-        // otherwise what only a circle could see would become visible to others
+        // otherwise restricted content would become visible to others
         RefuseUnless(
             (migrate.From.Nodes.GetValueOrDefault(node) as HumanStep)?.Class.IsNeedToKnow() != true
                 || (Definition[place] as HumanStep)?.Class.IsNeedToKnow() == true
@@ -174,7 +174,7 @@ internal sealed class CaseMigration(Run run) : RunPart(run)
     }
 
     /// <param name="isSame">the new version has not changed the token's node</param>
-    private void CarryOver(Token token, string place, bool isSame, string reason)
+    private void MigrateToken(Token token, string place, bool isSame, string reason)
     {
         if (!State.Tokens.ContainsKey(token.Id))
             return;

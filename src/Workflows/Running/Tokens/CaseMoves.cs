@@ -19,21 +19,21 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
             : null;
 
     /// <summary>
-    /// Moves the case as a person would. The drawn move is raised if it requires no input; otherwise the case moves without it. Returns
-    /// false if no drawn move applies any more (the cell has already voted on the member). The case then finishes where it is.
+    /// Moves the case as a person would. The configured move is raised if it requires no input; otherwise the case moves without it.
+    /// Returns false if no configured move applies any more (the cell has already voted on the member). The case then finishes where it is.
     /// </summary>
     internal bool FollowsTo(OrganisationId cell, string reason)
     {
         MovesTo = cell;
         var move = new MoveCase(cell, reason, Today) { By = By };
         var interrupt = Run.Interrupts.Fitting(move);
-        if (interrupt is null && Definition.Interrupts.Any(otherInterrupt => otherInterrupt.Command == "move"))
+        if (interrupt is null && Definition.Interrupts.Any(candidate => candidate.Command == "move"))
         {
             MovesTo = null;
             Run.Names.LookUpSubject();
             return false;
         }
-        if (interrupt is not null && AsksForNothing(interrupt, move))
+        if (interrupt is not null && NeedsNoInput(interrupt, move))
             Emit(
                 new InterruptRaised(
                     interrupt.Id,
@@ -58,7 +58,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
         return true;
     }
 
-    private bool AsksForNothing(Interrupt interrupt, MoveCase move)
+    private bool NeedsNoInput(Interrupt interrupt, MoveCase move)
     {
         var values = new CaseValues(Run, interrupt.Id, Interrupts.DataOf(move), move.On, []);
         return interrupt.Fields.All(field => !field.Required && field.RequiredWhen?.Holds(values) != true);
@@ -77,7 +77,7 @@ internal sealed class CaseMoves(Run run) : RunPart(run)
         Facts
             .Organisations.AncestorsAt(organisation, Today)
             .Prepend(organisation)
-            .LastOrDefault(otherOrganisation => otherOrganisation != Facts.Organisations.Root, organisation);
+            .LastOrDefault(unit => unit != Facts.Organisations.Root, organisation);
 
     internal Decision MoveCase(MoveCase move)
     {

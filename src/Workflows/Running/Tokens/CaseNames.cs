@@ -6,10 +6,10 @@ namespace Procedures.Running;
 /// <summary>The name of a case, and the names of the people in it.</summary>
 internal sealed class CaseNames(Run run) : RunPart(run)
 {
-    private const int LongestTitle = 160;
+    private const int MaxTitleLength = 160;
 
     /// <summary>More names than fit into a title. The others are not looked up.</summary>
-    private const int MostRowsInTitle = 30;
+    private const int MaxRowsInTitle = 30;
 
     /// <summary>Cases about organisations that were opened without their name get it with the next step.</summary>
     internal void NameSubject()
@@ -33,7 +33,7 @@ internal sealed class CaseNames(Run run) : RunPart(run)
         Name(isColumn ? WordsOfRows(field, value.Items) : WordsOf(field, value));
     }
 
-    /// <summary>A case that is called after the members on its list gets their names as soon as it is opened for them.</summary>
+    /// <summary>A case that is named after the members on its list gets their names as soon as it is opened for them.</summary>
     internal void NameAfterFirstForm()
     {
         foreach (var item in State.WorkItems.Values)
@@ -42,7 +42,7 @@ internal sealed class CaseNames(Run run) : RunPart(run)
                 continue;
             if (TitleFieldOf(Definition.Step(item.Step)) is not [var list, { Type: FieldType.Member } column])
                 continue;
-            var rows = Value.At(form, list.Id).Items.OfType<ObjectValue>().Take(MostRowsInTitle);
+            var rows = Value.At(form, list.Id).Items.OfType<ObjectValue>().Take(MaxRowsInTitle);
             var members = rows.Select(row => Value.At(row.Json, column.Id));
             // nobody has checked this form yet, so it must not reveal the name of somebody from elsewhere
             Name(WordsOfRows(column, members.Where(BelongsHere)));
@@ -55,11 +55,11 @@ internal sealed class CaseNames(Run run) : RunPart(run)
         && Facts.Organisations.IsWithin(record.Cell, State.Organisation, Today);
 
     /// <summary>
-    /// Returns the field of this step that names the case, or a repeat and its column. Need-to-know and private values never do.
+    /// Returns the field of this step that names the case, or a repeat and its column. Restricted and private values never do.
     /// </summary>
     private Field[] TitleFieldOf(HumanStep step)
     {
-        if (Definition.Title?.Split('.') is not [var named, var id, .. var columnId] || named != step.Id)
+        if (Definition.Title?.Split('.') is not [var stepId, var id, .. var columnId] || stepId != step.Id)
             return [];
         if (step.Class.IsNeedToKnow() || step.Field(id) is not { } field)
             return [];
@@ -69,13 +69,13 @@ internal sealed class CaseNames(Run run) : RunPart(run)
     }
 
     private string WordsOfRows(Field column, IEnumerable<Value> cells) =>
-        string.Join(", ", cells.Take(MostRowsInTitle).Select(cell => WordsOf(column, cell)).Distinct());
+        string.Join(", ", cells.Take(MaxRowsInTitle).Select(cell => WordsOf(column, cell)).Distinct());
 
     private void Name(string typed)
     {
         var words = string.Join(' ', typed.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-        if (words.Length > LongestTitle)
-            words = words[..LongestTitle].TrimEnd() + "…";
+        if (words.Length > MaxTitleLength)
+            words = words[..MaxTitleLength].TrimEnd() + "…";
         if (words.Length > 0 && words != State.Title)
             Emit(new CaseNamed(words));
     }

@@ -9,7 +9,7 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
 {
     internal Decision Open(OpenCase open)
     {
-        // a suggestion of the morning may name a cell that has merged since
+        // a suggestion from the morning job may name a cell that has merged since
         var successor = Facts.Organisations.SuccessorAt(open.Organisation, Today);
         if (successor is { } cell && open.Subject.Kind != Subject.OrganisationKind)
             open = open with { Organisation = cell };
@@ -28,9 +28,9 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
         );
         if (
             subject is { Kind: Subject.Applicant, Facts.BirthDate: { } born }
-            && Run.BirthDates.WrongBirth(born) is { } wrong
+            && Run.BirthDates.WrongBirth(born) is { } error
         )
-            throw new RefusedException(Refusal.At("subject.birthDate", "invalid", wrong));
+            throw new RefusedException(Refusal.At("subject.birthDate", "invalid", error));
         Emit(
             new CaseOpened(
                 open.Id,
@@ -99,8 +99,8 @@ internal sealed class CaseOpening(Run run) : RunPart(run)
 
     /// <summary>Returns a new case number, or the number of the asking case followed by a serial number.</summary>
     private string NumberOf(OpenCase open) =>
-        open.Parent is { Given: { } given } parent && given.TryGetValue(AnswerDrawing.Number, out var asking)
-            ? $"{asking.GetString()}-{Campaigns.ScopeKey.Of(parent.Row).Id}"
+        open.Parent is { Given: { } given } parent && given.TryGetValue(AnswerDrawing.Number, out var parentNumber)
+            ? $"{parentNumber.GetString()}-{Campaigns.ScopeKey.Of(parent.Row).Id}"
             : $"{Definition.Prefix} {Today.Year}/{Facts.NextCaseNumber(Definition.Prefix, Today.Year):0000}";
 
     private bool MayStart() =>

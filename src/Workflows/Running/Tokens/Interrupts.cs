@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>What a drawing lets happen at any time: a withdrawal, a move or a named event.</summary>
+/// <summary>What a workflow lets happen at any time: a withdrawal, a move or a named event.</summary>
 internal sealed class Interrupts(Run run) : RunPart(run)
 {
     internal Decision Withdraw(Withdraw withdraw)
@@ -50,12 +50,12 @@ internal sealed class Interrupts(Run run) : RunPart(run)
                 raise.Reason,
                 raise.On,
                 until.Of(new CaseValues(Run, interrupt.Id, data, raise.On, [])).Day,
-                drawn: true
+                byWorkflow: true
             );
         return Accept(Nothing);
     }
 
-    /// <summary>Returns the first drawn interrupt that fits the command. For an event, its id must match too.</summary>
+    /// <summary>Returns the first configured interrupt that fits the command. For an event, its id must match too.</summary>
     internal Interrupt? Fitting(InterruptCommand command) =>
         Definition.Interrupts.FirstOrDefault(interrupt =>
             command switch
@@ -155,7 +155,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         Run.Sequels.Open(interrupt.Id, interrupt.Opens, values);
     }
 
-    /// <summary>Closes what is open (of the target's branch alone where drawn so) and goes on at the target.</summary>
+    /// <summary>Closes the open work and continues at the target. With <c>BranchOnly</c>, it closes only the target's branch.</summary>
     internal void StartAgainAt(Interrupt interrupt, string target)
     {
         var scope = 0;
@@ -200,7 +200,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
         if (Fitting(command) is not { } interrupt)
             return new OfferedInterrupt(null, ImmutableSortedDictionary<string, ImmutableArray<FieldOption>>.Empty);
         var values = new CaseValues(Run, interrupt.Id, DataOf(command), command.On, []);
-        var asked = interrupt with
+        var offered = interrupt with
         {
             Fields =
             [
@@ -213,7 +213,7 @@ internal sealed class Interrupts(Run run) : RunPart(run)
             ],
         };
         return new OfferedInterrupt(
-            asked,
+            offered,
             Offers.Options(
                 new TaskStep(interrupt.Id, interrupt.Name) { Fields = interrupt.Fields },
                 values,

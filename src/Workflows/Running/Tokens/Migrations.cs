@@ -6,15 +6,15 @@ internal static class Migrations
     /// <summary>Returns the migrations after an entry, without those that were undone.</summary>
     public static IEnumerable<CaseMigrated> After(int entry, IEnumerable<CaseEntry> history)
     {
-        var standing = new Stack<CaseMigrated>();
-        foreach (var @event in history.Where(written => written.Number > entry).SelectMany(written => written.Events))
+        var migrations = new Stack<CaseMigrated>();
+        foreach (var @event in history.Where(stored => stored.Number > entry).SelectMany(stored => stored.Events))
         {
             if (@event is CaseMigrated migrated)
-                standing.Push(migrated);
+                migrations.Push(migrated);
             else if (@event is MigrationUndone)
-                standing.TryPop(out _);
+                migrations.TryPop(out _);
         }
-        return standing;
+        return migrations;
     }
 
     public static bool HasRedrawn(this CaseMigrated migrated, string step) => migrated.Redrawn?.Contains(step) != false;

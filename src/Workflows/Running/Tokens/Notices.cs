@@ -4,10 +4,10 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Sends the mail of a notice step.</summary>
+/// <summary>Sends the email of a notice step.</summary>
 internal sealed class Notices(Run run) : RunPart(run)
 {
-    /// <param name="row">the row's values, if there is one mail for each row; null: one mail for all</param>
+    /// <param name="row">the row's values, if there is one email for each row; null: one email for all</param>
     private IEnumerable<Recipient> RecipientsOf(Who who, OrganisationId? acting, IValues? row = null)
     {
         if (who is { Every: true, Role: { } role })

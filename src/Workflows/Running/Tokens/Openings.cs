@@ -111,7 +111,7 @@ public static class Openings
 
     /// <summary>
     /// Returns the periods for which anything can be suggested today. If there is none, no subject needs checking. Null
-    /// if the answer depends on the subject, or if the drawing reads today's date.
+    /// if the answer depends on the subject, or if the workflow reads today's date.
     /// </summary>
     public static string? PeriodsToSuggest(Definition definition, Facts facts, Instant now)
     {
@@ -126,7 +126,7 @@ public static class Openings
     }
 }
 
-/// <summary>Evaluates the drawn openings for a member or an organisation, period by period, before there is a case.</summary>
+/// <summary>Evaluates the configured openings for a member or an organisation, period by period, before there is a case.</summary>
 internal sealed class OpeningCheck(
     Definition definition,
     Facts facts,
@@ -147,20 +147,24 @@ internal sealed class OpeningCheck(
 
     private DateOnly Today => now.Day;
     private OrganisationId Place => subject.Organisation ?? organisation;
-    private IEnumerable<Opening> Own =>
+    private IEnumerable<Opening> OpeningsForSubject =>
         definition.Start.Openings.Where(opening =>
             opening.OfOrganisations == (subject.Kind == Subject.OrganisationKind)
         );
 
     /// <summary>Returns the occasions to open today: their day has come, and they may still be entered.</summary>
     public IEnumerable<Occasion> Due(DateOnly since, Func<string, bool> had) =>
-        Due(Own.Where(opening => opening.Suggest is null), since, had).Select(due => due.Occasion);
+        Due(OpeningsForSubject.Where(opening => opening.Suggest is null), since, had).Select(due => due.Occasion);
 
     public IEnumerable<Suggestion> Suggested(DateOnly since)
     {
-        foreach (var (opening, occasion) in Due(Own.Where(opening => opening.Suggest is not null), since, _ => false))
+        foreach (
+            var (opening, occasion) in Due(OpeningsForSubject.Where(opening => opening.Suggest is not null), since, _ =>
+                false
+            )
+        )
         {
-            var run = Begin(occasion);
+            var run = TrialRun(occasion);
             var values = ValuesOf(run, Today);
             var to = opening
                 .Suggest!.To.Where(who => who.Role is not null && who.When?.Holds(values) != false)
@@ -193,7 +197,7 @@ internal sealed class OpeningCheck(
     public string? OpenPeriods()
     {
         Opening[] suggested = [.. definition.Start.Openings.Where(opening => opening.Suggest is not null)];
-        if (suggested.Any(DependsOnWhom))
+        if (suggested.Any(DependsOnSubject))
             return null;
         var open = string.Join(
             ' ',
@@ -205,11 +209,11 @@ internal sealed class OpeningCheck(
                         .Select(period => $"{indexed.Index}/{period?.Id}")
                 )
         );
-        var looksAtToday = suggested
+        var readsToday = suggested
             .SelectMany(opening => opening.Scope.References)
             .Concat(definition.Terms.Values.SelectMany(term => term.References))
             .Any(reference => !reference.IsRule && reference.Name == "today");
-        return open.Length > 0 && looksAtToday ? null : open;
+        return open.Length > 0 && readsToday ? null : open;
     }
 
     /// <summary>The periods around today, and those in which an opening's day has come and its last day has not passed; null where that depends on the subject.</summary>
@@ -227,12 +231,12 @@ internal sealed class OpeningCheck(
             )
             .ToArray();
         // an organisation with its own working calendar may have different days
-        var depends =
+        var dependsOnSubject =
             facts.Calendars.Edits.Any(edit => edit.Organisation is not null)
-            || openings.Any(opening => opening.Every is null || !opening.Once.IsEmpty || DependsOnWhom(opening));
+            || openings.Any(opening => opening.Every is null || !opening.Once.IsEmpty || DependsOnSubject(opening));
         return (
             [.. near.Select(opening => opening.Period.Id).Distinct()],
-            depends
+            dependsOnSubject
                 ? null
                 :
                 [
@@ -243,7 +247,7 @@ internal sealed class OpeningCheck(
         );
     }
 
-    private static bool DependsOnWhom(Opening opening) =>
+    private static bool DependsOnSubject(Opening opening) =>
         new[] { opening.On, opening.Planned, opening.Closes }
             .OfType<Term>()
             .SelectMany(term => term.References)
@@ -279,7 +283,7 @@ internal sealed class OpeningCheck(
     private IEnumerable<Occasion> OfRecords(Opening opening) =>
         opening.Records is not { } kind
             ? []
-            : Begin(null)
+            : TrialRun(null)
                 .RegisterValues.OccasionsOfRecords(kind)
                 .Where(occasion => opening.Scope.Holds(Values(Today, occasion)))
                 .Select(occasion => occasion with { Closes = opening.Closes?.Of(Values(Today, occasion)).Day });
@@ -295,9 +299,9 @@ internal sealed class OpeningCheck(
     /// </summary>
     public Occasion? ByHand(string? period)
     {
-        if (Own.SelectMany(OfRecords).FirstOrDefault() is { } ofRecord)
+        if (OpeningsForSubject.SelectMany(OfRecords).FirstOrDefault() is { } ofRecord)
             return ofRecord;
-        foreach (var opening in Own.Where(opening => opening.Records is null))
+        foreach (var opening in OpeningsForSubject.Where(opening => opening.Records is null))
         {
             var named = opening.Every is { } every ? In(every, period)?.Period : null;
             if ((opening.Every is null || named is not null) && IsInScope(opening, named))
@@ -314,7 +318,7 @@ internal sealed class OpeningCheck(
 
     /// <summary>Whether any opening is for this subject and period, as far as can be known today.</summary>
     public bool IsInScope(Period? period) =>
-        Own.Any(opening => (opening.Every is null) == (period is null) && IsInScope(opening, period));
+        OpeningsForSubject.Any(opening => (opening.Every is null) == (period is null) && IsInScope(opening, period));
 
     public bool HoldsToday(Condition condition) => condition.Holds(Values(Today));
 
@@ -330,9 +334,9 @@ internal sealed class OpeningCheck(
         var last = Today < period.End || opening.Suggest is not null ? Today : period.End;
         if (!Holds(opening, last, period))
             return false;
-        if (opening.MinDays is not { } least)
+        if (opening.MinDays is not { } minDaysRule)
             return true;
-        var since = period.End.AddDays(1 - (int)(Values(last).Rule(least).Number ?? 1));
+        var since = period.End.AddDays(1 - (int)(Values(last).Rule(minDaysRule).Number ?? 1));
         return since >= last || Holds(opening, since < period.Start ? period.Start : since, period);
     }
 
@@ -340,19 +344,19 @@ internal sealed class OpeningCheck(
     {
         var occasion = period is null ? null : new Occasion(period);
         if (opening.OfOrganisations)
-            return facts.Organisations.Find(Place) is { } otherOrganisation
-                && otherOrganisation.Exists(day)
+            return facts.Organisations.Find(Place) is { } unit
+                && unit.Exists(day)
                 && opening.Scope.Holds(Values(day, occasion));
-        var then =
-            day == Today ? subject
-            : subject.Person is { } person && facts.Member(person, day) is { } record
-                ? subject with
-                {
-                    Facts = SubjectFacts.Of(record),
-                }
-            : null;
-        return then is not null
-            && opening.Scope.Holds(new OpeningCheck(definition, facts, then, organisation, now).Values(day, occasion));
+        var subjectThen = subject;
+        if (day != Today)
+        {
+            if (subject.Person is not { } person || facts.Member(person, day) is not { } record)
+                return false;
+            subjectThen = subject with { Facts = SubjectFacts.Of(record) };
+        }
+        return opening.Scope.Holds(
+            new OpeningCheck(definition, facts, subjectThen, organisation, now).Values(day, occasion)
+        );
     }
 
     private Occasion Of(Opening opening, Period? period)
@@ -386,11 +390,11 @@ internal sealed class OpeningCheck(
         return [every.On(running.Start.AddDays(-1), values), running, next, every.On(next!.End.AddDays(1), values)];
     }
 
-    private CaseValues Values(DateOnly on, Occasion? occasion = null) => ValuesOf(Begin(occasion), on);
+    private CaseValues Values(DateOnly on, Occasion? occasion = null) => ValuesOf(TrialRun(occasion), on);
 
     private static CaseValues ValuesOf(Run run, DateOnly on) => new(run, null, null, on, []);
 
-    private Run Begin(Occasion? occasion) =>
+    private Run TrialRun(Occasion? occasion) =>
         new(
             new CaseOpened(default, definition.Id, definition.VersionId, "", Place, subject, definition.Class, now, [])
             {

@@ -27,7 +27,7 @@ internal sealed class Repairs(Run run) : RunPart(run)
                 ? null
                 : repair.To
                     ?? Definition[token!.Node]
-                        .Ports.FirstOrDefault(way => !Definition.Map.From(token.Node, way).IsEmpty);
+                        .Ports.FirstOrDefault(candidate => !Definition.Map.From(token.Node, candidate).IsEmpty);
         RefuseUnless(
             repair.Act != RepairAct.Skip || port is not null && !Definition.Map.From(token!.Node, port).IsEmpty,
             Refusal.At(

@@ -18,23 +18,24 @@ internal sealed partial class Run
         {
             var (node, scope, host) = gathered.Key;
             var join = (FlowJoin)definition[node];
-            var here = gathered.ToArray();
+            var arrived = gathered.ToArray();
             var others = State
                 .Tokens.Values.Where(token =>
-                    token.Host == host && !here.Contains(token) && IsWithin(token.Scope, scope)
+                    token.Host == host && !arrived.Contains(token) && IsWithin(token.Scope, scope)
                 )
                 .ToArray();
             var coming = others.Where(token => token.Node == node || CanComeTo(node, token.Node, scope)).ToArray();
-            var full = join.Mode switch
+            var isComplete = join.Mode switch
             {
                 JoinMode.WaitAllActive => coming.Length == 0,
                 // A token that came back alone into a closed scope finds no branches to wait for.
-                JoinMode.WaitAll => here.Select(token => token.Via).Distinct().Count() >= definition.Map.Incoming(node)
+                JoinMode.WaitAll => arrived.Select(token => token.Via).Distinct().Count()
+                    >= definition.Map.Incoming(node)
                     || (!Gathers(scope, node) && coming.Length == 0),
                 JoinMode.WaitAny => true,
             };
-            var starves = !full && coming.Length == 0;
-            if (!full && !starves)
+            var isStuck = !isComplete && coming.Length == 0;
+            if (!isComplete && !isStuck)
                 continue;
             if (join.Mode == JoinMode.WaitAny)
                 foreach (
@@ -44,11 +45,11 @@ internal sealed partial class Run
                 )
                     if (State.Tokens.ContainsKey(other.Id))
                         Close(other, $"Nhánh khác đã đến “{join.Label.Vi}” trước.");
-            foreach (var token in here.Skip(1))
+            foreach (var token in arrived.Skip(1))
                 Emit(new TokenConsumed(token.Id));
-            var onward = here[0] with { Scope = Ends(scope, node) ? State.Scopes[scope].Parent : scope };
+            var onward = arrived[0] with { Scope = Ends(scope, node) ? State.Scopes[scope].Parent : scope };
             Emit(new TokenPlaced(onward));
-            if (full)
+            if (isComplete)
                 Leave(onward, "Done", onward.From);
             else
                 Park(
@@ -85,7 +86,7 @@ internal sealed partial class Run
     private bool CanComeTo(string join, string from, int scope) =>
         scope == 0 ? definition.Map.CanReach(from, join) : definition.Forks.CanComeTo(ForkOf(scope), from, join);
 
-    /// <summary>Whether a scope is the other one or lies in it. Everything lies in scope 0.</summary>
+    /// <summary>Whether a scope is the other one or is inside it. Everything is inside scope 0.</summary>
     internal bool IsWithin(int scope, int outer)
     {
         for (; scope != outer; scope = State.Scopes[scope].Parent)

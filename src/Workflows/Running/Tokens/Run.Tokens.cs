@@ -6,7 +6,7 @@ namespace Procedures.Running;
 internal sealed partial class Run
 {
     /// <summary>More moves than this in one step is a loop without a human step.</summary>
-    private const int MostMoves = 1000;
+    private const int MaxMoves = 1000;
 
     private readonly Queue<(int Token, Returned? Returned)> arrivals = new();
 
@@ -52,7 +52,7 @@ internal sealed partial class Run
     /// <summary>Leaves a node by a port: one line moves the token, several open a scope, none parks it.</summary>
     internal void Leave(Token token, string port, string? from, Returned? returned = null)
     {
-        if (RunsInCircles(token))
+        if (ParkIfLooping(token))
             return;
         var lines = definition.Map.From(token.Node, port);
         if (lines.IsEmpty)
@@ -63,15 +63,17 @@ internal sealed partial class Run
             Branch(token, [port], from);
     }
 
-    /// <summary>One token for every line of the ports, in a new scope. A port without a line parks the token: a branch that was drawn is never dropped.</summary>
+    /// <summary>
+    /// One token for every line of the ports, in a new scope. A port without a line parks the token: a branch is never dropped.
+    /// </summary>
     internal void Branch(Token token, ImmutableArray<string> ports, string? from)
     {
-        if (RunsInCircles(token))
+        if (ParkIfLooping(token))
             return;
-        var loose = ports.FirstOrDefault(port => definition.Map.From(token.Node, port).IsEmpty);
-        if (loose is not null || ports.IsEmpty)
+        var unconnected = ports.FirstOrDefault(port => definition.Map.From(token.Node, port).IsEmpty);
+        if (unconnected is not null || ports.IsEmpty)
         {
-            Park(token, $"Nhánh “{loose}” của “{definition[token.Node].Label.Vi}” chưa được nối tới bước nào.");
+            Park(token, $"Nhánh “{unconnected}” của “{definition[token.Node].Label.Vi}” chưa được nối tới bước nào.");
             return;
         }
         var scope = new Scope(NextId(), token.Scope, token.Node);
@@ -81,9 +83,9 @@ internal sealed partial class Run
         Emit(new TokenConsumed(token.Id));
     }
 
-    private bool RunsInCircles(Token token)
+    private bool ParkIfLooping(Token token)
     {
-        if (++moves <= MostMoves)
+        if (++moves <= MaxMoves)
             return false;
         Park(
             token,
@@ -103,7 +105,7 @@ internal sealed partial class Run
     /// <summary>Lets a token arrive at its node. If the rules cannot answer, discards what began there and parks the token.</summary>
     private void ArriveOrPark(Token token, Returned? returned)
     {
-        var then = State;
+        var stateBefore = State;
         var count = events.Count;
         var waiting = arrivals.Count;
         try
@@ -112,7 +114,7 @@ internal sealed partial class Run
         }
         catch (RuleFaultException fault)
         {
-            State = then;
+            State = stateBefore;
             events.Count = count;
             var others = arrivals.Take(waiting).ToArray();
             arrivals.Clear();
@@ -198,10 +200,10 @@ internal sealed partial class Run
             return;
         Emit(new Lapsed(codes, steps, reason));
         foreach (
-            var resting in State.Deadlines.Values.Where(deadline =>
+            var paused in State.Deadlines.Values.Where(deadline =>
                 deadline.AwaitsSupplement && steps.Contains(deadline.Of)
             )
         )
-            Deadlines.End(resting, null, null);
+            Deadlines.End(paused, null, null);
     }
 }

@@ -3,22 +3,22 @@ using Procedures.Definitions;
 
 namespace Procedures.Running;
 
-/// <summary>Cases that an outcome or event opens beside its own.</summary>
+/// <summary>Opens the further cases that an outcome or event calls for.</summary>
 internal sealed class Sequels(Run run) : RunPart(run)
 {
-    internal void Open(string step, ImmutableArray<Sequel> drawn, IValues values)
+    internal void Open(string step, ImmutableArray<Sequel> sequels, IValues values)
     {
-        foreach (var sequel in drawn)
+        foreach (var sequel in sequels)
         foreach (
             var row in sequel.Each is { } path
                 ? values.At(path).Items.Select(item => values.InRow(Condition.Row(item)))
                 : [values]
         )
-            if (sequel.When?.Holds(row) != false && AboutWhom(sequel, row) is (var subject, var at))
+            if (sequel.When?.Holds(row) != false && SubjectOf(sequel, row) is (var subject, var at))
                 Emit(new OtherOpened(step, sequel.Procedure, at, subject, Launch.ValuesOf(sequel.Data, row)));
     }
 
-    private (Subject Subject, OrganisationId At)? AboutWhom(Sequel sequel, IValues values)
+    private (Subject Subject, OrganisationId At)? SubjectOf(Sequel sequel, IValues values)
     {
         if (sequel.Of is not { } of)
             return (State.Subject, State.Organisation);

@@ -8,17 +8,21 @@ internal sealed class Suspensions(Run run) : RunPart(run)
         RefuseUnless(Run.Rights.IsHandler(), Refusal.NotAllowed);
         RequireReason(suspend.Reason);
         RequirePast(suspend.On);
-        Halt(suspend.Reason, suspend.On, null, drawn: false);
+        Halt(suspend.Reason, suspend.On, null, byWorkflow: false);
         return Accept(Nothing);
     }
 
-    /// <param name="drawn">
-    /// whether an outcome or event of the drawing suspends the case; the time then counts towards no limitation period
+    /// <param name="byWorkflow">
+    /// whether an outcome or event of the workflow suspends the case; the time then counts towards no limitation period
     /// </param>
-    internal void Halt(string reason, DateOnly on, DateOnly? until, bool drawn)
+    internal void Halt(string reason, DateOnly on, DateOnly? until, bool byWorkflow)
     {
         Run.Disturbances.Suspend(reason);
-        Emit(new CaseSuspended(new Suspension(Now, on, reason, By.Person ?? default) { Until = until, Drawn = drawn }));
+        Emit(
+            new CaseSuspended(
+                new Suspension(Now, on, reason, By.Person ?? default) { Until = until, Drawn = byWorkflow }
+            )
+        );
         // the review reminder goes out on a working day
         if (until is { } day)
             Run.Reminders.Remember(

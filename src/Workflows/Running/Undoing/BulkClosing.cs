@@ -65,7 +65,7 @@ internal sealed class BulkClosing(Run run) : RunPart(run)
         return Run.Rerouting.RerouteWork(new RerouteWork(Undone) { By = By, Moved = true });
     }
 
-    /// <summary>Whether people would have to be told that the work ends. No undo could take that mail back.</summary>
+    /// <summary>Whether people would have to be told that the work ends. No undo could take that email back.</summary>
     private bool HasInvitedPeople(WorkItem item) =>
         Definition.Nodes.GetValueOrDefault(item.Step) is HumanStep step
         && !step.Abandon(new StepContext(Run, step, item), Closed).IsEmpty;

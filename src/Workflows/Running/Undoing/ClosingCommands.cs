@@ -2,12 +2,12 @@ using Procedures.Definitions;
 
 namespace Procedures.Running;
 
-/// <summary>Ends a case where it stands, as one of many. It changes nothing in the register and makes no paper.</summary>
+/// <summary>Ends a case at its current step, as one of many. It changes nothing in the register and makes no paper.</summary>
 /// <param name="Closing">the same for all cases of one act</param>
 /// <param name="Reason">one of <see cref="ClosingReasons"/></param>
 public sealed record CloseInBulk(Guid Closing, string Reason) : CaseCommand
 {
-    /// <summary>What the officer adds in his own words.</summary>
+    /// <summary>What the officer adds in their own words.</summary>
     public string? Note { get; init; }
 
     /// <summary>The case's <see cref="MarkOf">mark</see> in the preview. A case with another mark is refused. Null: it is not compared.</summary>
@@ -36,5 +36,5 @@ public sealed record CloseInBulk(Guid Closing, string Reason) : CaseCommand
     }
 }
 
-/// <summary>Brings a case back as it was before it was closed in bulk, with the same work items and due days.</summary>
+/// <summary>Brings a case back as it was before it was closed in bulk, with the same work items and due dates.</summary>
 public sealed record UndoClosing(Guid Closing) : CaseCommand;

@@ -12,7 +12,7 @@ public static class ClosingReasons
     /// <summary>The work was not done, and nobody will do it any more.</summary>
     public const string Lapsed = "lapsed";
 
-    /// <summary>The case counts nowhere. Unlike a discarded case, it keeps its occasion, so it does not open by itself again.</summary>
+    /// <summary>The case counts nowhere. Unlike a discarded case, it keeps its occasion, so it is not opened automatically again.</summary>
     public const string OpenedByMistake = "opened-by-mistake";
 
     public static ImmutableArray<string> All { get; } = [DoneOnPaper, Lapsed, OpenedByMistake];

@@ -1,6 +1,6 @@
 namespace Procedures.Running;
 
-/// <summary>Why one case is left out of a closing, or of its undo. The sentences stand beside the case in a list.</summary>
+/// <summary>Why one case is left out of a closing, or of its undo. The sentences are shown beside the case in a list.</summary>
 public static class ClosingRefusals
 {
     private const string CannotClose = "cannot-close";

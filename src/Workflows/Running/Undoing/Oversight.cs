@@ -10,7 +10,7 @@ internal sealed class Oversight(CaseState @case, OrganisationDirectory directory
     /// </param>
     public bool Has(PersonId person, IEnumerable<OrganisationId> organisations, bool fromAbove)
     {
-        var acted = organisations
+        var handlers = organisations
             .Append(@case.Organisation)
             .Where(organisation => directory.Find(organisation) is not null)
             .ToHashSet();
@@ -20,9 +20,9 @@ internal sealed class Oversight(CaseState @case, OrganisationDirectory directory
         {
             if (post.Organisation == directory.Root || directory.Roles.May(post.Role, PostRight.KeepRegister))
                 return true;
-            var hasActedItself = acted.Contains(post.Organisation);
+            var hasActedItself = handlers.Contains(post.Organisation);
             return !(fromAbove && hasActedItself)
-                && acted.All(organisation => directory.IsWithin(organisation, post.Organisation, today));
+                && handlers.All(organisation => directory.IsWithin(organisation, post.Organisation, today));
         }
     }
 

@@ -4,7 +4,7 @@ using Procedures.Organisations;
 namespace Procedures.Running;
 
 /// <summary>
-/// Updates a case when the register changes for the person concerned: a death, an undone death, or a merge of duplicate entries.
+/// Updates a case when the register changes for the subject: a death, an undone death, or a merge of duplicate entries.
 /// </summary>
 internal sealed class SubjectChanges(Run run) : RunPart(run)
 {
@@ -17,16 +17,16 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
         if (!State.IsClosed && HasMissedDeath())
             return EndByDeath();
         if (!IsDead && NoteOfDeath() is { } note)
-            return GoOnAfterAll(note.Number);
+            return UndoDeath(note.Number);
         return Accept(Nothing);
     }
 
-    /// <summary>Whether the register says that the person concerned has died, and the case does not know it.</summary>
+    /// <summary>Whether the register says that the subject has died, and the case does not know it.</summary>
     internal bool HasMissedDeath() => IsDead && NoteOfDeath() is null && !HasNotedDeathItself;
 
     private bool IsDead => Concerned is { } person && Facts.Member(person, Today)?.State == MemberStates.Deceased;
 
-    /// <summary>The entry that told the case of the death; null if there is none, or if it was undone.</summary>
+    /// <summary>The entry that recorded the death in the case; null if there is none, or if it was undone.</summary>
     private CaseEntry? NoteOfDeath()
     {
         var lastNote = Facts.History().LastOrDefault(entry => entry.Events.Only<DeathNoted>().Any());
@@ -40,7 +40,7 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
             .Any(effect => effect is MembershipEnded { State: MemberStates.Deceased, Of: null });
 
     /// <summary>
-    /// Handles the subject's death. The drawing may say what follows. Otherwise a need-to-know case is suspended for
+    /// Handles the subject's death. The workflow may say what follows. Otherwise a restricted case is suspended for
     /// its handlers to decide, because it may have to continue. Any other case ends.
     /// </summary>
     private Decision EndByDeath()
@@ -50,10 +50,10 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
         if (
             isRunning
             && Definition.Interrupts.FirstOrDefault(interrupt => interrupt.ByRegister && Run.Interrupts.Fits(interrupt))
-                is { } drawn
+                is { } onDeath
         )
             return Run.Interrupts.Raise(
-                new RaiseInterrupt(drawn.Id, DiedReason, Today)
+                new RaiseInterrupt(onDeath.Id, DiedReason, Today)
                 {
                     By = By,
                     Data = JsonSerializer.SerializeToElement(new { ground = "gone" }),
@@ -65,7 +65,7 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
             return Accept(Nothing);
         }
         if (isRunning)
-            Run.Suspensions.Halt(DiedReason, Today, null, drawn: false);
+            Run.Suspensions.Halt(DiedReason, Today, null, byWorkflow: false);
         NotifyHandlers(
             DeathNoted.Name,
             new($"{State.Subject.Name} đã từ trần", $"{State.Subject.Name} has died"),
@@ -88,7 +88,7 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
     /// Handles a death that was recorded by mistake. If people have acted since, their work stays. Otherwise the case
     /// returns to its earlier state.
     /// </summary>
-    private Decision GoOnAfterAll(int note)
+    private Decision UndoDeath(int note)
     {
         const string Reason = "Việc từ trần đã ghi nhầm.";
         Emit(new DeathNoted(IsUndone: true));
@@ -115,30 +115,32 @@ internal sealed class SubjectChanges(Run run) : RunPart(run)
                 : Run.Campaigns.LeaveScope(
                     new LeaveScope("Mục này trùng với mục khác trong sổ đảng viên.") { By = By }
                 );
-        if (Concerned == join.Person || Facts.Member(join.Person, Today) is not { } kept)
+        if (Concerned == join.Person || Facts.Member(join.Person, Today) is not { } member)
             return Accept(Nothing);
-        Emit(new SubjectJoined(kept.Id, kept.Name));
+        Emit(new SubjectJoined(member.Id, member.Name));
         if (State.IsClosed)
             return Accept(Nothing);
         var isNewcomer =
             State.Subject.Kind == Subject.Applicant && !MemberStates.IsMember(State.Subject.Facts.State ?? "");
-        if (isNewcomer && kept.IsMember && State.Status == CaseStatus.Running)
-            HaltForMember();
+        if (isNewcomer && member.IsMember && State.Status == CaseStatus.Running)
+            SuspendForExistingMember();
         return Run.Rerouting.RerouteWork(new RerouteWork("Gộp hai mục của cùng một người.") { By = By });
     }
 
-    /// <summary>The applicant has turned out to be a member. The handlers decide whether to withdraw the case, before it admits him again.</summary>
-    private void HaltForMember()
+    /// <summary>
+    /// The applicant has turned out to be a member. The handlers decide whether to withdraw the case, before it admits them again.
+    /// </summary>
+    private void SuspendForExistingMember()
     {
         var name = State.Subject.Name;
-        var found = new Text(
+        var reason = new Text(
             $"{name} đã là đảng viên theo sổ đảng viên",
             $"By the register {name} is a member already"
         );
-        Run.Suspensions.Halt($"{found.Vi}.", Today, null, drawn: false);
+        Run.Suspensions.Halt($"{reason.Vi}.", Today, null, byWorkflow: false);
         NotifyHandlers(
             "subject-joined",
-            found,
+            reason,
             new(
                 "Hồ sơ tạm dừng. Nếu hồ sơ không còn cần thiết, đề nghị rút hồ sơ.",
                 "The case is suspended. Withdraw it if it is no longer needed."

@@ -17,7 +17,7 @@ internal sealed class TakingBack(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Lets the author still take back the last completion, if this entry has changed only assignees, due days or the version.
+    /// Lets the author still take back the last completion, if this entry has changed only assignees, due dates or the version.
     /// </summary>
     internal void KeepTakeBack()
     {
@@ -47,7 +47,9 @@ internal sealed class TakingBack(Run run) : RunPart(run)
                 Class = State.Class > earlier.Class ? State.Class : earlier.Class,
             };
 
-    /// <summary>Updates the assignees and due days of a restored state, because posts, calendars and rules may have changed since.</summary>
+    /// <summary>
+    /// Updates the assignees and due dates of a restored state, because posts, calendars and rules may have changed since.
+    /// </summary>
     private void CatchUp(string reason)
     {
         Run.DeadlineMigration.FollowDrawnReminders();

@@ -10,16 +10,16 @@ public sealed record ReopenFrom(string Step, string? Reason) : Command
     public override bool FitsIn(CaseState seen) => seen.Visits.ContainsKey(Step);
 }
 
-/// <summary>The register has noted the death of the person concerned, or has undone that note. The state decides which.</summary>
+/// <summary>The register has noted the death of the case's subject, or has undone that note. The state decides which.</summary>
 public sealed record FollowLife : CaseCommand;
 
-/// <summary>The person concerned was in the register twice. The case is linked to the entry that is kept.</summary>
+/// <summary>The subject was in the register twice. The case is linked to the entry that is kept.</summary>
 public sealed record JoinSubject(PersonId Person) : CaseCommand;
 
 /// <summary>A person's whole history in the register: an array of <see cref="Organisations.MemberRow"/>.</summary>
 public sealed record MemberRowsFact(PersonId Person) : FactKey;
 
-/// <summary>The outcomes with which any case may end, whatever is drawn. The stored names never change.</summary>
+/// <summary>The outcomes with which any case may end, whatever its workflow says. The stored names never change.</summary>
 public static class CaseEnds
 {
     public const string Discarded = "discarded",

@@ -44,7 +44,7 @@ public sealed record RegisterUndone(
         ];
 }
 
-/// <summary>The register says that the person concerned has died, or that this was a mistake.</summary>
+/// <summary>The register says that the case's subject has died, or that this was a mistake.</summary>
 public sealed record DeathNoted(bool IsUndone) : CaseEvent
 {
     public const string Name = "death-noted";

@@ -64,8 +64,8 @@ public sealed class UndoRights(
 
     public Refusal? RefusalToReopen(string step)
     {
-        var isDrawn = definition.Nodes.GetValueOrDefault(step) is HumanStep { Campaign: null };
-        if (!isDrawn || @case.Visits.GetValueOrDefault(step) is not { Lapsed: false, Number: > 1 } visit)
+        var isReopenable = definition.Nodes.GetValueOrDefault(step) is HumanStep { Campaign: null };
+        if (!isReopenable || @case.Visits.GetValueOrDefault(step) is not { Lapsed: false, Number: > 1 } visit)
             return Refusal.At(
                 "step",
                 "invalid",
@@ -84,10 +84,10 @@ public sealed class UndoRights(
         )
             return Refusal.CaseClosed;
         // the earlier state may have a token at any node, so no node may have been removed
-        var hasOtherDrawing = Migrations
+        var hasWorkflowChanged = Migrations
             .After(visit.Number, history)
             .Any(migrated => migrated.HasRedrawn(step) || !migrated.Redrawn!.Value.All(definition.Nodes.ContainsKey));
-        return hasOtherDrawing || Since(visit.Number).Any(@event => @event is CampaignLaunched or PapersHandedOver)
+        return hasWorkflowChanged || Since(visit.Number).Any(@event => @event is CampaignLaunched or PapersHandedOver)
             ? new(
                 "cannot-reopen",
                 "Sau bước này hồ sơ đã phát động đợt, nhập vào hồ sơ khác hoặc đổi phiên bản quy trình, nên không mở lại từ đây được.",
@@ -115,15 +115,15 @@ public sealed class UndoRights(
         };
 
     private IEnumerable<CaseEvent> Since(int entry) =>
-        history.Where(written => written.Number >= entry).SelectMany(written => written.Events);
+        history.Where(stored => stored.Number >= entry).SelectMany(stored => stored.Events);
 
     /// <summary>Whether the person is an officer responsible for the case and for all organisations that have acted since an entry.</summary>
     private bool Oversees(int since, bool fromAbove, bool knowsSecrets = false)
     {
-        var acted = Since(since)
+        var handlers = Since(since)
             .OfType<WorkItemCompleted>()
             .Where(done => knowsSecrets || !IsSecret(done.Step))
             .Select(done => done.Body?.Organisation ?? done.Handler ?? @case.Organisation);
-        return new Oversight(@case, directory, today).Has(person, acted, fromAbove);
+        return new Oversight(@case, directory, today).Has(person, handlers, fromAbove);
     }
 }

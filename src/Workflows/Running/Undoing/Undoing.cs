@@ -95,10 +95,10 @@ internal sealed class Undoing(Run run) : RunPart(run)
                 Run.WorkItems.Close(item, reason);
         UndoRegister(entry);
 
-        var kept = new KeptCorrections(Facts.History(), entry);
-        var earlier = kept.ApplyTo(Run.TakingBack.OnThisVersion(Facts.StateBefore(entry)));
+        var corrections = new KeptCorrections(Facts.History(), entry);
+        var earlier = corrections.ApplyTo(Run.TakingBack.OnThisVersion(Facts.StateBefore(entry)));
         var issuedSince = State.Papers.Skip(earlier.Papers.Count).ToArray();
-        var voided = issuedSince.Where(paper => !paper.Lapsed && !kept.Include(paper)).ToArray();
+        var voided = issuedSince.Where(paper => !paper.Lapsed && !corrections.Include(paper)).ToArray();
         var restored = earlier with
         {
             WorkItems = earlier.WorkItems.ToImmutableSortedDictionary(
@@ -111,7 +111,7 @@ internal sealed class Undoing(Run run) : RunPart(run)
             Joined = State.Joined,
             Dossier = State.Dossier,
             Papers = earlier.Papers.AddRange(
-                issuedSince.Select(paper => kept.Include(paper) ? paper : paper with { Lapsed = true })
+                issuedSince.Select(paper => corrections.Include(paper) ? paper : paper with { Lapsed = true })
             ),
             Last = null,
         };
@@ -127,18 +127,18 @@ internal sealed class Undoing(Run run) : RunPart(run)
             .. papers
                 .Select(paper => paper.Code)
                 .Distinct()
-                .Where(code => !Definition.Papers.Any(drawn => drawn.Code == code && drawn.List)),
+                .Where(code => !Definition.Papers.Any(paper => paper.Code == code && paper.List)),
         ];
 
     /// <summary>Takes back members' rows and records. Posts and organisations stay: others may have acted through them.</summary>
     private void UndoRegister(int since)
     {
-        var kept = new KeptCorrections(Facts.History(), since);
-        var writing = Facts
+        var corrections = new KeptCorrections(Facts.History(), since);
+        var entriesByKept = Facts
             .History()
             .Where(entry => entry.Number >= since && entry.Events.OfType<RegisterChanged>().Any())
-            .ToLookup(entry => kept.Include(entry.Number));
-        var effects = writing[false]
+            .ToLookup(entry => corrections.Include(entry.Number));
+        var effects = entriesByKept[false]
             .SelectMany(entry => entry.Events)
             .OfType<RegisterChanged>()
             .SelectMany(change => change.Effects)
@@ -159,7 +159,7 @@ internal sealed class Undoing(Run run) : RunPart(run)
             ]
         )
         {
-            Kept = writing.Contains(true) ? [.. writing[true].Select(entry => entry.Number)] : null,
+            Kept = entriesByKept.Contains(true) ? [.. entriesByKept[true].Select(entry => entry.Number)] : null,
         };
         var causes = undone.Causes(State.Id, State.Version);
         foreach (

@@ -1,6 +1,8 @@
 namespace Procedures.Running;
 
-/// <summary>Passes a disturbance on to every kind of thing that waits in a case.</summary>
+/// <summary>
+/// Passes a disturbance (such as a suspension, a move or a calendar change) on to every kind of thing that waits in a case.
+/// </summary>
 internal sealed class Disturbances(Run run) : RunPart(run)
 {
     /// <summary>Plain work comes last, because a round or a confirmation that ends must give its work item back first.</summary>

@@ -35,5 +35,5 @@ internal interface IWaiting
 internal sealed record CellMove(string Reason, bool IsByHand);
 
 /// <param name="Step">the step of the new version at which the work goes on</param>
-/// <param name="IsUnchanged">the new version draws the old step as it was</param>
+/// <param name="IsUnchanged">the step is the same in the new version</param>
 internal sealed record StepChange(HumanStep Step, bool IsUnchanged, string Reason);

@@ -3,7 +3,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Running;
 
-/// <summary>Who has a work item: claim, release, lend, reassign.</summary>
+/// <summary>Who has a work item: claim, release, delegate, reassign.</summary>
 internal sealed class Assignment(Run run) : RunPart(run)
 {
     internal Decision Claim(Claim claim)
@@ -23,9 +23,9 @@ internal sealed class Assignment(Run run) : RunPart(run)
             Refusal.NotYours
         );
         var assignees = AssigneesAfterRelease(item);
-        var lender = item.ClaimedBy == By.Person ? item.DelegatedBy : By.Person;
-        var isStillHis = assignees.Any(assignee => assignee.Person == lender);
-        Emit(Assigned(item.Id, "released", assignees, isStillHis ? lender : null, null, null));
+        var delegator = item.ClaimedBy == By.Person ? item.DelegatedBy : By.Person;
+        var isStillAssigned = assignees.Any(assignee => assignee.Person == delegator);
+        Emit(Assigned(item.Id, "released", assignees, isStillAssigned ? delegator : null, null, null));
         return Accept(Nothing);
     }
 
@@ -35,12 +35,12 @@ internal sealed class Assignment(Run run) : RunPart(run)
     /// </summary>
     private ImmutableArray<Assignee> AssigneesAfterRelease(WorkItem item)
     {
-        var isLent = item.DelegatedBy is { } lender && lender != item.ClaimedBy;
-        var withoutBorrower = item with
+        var isDelegated = item.DelegatedBy is { } delegator && delegator != item.ClaimedBy;
+        var withoutDelegate = item with
         {
-            Assignees = item.Assignees.RemoveAll(holder => isLent && holder.Person == item.ClaimedBy),
+            Assignees = item.Assignees.RemoveAll(assignee => isDelegated && assignee.Person == item.ClaimedBy),
         };
-        return item.Pending is null ? Run.Routing.HoldersAndColleagues(withoutBorrower) : withoutBorrower.Assignees;
+        return item.Pending is null ? Run.Routing.HoldersAndColleagues(withoutDelegate) : withoutDelegate.Assignees;
     }
 
     internal static WorkItemAssigned Assigned(
@@ -52,19 +52,19 @@ internal sealed class Assignment(Run run) : RunPart(run)
         string? reason
     ) => new(item, act, assignees, claimedBy, delegatedBy, reason) { KeepsForm = true };
 
-    internal Decision Lend(Delegate lend)
+    internal Decision Lend(Delegate delegation)
     {
-        var item = Run.WorkItems.Require(lend.WorkItem);
+        var item = Run.WorkItems.Require(delegation.WorkItem);
         Run.Rights.RightTo(item, Definition.Step(item.Step));
-        RequireReason(lend.Reason);
+        RequireReason(delegation.Reason);
         Emit(
             Assigned(
                 item.Id,
                 "delegated",
-                [.. item.Assignees.Where(assignee => assignee.Person != lend.To), Colleague(item, lend.To)],
-                lend.To,
+                [.. item.Assignees.Where(assignee => assignee.Person != delegation.To), Colleague(item, delegation.To)],
+                delegation.To,
                 By.Person,
-                lend.Reason
+                delegation.Reason
             )
         );
         return Accept(Nothing);
@@ -76,8 +76,8 @@ internal sealed class Assignment(Run run) : RunPart(run)
         if (Run.Disturbances.RefusalToHandOver(item) is { } refusal)
             throw new RefusedException(refusal);
         var hasWork = item.Assignees.Any(assignee => assignee.Person == By.Person);
-        var leads = reassign.AsLeader && LeadsHandOver(item, reassign.To);
-        RefuseUnless(By.Administrator || hasWork || leads, Refusal.NotAllowed);
+        var isLeader = reassign.AsLeader && CanReassignAsLeader(item, reassign.To);
+        RefuseUnless(By.Administrator || hasWork || isLeader, Refusal.NotAllowed);
         RefuseUnless(
             hasWork || reassign.To != By.Person,
             Refusal.At("to", Refusal.OwnGrant.Code, Refusal.OwnGrant.Sentence)
@@ -87,7 +87,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
         return Accept(Nothing);
     }
 
-    private bool LeadsHandOver(WorkItem item, PersonId receiver)
+    private bool CanReassignAsLeader(WorkItem item, PersonId receiver)
     {
         if (
             By.Person is not { } leader
@@ -100,7 +100,7 @@ internal sealed class Assignment(Run run) : RunPart(run)
             .Any(post => tree.Roles.May(post.Role, PostRight.Lead) && Covers(post.Organisation));
 
         bool Covers(OrganisationId led) =>
-            item.Assignees.All(holder => tree.IsWithin(holder.Organisation, led, Today))
+            item.Assignees.All(assignee => tree.IsWithin(assignee.Organisation, led, Today))
             && tree.PostsOf(receiver, Today).Any(post => tree.IsWithin(post.Organisation, led, Today));
     }
 

@@ -10,17 +10,15 @@ internal sealed class AutomaticCompletion(Run run) : RunPart(run)
     internal void DoByItself(WorkItem item)
     {
         var step = Definition.Step(item.Step);
-        var untouched = HumanStep.Untouched(new StepContext(Run, step, item));
-        var outcome = step
-            .Outcomes.FirstOrDefault(otherOutcome => otherOutcome.ByItself?.Of(untouched).Day <= Today)
-            ?.Id;
+        var initialValues = HumanStep.Untouched(new StepContext(Run, step, item));
+        var outcome = step.Outcomes.FirstOrDefault(candidate => candidate.ByItself?.Of(initialValues).Day <= Today)?.Id;
         // tries the saved draft first; if that is refused, the form's initial values
         foreach (var form in new[] { Facts.Draft(item.Id), Run.Offers.Offer(item, null).Prefill })
-            if (form is { } data && MayStand(item, step, outcome, data))
+            if (form is { } data && TryComplete(item, step, outcome, data))
                 return;
     }
 
-    private bool MayStand(WorkItem item, HumanStep step, string? outcome, JsonElement data)
+    private bool TryComplete(WorkItem item, HumanStep step, string? outcome, JsonElement data)
     {
         try
         {

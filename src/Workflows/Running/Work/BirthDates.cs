@@ -22,12 +22,12 @@ internal sealed class BirthDates(Run run) : RunPart(run)
                 $"The date of birth {born.Print()} is after today ({Today.Print()})."
             );
         var months = DeadlineArithmetic.CompletedMonths(born, Today);
-        if (Facts.Rules.TryAt(Youngest, Today, out var least, Facts.Province) && months < least.Count)
+        if (Facts.Rules.TryAt(Youngest, Today, out var minAge, Facts.Province) && months < minAge.Count)
             return new(
-                $"Ngày sinh {born.Print()}: đến hôm nay mới {months / 12} tuổi, lập hồ sơ từ đủ {least.Short!.Vi}.",
-                $"Born on {born.Print()}: {months / 12} years old today; a case is opened from {least.Short.En}."
+                $"Ngày sinh {born.Print()}: đến hôm nay mới {months / 12} tuổi, lập hồ sơ từ đủ {minAge.Short!.Vi}.",
+                $"Born on {born.Print()}: {months / 12} years old today; a case is opened from {minAge.Short.En}."
             );
-        if (Facts.Rules.TryAt(Oldest, Today, out var most, Facts.Province) && months > most.Count)
+        if (Facts.Rules.TryAt(Oldest, Today, out var maxAge, Facts.Province) && months > maxAge.Count)
             return new(
                 $"Ngày sinh {born.Print()}: đến hôm nay đã {months / 12} tuổi. Đề nghị kiểm tra lại năm sinh.",
                 $"Born on {born.Print()}: {months / 12} years old today. Check the year."
@@ -45,7 +45,7 @@ internal sealed class BirthDates(Run run) : RunPart(run)
                 field is { Type: FieldType.Date, ReadOnly: false, Prefill: PathTerm { Path: "subject.birthDate" } }
             )
         )
-            if (!errors.Has(field.Id) && Value.At(data, field.Id).Day is { } born && WrongBirth(born) is { } wrong)
-                errors.Add(field.Id, wrong);
+            if (!errors.Has(field.Id) && Value.At(data, field.Id).Day is { } born && WrongBirth(born) is { } error)
+                errors.Add(field.Id, error);
     }
 }

@@ -25,9 +25,9 @@ internal sealed class Completion(Run run) : RunPart(run)
         if (
             step.IsComputed
             && done.Outcome is { } wanted
-            && step.NotByChoice(new StepContext(Run, step, item) { Typed = done.Data }, wanted) is { } no
+            && step.NotByChoice(new StepContext(Run, step, item) { Typed = done.Data }, wanted) is { } refusal
         )
-            throw new RefusedException(no);
+            throw new RefusedException(refusal);
         var context = new StepContext(Run, step, item)
         {
             Typed = done.Data,
@@ -35,35 +35,43 @@ internal sealed class Completion(Run run) : RunPart(run)
             Given = step.Issues is { Rows: null } ? done.Given : null,
         };
         context = context with { Typed = step.Fill(context) };
-        var asked = context.Step with { Fields = step.Sheet(context) };
-        done = done with { Data = Run.Scores.Graded(asked, context.Typed) };
+        var currentStep = context.Step with { Fields = step.Sheet(context) };
+        done = done with { Data = Run.Scores.Graded(currentStep, context.Typed) };
         context = context with { Typed = done.Data };
-        var data = Run.FormChecks.ReadForm(asked, context.Chosen, done, step.DayOfEvent(context), out var errors);
-        var refused = context.Chosen is { } chosen ? Run.FormChecks.Withheld(asked, chosen, data) : null;
-        RefuseUnless(refused is null, refused!);
+        var data = Run.FormChecks.ReadForm(currentStep, context.Chosen, done, step.DayOfEvent(context), out var errors);
+        var notOffered = context.Chosen is { } chosen ? Run.FormChecks.Withheld(currentStep, chosen, data) : null;
+        RefuseUnless(notOffered is null, notOffered!);
         context = context with { Typed = data };
-        var hasValidDate = asked.EventDate is not { } dateField || !errors.Has(dateField);
+        var hasValidDate = currentStep.EventDate is not { } dateField || !errors.Has(dateField);
         if (hasValidDate && Run.Routing.Reroute(item, step, context.On) is { } rerouted)
             return rerouted;
-        var formIsRight = errors.IsEmpty;
+        var isFormValid = errors.IsEmpty;
         var wrongFields = errors.Fields;
-        var settled = formIsRight
+        var settled = isFormValid
             ? step.Settle(context, data, errors)
             : SettleDespiteErrors(step, context, data, errors);
-        if (!formIsRight)
+        if (!isFormValid)
             step.Miss(context, data, errors);
-        if (formIsRight && settled is not null)
-            (data, settled) = Run.Scores.Measured(asked, data, settled);
+        if (isFormValid && settled is not null)
+            (data, settled) = Run.Scores.Measured(currentStep, data, settled);
         RefuseUnless(settled is not null || !errors.IsEmpty, Refusal.UnknownOutcome);
         var outcome = settled is null ? context.Chosen : OutcomeOf(context, settled);
         if (outcome is not null && settled is not { TookPlace: false })
         {
-            Run.FormChecks.CheckPapers(asked, outcome, done, data, errors);
+            Run.FormChecks.CheckPapers(currentStep, outcome, done, data, errors);
             // a meeting or a step in parts may yet turn out not to take place, or not to end
-            if (formIsRight || settled is not null || step is { Parts.IsEmpty: true, IsMeeting: false })
-                Run.FormChecks.Check(asked, outcome, done, data, errors, ends: settled?.Next is null, wrongFields);
+            if (isFormValid || settled is not null || step is { Parts.IsEmpty: true, IsMeeting: false })
+                Run.FormChecks.Check(
+                    currentStep,
+                    outcome,
+                    done,
+                    data,
+                    errors,
+                    ends: settled?.Next is null,
+                    wrongFields
+                );
         }
-        Run.Involvement.CheckInvolved(asked, data, errors);
+        Run.Involvement.CheckInvolved(currentStep, data, errors);
         done = done with { Passages = TypedPassages.Read(done.Passages, errors) };
         var second = step.IsConfirmed ? Run.Confirmations.CheckSecondPerson(step, data, errors) : null;
         // without members no chair can be chosen and no count is right, so the refusal begins with that cause
@@ -160,8 +168,8 @@ internal sealed class Completion(Run run) : RunPart(run)
             }
         );
         Run.Names.NameCase(step);
-        foreach (var brought in settled.Brings)
-            Emit(brought);
+        foreach (var @event in settled.Brings)
+            Emit(@event);
         if (settled.Next is not null)
         {
             OpenNextPart(token, step, outcome, data);
@@ -193,7 +201,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         if (outcome.SuspendsUntil is { } until)
         {
             Run.WorkItems.Open(State.Tokens[token.Id] with { From = step.Id }, Definition.Step(step.Id), null);
-            Run.Suspensions.Halt(done.Comment ?? outcome.Label.Vi, on, until.Of(values).Day, drawn: true);
+            Run.Suspensions.Halt(done.Comment ?? outcome.Label.Vi, on, until.Of(values).Day, byWorkflow: true);
         }
         else
             MoveToken(token.Id, step, outcome, target, done.Comment);
@@ -241,7 +249,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         Run.Lapse(outcome.Lapse, steps, outcome.Label.Vi);
     }
 
-    /// <summary>Applies the outcome of a side path to its host: closes the host, or gives the host's deadline a new day.</summary>
+    /// <summary>Applies the outcome of a side path to its host: closes the host, or gives the host's deadline a new date.</summary>
     private void ActOnHost(int host, Outcome outcome, IValues values)
     {
         if (!State.WorkItems.TryGetValue(host, out var item))
@@ -275,7 +283,7 @@ internal sealed class Completion(Run run) : RunPart(run)
         Run.Deadlines.EndFor(item, null, null);
         Emit(new WorkItemClosed(item.Id, item.Step, outcome.Label.Vi));
         Emit(new TokenConsumed(token.Id));
-        foreach (var side in State.Tokens.Values.Where(otherToken => otherToken.Host == host))
+        foreach (var side in State.Tokens.Values.Where(candidate => candidate.Host == host))
             Emit(new TokenPlaced(side with { Host = null }));
     }
 

@@ -77,12 +77,12 @@ internal sealed class Confirmations(Run run) : RunPart(run), IWaiting
     private void FollowSecondPerson(WorkItem item)
     {
         const string Reason = "Người xác nhận không còn tài khoản. Đề nghị chọn người khác.";
-        var left = item.Assignees.RemoveAll(holder => !Facts.HasAccount(holder.Person));
-        if (left.Length == item.Assignees.Length)
+        var remaining = item.Assignees.RemoveAll(assignee => !Facts.HasAccount(assignee.Person));
+        if (remaining.Length == item.Assignees.Length)
             return;
-        if (!left.IsEmpty)
+        if (!remaining.IsEmpty)
         {
-            Emit(Assignment.Assigned(item.Id, "rerouted", left, null, null, Reason));
+            Emit(Assignment.Assigned(item.Id, "rerouted", remaining, null, null, Reason));
             return;
         }
         SendBack(item, Actor.Clock.Name, Reason);

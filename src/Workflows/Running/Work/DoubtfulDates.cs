@@ -7,13 +7,13 @@ namespace Procedures.Running;
 internal sealed class DoubtfulDates(Facts facts, DateOnly today)
 {
     private const string FarAhead = "date.far-ahead";
-    private const int MostWarnings = 5;
+    private const int MaxWarnings = 5;
 
     public IEnumerable<Text> In(HumanStep step, JsonElement form, IValues values)
     {
         var ofForm = TypedDays(step.Fields, form).Select(typed => TooFarAhead(typed.Field, typed.Day));
         var ofRows = step.Fields.Where(field => !field.ReadOnly).SelectMany(list => InRows(list, form, values));
-        return ofForm.Concat(ofRows).OfType<Text>().Take(MostWarnings);
+        return ofForm.Concat(ofRows).OfType<Text>().Take(MaxWarnings);
     }
 
     private IEnumerable<Text> InRows(Field list, JsonElement form, IValues values)
@@ -24,11 +24,11 @@ internal sealed class DoubtfulDates(Facts facts, DateOnly today)
         foreach (var (index, row) in Value.At(form, list.Id).Items.Select(Condition.Row).Index())
         foreach (var (column, day) in TypedDays(list.Fields, row.Json))
         {
-            var doubt = TooFarAhead(column, day);
+            var warning = TooFarAhead(column, day);
             if (isOfMembers && !Value.At(row.Json, MembersTerm.Member).IsEmpty)
-                doubt ??= BeforeBirth(column, day, values.InRow(row));
-            if (doubt is not null)
-                yield return new($"Dòng {index + 1} – {doubt.Vi}", $"Row {index + 1} – {doubt.En}");
+                warning ??= BeforeBirth(column, day, values.InRow(row));
+            if (warning is not null)
+                yield return new($"Dòng {index + 1} – {warning.Vi}", $"Row {index + 1} – {warning.En}");
         }
     }
 
@@ -59,7 +59,7 @@ internal sealed class DoubtfulDates(Facts facts, DateOnly today)
 
     private Text? BeforeBirth(Field column, DateOnly day, IValues row)
     {
-        // every member was born before this day, so a later date needs no look into the register
+        // every member was born before this day, so a later date needs no lookup in the register
         var youngestBirth = today.AddMonths(-MonthsOf(BirthDates.Youngest) ?? 0);
         if (day >= youngestBirth || row.At(MemberPaths.BirthDate).Day is not { } born || day >= born)
             return null;

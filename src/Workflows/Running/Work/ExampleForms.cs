@@ -3,7 +3,7 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Examples of a form, for demonstrations and robots.</summary>
+/// <summary>Examples of a form, for demos and automated tests.</summary>
 internal sealed class ExampleForms(Run run) : RunPart(run)
 {
     /// <summary>Fills the rest of a begun form with examples. The given answers and the outcome decide which other fields are asked.</summary>
@@ -12,25 +12,27 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
         var step = Definition.Step(item.Step);
         var context = new StepContext(Run, step, item);
         context = context with { Typed = Run.Offers.WithReadOnly(context.Step, typed) };
-        var asked = Run.Offers.Offer(item, typed, isLike: true).Step!;
+        var currentStep = Run.Offers.Offer(item, typed, isLike: true).Step!;
         var directory = new RunDirectory(Run, step.DayOfEvent(context));
         var ofKind = step.Example(context);
         var data = JsonNode.Parse(context.Typed.GetRawText())!.AsObject();
         outcome ??= step.Outcomes.FirstOrDefault()?.Id;
         // an example's counts fit only the example's own way of voting, so its choices replace the typed ones
         foreach (
-            var choice in asked.Fields.Where(field => field.Type == FieldType.Choice && ofKind.ContainsKey(field.Id))
+            var choice in currentStep.Fields.Where(field =>
+                field.Type == FieldType.Choice && ofKind.ContainsKey(field.Id)
+            )
         )
             data.Remove(choice.Id);
-        foreach (var field in asked.Fields.Where(field => !field.ReadOnly && data[field.Id] is not JsonValue))
+        foreach (var field in currentStep.Fields.Where(field => !field.ReadOnly && data[field.Id] is not JsonValue))
         {
-            var values = Values(asked, JsonSerializer.SerializeToElement(data), outcome);
+            var values = Values(currentStep, JsonSerializer.SerializeToElement(data), outcome);
             if (!ofKind.TryGetPropertyValue(field.Id, out var example) && NeedsExample(field, values))
                 example = FormExamples.Of(field, new(values, Today, directory));
             if (example is not null)
                 data[field.Id] = example.DeepClone();
         }
-        StepContext.Try(() => Run.Scores.ScoreExample(asked, data), out _);
+        StepContext.Try(() => Run.Scores.ScoreExample(currentStep, data), out _);
         return JsonSerializer.SerializeToElement(data);
     }
 
@@ -44,15 +46,15 @@ internal sealed class ExampleForms(Run run) : RunPart(run)
         );
 
     /// <summary>Builds an example of each field, overlaid with the example that the kind of step gives for the whole form.</summary>
-    internal JsonElement Example(StepContext context, HumanStep asked, string? outcome, RunDirectory directory)
+    internal JsonElement Example(StepContext context, HumanStep currentStep, string? outcome, RunDirectory directory)
     {
-        var usual = FormReader.Example(asked, outcome, Values(asked, CaseJson.Empty), Today, directory);
-        var own = Definition.Step(asked.Id).Example(context);
-        if (own.Count == 0 && asked.Fields.All(field => field.Scores is null))
+        var usual = FormReader.Example(currentStep, outcome, Values(currentStep, CaseJson.Empty), Today, directory);
+        var ofKind = Definition.Step(currentStep.Id).Example(context);
+        if (ofKind.Count == 0 && currentStep.Fields.All(field => field.Scores is null))
             return usual;
         var data = JsonNode.Parse(usual.GetRawText())!.AsObject();
-        StepContext.Try(() => Run.Scores.ScoreExample(asked, data), out _);
-        foreach (var (field, value) in own)
+        StepContext.Try(() => Run.Scores.ScoreExample(currentStep, data), out _);
+        foreach (var (field, value) in ofKind)
             if (value is null)
                 data.Remove(field);
             else

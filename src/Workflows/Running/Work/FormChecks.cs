@@ -111,7 +111,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
         Run.Dossier.CheckLines(done.Dossier, errors);
         foreach (var line in step.Dossier.Where(line => line.Outcomes.Contains(outcome.Id)))
         {
-            if (Definition.DossierLine(line.Code)?.When is { } asked && !asked.Holds(values))
+            if (Definition.DossierLine(line.Code)?.When is { } condition && !condition.Holds(values))
                 continue;
             if (Definition.Makes(step, outcome.Id, line.Code))
                 continue;
@@ -128,7 +128,7 @@ internal sealed class FormChecks(Run run) : RunPart(run)
         }
     }
 
-    /// <summary>Checks the form as a whole: the drawn checks, and the reason for being late.</summary>
+    /// <summary>Checks the form as a whole: the workflow's checks, and the reason for being late.</summary>
     /// <param name="wrongFields">a check that reads one of these fields waits until it is corrected</param>
     /// <param name="ends">whether this form completes the step, so that no other part follows</param>
     internal void Check(
@@ -164,9 +164,9 @@ internal sealed class FormChecks(Run run) : RunPart(run)
             errors.IsEmpty
             && step.Foresees is { } later
             && outcome is { Unfinished: false, Computed: false, ReturnsTo.IsEmpty: true, CommentRequired: false }
-            && Run.Effects.Foresee(later, values).Trouble is { } trouble
+            && Run.Effects.Foresee(later, values).Trouble is { } error
         )
-            throw new RefusedException(new Refusal("register-refuses", trouble.Vi, trouble.En));
+            throw new RefusedException(new Refusal("register-refuses", error.Vi, error.En));
         if (ends && Run.Periods.WrongPeriod(step, data) is { } outside)
             errors.Add(step.EventDate!, outside);
         if (ends)
@@ -199,11 +199,13 @@ internal sealed class FormChecks(Run run) : RunPart(run)
                     )
             );
 
-    internal string? ReturnTarget(HumanStep step, Outcome outcome, string? asked)
+    internal string? ReturnTarget(HumanStep step, Outcome outcome, string? requested)
     {
-        var passed = outcome.ReturnsTo.Where(target => State.Visits.ContainsKey(target) || target == step.Id).ToArray();
-        if (asked is not null)
-            return passed.Contains(asked) ? asked : null;
-        return passed.Length == 1 && Definition.Map.From(step.Id, outcome.Id).IsEmpty ? passed[0] : null;
+        var visited = outcome
+            .ReturnsTo.Where(target => State.Visits.ContainsKey(target) || target == step.Id)
+            .ToArray();
+        if (requested is not null)
+            return visited.Contains(requested) ? requested : null;
+        return visited.Length == 1 && Definition.Map.From(step.Id, outcome.Id).IsEmpty ? visited[0] : null;
     }
 }

@@ -14,14 +14,14 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
 
     internal ImmutableArray<Obstacle> Of(HumanStep step, JsonElement form)
     {
-        if (step.Outcomes is not [var straight, ..])
+        if (step.Outcomes is not [var mainOutcome, ..])
             return [];
         var doneToday = JsonNode.Parse(form.GetRawText())!.AsObject();
         if (step.EventDate is { } eventDate)
             doneToday[eventDate] = Value.Of(Today).ToJson();
-        var values = Values(step, JsonSerializer.SerializeToElement(doneToday), straight.Id);
-        var conditions = ChecksOfStraightWay(step).Select(check => (That: check.Applied, check.Sentence));
-        if (straight is { When: { } when, Otherwise: { } otherwise })
+        var values = Values(step, JsonSerializer.SerializeToElement(doneToday), mainOutcome.Id);
+        var conditions = ChecksOfMainOutcome(step).Select(check => (That: check.Applied, check.Sentence));
+        if (mainOutcome is { When: { } when, Otherwise: { } otherwise })
             conditions = conditions.Append((when, otherwise));
         var unmet = conditions
             .Where(condition => FieldsReadBy(condition.That.References, step).All(field => field == step.EventDate))
@@ -58,14 +58,14 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
     internal IEnumerable<string> FieldsThatRefuseOwnOrganisation(HumanStep step) =>
         from field in step.Fields
         where field is { Type: FieldType.Organisation, ReadOnly: false }
-        from check in ChecksOfStraightWay(step)
+        from check in ChecksOfMainOutcome(step)
         where check.Path == field.Id
         where FieldsReadBy(check.That.References, step).Distinct().SequenceEqual([field.Id])
         let form = JsonSerializer.SerializeToElement(new JsonObject { [field.Id] = State.Organisation.Value })
         where !check.Applied.Holds(Values(step, form, step.Outcomes.FirstOrDefault()?.Id))
         select field.Id;
 
-    private static IEnumerable<Check> ChecksOfStraightWay(HumanStep step) =>
+    private static IEnumerable<Check> ChecksOfMainOutcome(HumanStep step) =>
         step.Checks.Where(check =>
             !check.Warns
             && (check.Outcomes.IsEmpty || step.Outcomes is [var first, ..] && check.Outcomes.Contains(first.Id))
@@ -113,13 +113,13 @@ internal sealed class FormObstacles(Run run) : RunPart(run)
         return [.. awaited.Distinct()];
     }
 
-    /// <summary>A late step asks for the reason, also where its drawing has no field for it.</summary>
+    /// <summary>A late step asks for the reason, also where the workflow has no field for it.</summary>
     internal static HumanStep WithLateReason(HumanStep step) =>
         step.Field(LateReason.Id) is null ? step with { Fields = step.Fields.Add(LateReason) } : step;
 
     /// <summary>The fields and columns that a check of the step's first outcome reads, and so may require.</summary>
     internal IEnumerable<string> CheckedFields(HumanStep step) =>
-        from check in ChecksOfStraightWay(step)
+        from check in ChecksOfMainOutcome(step)
         from path in PathsReadBy(check.That.References)
         let repeat = check.Path.Split('[')[0]
         from field in new[] { path[^1], $"{repeat}.{path[^1]}" }

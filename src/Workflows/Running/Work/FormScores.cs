@@ -9,38 +9,39 @@ namespace Procedures.Running;
 /// <summary>Checks the points typed in a form against the criteria, and stores with them the grades that they allow.</summary>
 internal sealed class FormScores(Run run) : RunPart(run)
 {
-    /// <param name="demands">whether the outcome requires a complete form; otherwise only the given values are checked</param>
-    internal JsonElement Score(HumanStep step, JsonElement data, bool demands, Errors errors)
+    /// <param name="mustBeComplete">whether the outcome requires a complete form; otherwise only the given values are checked</param>
+    internal JsonElement Score(HumanStep step, JsonElement data, bool mustBeComplete, Errors errors)
     {
         foreach (
             var field in step.Fields.Where(field => field.Scores is not null && data.TryGetProperty(field.Id, out _))
         )
         {
-            var drawn = field.Scores!;
+            var scores = field.Scores!;
             var form = JsonNode.Parse(data.GetRawText())!.AsObject();
-            var sheet = Sheet(step, drawn, data);
+            var sheet = Sheet(step, scores, data);
             var given = data.GetProperty(field.Id).GetProperty(Scores.Given);
             foreach (var line in sheet.Lines)
-                Check(field, line, given, demands, errors);
-            var toStore = SheetToStore(step, drawn, data);
-            var found = toStore.Found(given);
-            if (drawn.Chosen is { } choice && Value.TextAt(data, choice) is { } grade)
+                Check(field, line, given, mustBeComplete, errors);
+            var toStore = SheetToStore(step, scores, data);
+            var stored = toStore.Found(given);
+            if (scores.Chosen is { } choice && Value.TextAt(data, choice) is { } grade)
             {
-                found[Scores.Grade] = grade;
+                stored[Scores.Grade] = grade;
                 var sum = sheet.SumOf(given);
                 // both sheets bar the same grades, and only word the reasons differently
-                if (demands && toStore.Barred(sum).ContainsKey(grade))
+                if (mustBeComplete && toStore.Barred(sum).ContainsKey(grade))
                     errors.Add(
                         choice,
                         GradedWords.NotOpen(State.Subject.Name, NameOf(sheet, grade), sheet.Barred(sum)[grade])
                     );
             }
-            if (GradeBefore(drawn, data, step) is var (before, column))
+            if (GradeBefore(scores, data, step) is var (before, column))
             {
                 var differs =
-                    (found[Scores.Grade] ?? found[Scores.Ceiling])?.GetValue<string>() is { } now && now != before;
-                found[Scores.Differs] = differs;
-                if (demands && differs && drawn.Reason is { } reason && Value.At(data, reason).IsEmpty)
+                    (stored[Scores.Grade] ?? stored[Scores.Ceiling])?.GetValue<string>() is { } currentGrade
+                    && currentGrade != before;
+                stored[Scores.Differs] = differs;
+                if (mustBeComplete && differs && scores.Reason is { } reason && Value.At(data, reason).IsEmpty)
                     errors.Add(
                         reason,
                         new(
@@ -49,7 +50,7 @@ internal sealed class FormScores(Run run) : RunPart(run)
                         )
                     );
             }
-            form[field.Id] = found;
+            form[field.Id] = stored;
             data = JsonSerializer.SerializeToElement(form);
         }
         return data;
@@ -68,10 +69,10 @@ internal sealed class FormScores(Run run) : RunPart(run)
             if (field.ShownWhen?.Holds(Values(step, data)) == false)
                 continue;
             var form = JsonNode.Parse(data.GetRawText())!.AsObject();
-            var known = JsonNode.Parse(data.GetRawText())!.AsObject();
-            foreach (var found in record.EnumerateObject().Where(found => !form.ContainsKey(found.Name)))
-                known[found.Name] = JsonNode.Parse(found.Value.GetRawText());
-            var sheet = SheetToStore(step, field.Scores!, JsonSerializer.SerializeToElement(known));
+            var formWithResult = JsonNode.Parse(data.GetRawText())!.AsObject();
+            foreach (var property in record.EnumerateObject().Where(property => !form.ContainsKey(property.Name)))
+                formWithResult[property.Name] = JsonNode.Parse(property.Value.GetRawText());
+            var sheet = SheetToStore(step, field.Scores!, JsonSerializer.SerializeToElement(formWithResult));
             if (sheet.Lines.Any(line => line.Kind != "computed"))
                 continue;
             form[field.Id] = sheet.Found(CaseJson.Empty);
@@ -91,12 +92,12 @@ internal sealed class FormScores(Run run) : RunPart(run)
         return (data, settled);
     }
 
-    private ScoreSheet Sheet(HumanStep step, Scores drawn, JsonElement data) =>
-        new(drawn, id => Rule(id, Run.EventDateOf(step, data)), Values(step, data), ReasonForActor);
+    private ScoreSheet Sheet(HumanStep step, Scores scores, JsonElement data) =>
+        new(scores, id => Rule(id, Run.EventDateOf(step, data)), Values(step, data), ReasonForActor);
 
     /// <summary>Builds the score sheet that is stored. Everybody who sees the case can read it, so it names no sanction.</summary>
-    private ScoreSheet SheetToStore(HumanStep step, Scores drawn, JsonElement data) =>
-        new(drawn, id => Rule(id, Run.EventDateOf(step, data)), Values(step, data), ReasonForAnybody);
+    private ScoreSheet SheetToStore(HumanStep step, Scores scores, JsonElement data) =>
+        new(scores, id => Rule(id, Run.EventDateOf(step, data)), Values(step, data), ReasonForAnybody);
 
     private Text ReasonForAnybody(Gate gate) =>
         SanctionWords.DependsOnSanction(gate.Unless, Definition) ? SanctionWords.NeutralReason : gate.Words;
@@ -110,12 +111,12 @@ internal sealed class FormScores(Run run) : RunPart(run)
     private static Text NameOf(ScoreSheet sheet, string grade) =>
         sheet.Bands.FirstOrDefault(band => band.Id == grade)?.Name ?? new(grade);
 
-    private static void Check(Field field, ScoreLine line, JsonElement given, bool demands, Errors errors)
+    private static void Check(Field field, ScoreLine line, JsonElement given, bool mustBeComplete, Errors errors)
     {
         var path = line.Id == Scores.Total ? field.Id : $"{field.Id}.{line.Id}";
         if (ScoreSheet.PointsOf(line, given) is not { } points)
         {
-            if (demands && field.Required && line.Kind != "computed" && !errors.Has(path))
+            if (mustBeComplete && field.Required && line.Kind != "computed" && !errors.Has(path))
                 errors.Add(path, new($"Đề nghị nhập: {line.Label.Vi}.", $"Please fill in: {line.Label.En}."));
             return;
         }
@@ -148,15 +149,15 @@ internal sealed class FormScores(Run run) : RunPart(run)
         new(Value.Of(number).Print(), number.ToString("0.##", CultureInfo.InvariantCulture));
 
     /// <summary>Returns the grade of the last earlier column that has one, and that column's name.</summary>
-    private (string Grade, Text Column)? GradeBefore(Scores drawn, JsonElement data, HumanStep step)
+    private (string Grade, Text Column)? GradeBefore(Scores scores, JsonElement data, HumanStep step)
     {
         var values = Values(step, data);
-        foreach (var path in drawn.Before.Reverse())
+        foreach (var path in scores.Before.Reverse())
         {
-            var held = values.At(path);
-            var grade = held is ObjectValue column
+            var value = values.At(path);
+            var grade = value is ObjectValue column
                 ? Value.TextAt(column.Json, Scores.Grade) ?? Value.TextAt(column.Json, Scores.Ceiling)
-                : held.Print();
+                : value.Print();
             if (!string.IsNullOrEmpty(grade))
                 return (
                     grade,
@@ -181,9 +182,9 @@ internal sealed class FormScores(Run run) : RunPart(run)
     /// </summary>
     internal ImmutableSortedDictionary<string, Text> Barred(string gates, IValues values, DateOnly on)
     {
-        if (ScoresAt(gates) is not { } drawn)
+        if (ScoresAt(gates) is not { } scores)
             return ScoreSheet.ByGates(Rule(gates, on).Gates, values, ReasonForActor);
-        var sheet = new ScoreSheet(drawn, id => Rule(id, on), values, ReasonForActor);
+        var sheet = new ScoreSheet(scores, id => Rule(id, on), values, ReasonForActor);
         return sheet.Barred(values.At($"{gates}.{Scores.Given}") is ObjectValue given ? sheet.SumOf(given.Json) : null);
     }
 
@@ -193,17 +194,17 @@ internal sealed class FormScores(Run run) : RunPart(run)
         var offered = ImmutableSortedDictionary.CreateBuilder<string, OfferedScores>(StringComparer.Ordinal);
         foreach (var field in step.Fields.Where(field => field.Scores is not null))
         {
-            var drawn = field.Scores!;
+            var scores = field.Scores!;
             var given = Read(field, typed);
-            var sheet = Sheet(step, drawn, typed);
+            var sheet = Sheet(step, scores, typed);
             var sum = sheet.SumOf(given);
             var values = Values(step, typed);
             var barred = sheet.Barred(null);
             offered[field.Id] = new(
-                drawn.By,
-                drawn.ColumnName,
+                scores.By,
+                scores.ColumnName,
                 sheet.Lines,
-                [.. drawn.Before.Select(path => Column(path, values.At(path))).OfType<OfferedColumn>()],
+                [.. scores.Before.Select(path => Column(path, values.At(path))).OfType<OfferedColumn>()],
                 [
                     .. sheet.Bands.Select(band => new OfferedBand(
                         band.Id,
@@ -216,14 +217,14 @@ internal sealed class FormScores(Run run) : RunPart(run)
                 sum is null ? null : sheet.Ceiling(sheet.Barred(sum))?.Id
             )
             {
-                Chosen = drawn.Chosen,
-                Reason = drawn.Reason,
+                Chosen = scores.Chosen,
+                Reason = scores.Reason,
             };
         }
         return offered.ToImmutable();
 
-        OfferedColumn? Column(string path, Value held) =>
-            held is ObjectValue column && ScoresAt(path) is { } before
+        OfferedColumn? Column(string path, Value value) =>
+            value is ObjectValue column && ScoresAt(path) is { } before
                 ? new(
                     before.ColumnName,
                     Value.At(column.Json, Scores.Sum).Number,

@@ -73,7 +73,7 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
     private JsonObject AsLastMeeting()
     {
         var answers = new JsonObject();
-        // a meeting with a roll has its own memory
+        // a meeting step prefills these fields itself
         if (Step.IsMeeting || Step.Field(Place) is null || SeatOfMeeting() is not { } seat)
             return answers;
         if (Facts.LastMeeting(seat, Today) is not { Sheet.ValueKind: JsonValueKind.Object } meeting)
@@ -105,7 +105,7 @@ internal sealed class LikelyAnswers(Run run, StepContext context, Offer offer) :
             return false;
         if (duty == SecondPerson && person.Whole == By.Person?.Value)
             return false;
-        // on a shared sheet a stand-in takes over for the row of the person concerned
+        // on a shared sheet a stand-in takes over for the row of the case's subject
         var hasStandIn = Step.Together is not null && Step.Field(GradedFields.StandIn) is not null;
         if (!hasStandIn && person.Whole == Concerned?.Value)
             return false;

@@ -12,7 +12,7 @@ public enum MeetingNews
 
 /// <summary>The members of a body are notified that a meeting is convened, postponed or called off. Their calendars are updated.</summary>
 /// <param name="On">the day of the meeting; if it is called off, the day on which it was planned</param>
-/// <param name="To">the members who can get a mail; the others get it on paper</param>
+/// <param name="To">the members who can get an email; the others get it on paper</param>
 public sealed record MeetingCalled(string Step, MeetingNews News, DateOnly On, ImmutableArray<Recipient> To) : CaseEvent
 {
     public string? Time { get; init; }

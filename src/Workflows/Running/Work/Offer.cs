@@ -6,9 +6,12 @@ using Procedures.Votes;
 
 namespace Procedures.Running;
 
-/// <summary>What a work item offers now: outcomes, prefilled values, options, examples, the vote's base. Computed by the engine, so that pages and robots see what it will accept.</summary>
-/// <param name="Prefill">Values to start with: what was typed at an earlier visit, else drawn prefills.</param>
-/// <param name="Examples">A value for every field that passes the checks, as far as the drawn examples say.</param>
+/// <summary>
+/// What a work item offers now: outcomes, prefilled values, options, examples, the vote's base. Computed by the engine, so that pages and
+/// API clients see what it will accept.
+/// </summary>
+/// <param name="Prefill">Values to start with: what was typed at an earlier visit, else configured prefills.</param>
+/// <param name="Examples">A value for every field that passes the checks, as far as the configured examples say.</param>
 /// <param name="Options">Choices of fields whose options come from the register or an earlier form, by field path.</param>
 /// <param name="Late">The statutory deadline that is already past: its reason is asked for.</param>
 public sealed record Offer(
@@ -56,7 +59,9 @@ public sealed record Offer(
     /// <summary>Fields that refuse the case's own organisation, such as the destination of a transfer. A search leaves it out.</summary>
     public ImmutableSortedSet<string> RefusesOwnOrganisation { get; init; } = [];
 
-    /// <summary>Optional fields that the usual way through the step asks for: its first outcome requires them, or the step is late.</summary>
+    /// <summary>
+    /// Optional fields that the main path through the step asks for: its first outcome requires them, or the step is late.
+    /// </summary>
     public ImmutableSortedSet<string> Expected { get; init; } = [];
 
     /// <summary>Codes of the step's papers that this case does not need.</summary>
@@ -81,7 +86,7 @@ public sealed record Offer(
     /// <summary>Warnings to read before sending the form. They do not block it.</summary>
     public ImmutableArray<Text> Warnings { get; init; } = [];
 
-    /// <summary>What a later step would do to the register as of now; empty if the drawing has no impact preview.</summary>
+    /// <summary>What a later step would do to the register as of now; empty if the workflow has no impact preview.</summary>
     public ImmutableArray<RegisterEffect> Foreseen { get; init; } = [];
 
     /// <summary>
@@ -95,11 +100,11 @@ public sealed record Offer(
     /// <summary>The meeting from which the sheet was prefilled; null when it was not.</summary>
     public SharedMeeting? Meeting { get; init; }
 
-    /// <summary>The day whose rule value applies as the step's basis, if the drawing binds it to a day; null: today.</summary>
+    /// <summary>The day whose rule value applies as the step's basis, if the workflow binds it to a day; null: today.</summary>
     public DateOnly? BasisOn { get; init; }
 }
 
-/// <param name="Next">Where it leads: the next nodes by their drawn labels; empty for a return.</param>
+/// <param name="Next">Where it leads: the next nodes by their ids; empty for a return.</param>
 public sealed record OfferedOutcome(Outcome Outcome, ImmutableArray<string> ReturnsTo, ImmutableArray<string> Next);
 
 /// <summary>The base, quorum and threshold of a vote for a meeting on that day.</summary>
@@ -129,7 +134,7 @@ public sealed record OfferedExample(JsonElement Form) : OfferResult;
 public sealed record OfferNeeds(ImmutableArray<FactKey> Keys) : OfferResult;
 
 /// <summary>
-/// The preview of a withdrawal, a move or an event: the drawn interrupt that fits now (null: none), with its required
+/// The preview of a withdrawal, a move or an event: the configured interrupt that fits now (null: none), with its required
 /// fields and their options.
 /// </summary>
 public sealed record OfferedInterrupt(

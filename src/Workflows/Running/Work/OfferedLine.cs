@@ -42,11 +42,11 @@ public static class RowWork
         Instant now
     ) => Try(() => new Run(@case, definition, facts, by, now).Offers.OfferDecided(definition.Step(step)));
 
-    private static OfferResult Try(Func<OfferedLine> look)
+    private static OfferResult Try(Func<OfferedLine> offer)
     {
         try
         {
-            return look();
+            return offer();
         }
         catch (FactMissing missing)
         {

@@ -10,81 +10,82 @@ internal sealed class Offers(Run run) : RunPart(run)
     internal Offer Offer(WorkItem item, JsonElement? typed, bool isLike = false)
     {
         var step = Definition.Step(item.Step);
-        var confirms = item.Pending is not null;
+        var isConfirmation = item.Pending is not null;
         var context = new StepContext(Run, step, item);
         context = context with { Typed = JsonSerializer.SerializeToElement(Drawn(context.Step)) };
-        var meeting = confirms ? null : MeetingOf(context);
+        var meeting = isConfirmation ? null : MeetingOf(context);
         var prefill = CarriedRows.Restore(context.Step.Fields, Prefill(context, meeting), Values());
 
-        context = context with { Typed = confirms ? prefill : WithReadOnly(context.Step, typed ?? prefill) };
+        context = context with { Typed = isConfirmation ? prefill : WithReadOnly(context.Step, typed ?? prefill) };
         // a read-only field is shown as it will be stored: computed from the form as it is filled
-        if (!confirms)
+        if (!isConfirmation)
             prefill = WithReadOnlyOf(context.Step, prefill, context.Typed);
         var directory = new RunDirectory(Run, step.DayOfEvent(context));
-        var asked = context.Step with { Fields = step.Sheet(context) };
+        var currentStep = context.Step with { Fields = step.Sheet(context) };
         var late = Run.Deadlines.LateDeadline(item, step);
         if (late is not null)
-            asked = FormObstacles.WithLateReason(asked);
-        var values = Values(asked, context.Typed);
+            currentStep = FormObstacles.WithLateReason(currentStep);
+        var values = Values(currentStep, context.Typed);
         var sheet = step.Offer(context);
-        var emptyBody = confirms ? null : EmptyBody.At(context);
-        var scores = StepContext.Try(() => Run.Scores.OfferScores(asked, context.Typed), out var unscored);
-        var (foreseen, trouble) =
-            asked.Foresees is { } later && !isLike ? Run.Effects.Foresee(later, values) : ([], null);
-        var outcomes = confirms
+        var emptyBody = isConfirmation ? null : EmptyBody.At(context);
+        var scores = StepContext.Try(() => Run.Scores.OfferScores(currentStep, context.Typed), out var scoresError);
+        var (foreseen, previewError) =
+            currentStep.Foresees is { } later && !isLike ? Run.Effects.Foresee(later, values) : ([], null);
+        var outcomes = isConfirmation
             ?
             [
                 Confirmation("confirm", "Xác nhận", "Confirm"),
                 Confirmation("dispute", "Không xác nhận, trả lại", "Dispute"),
             ]
-            : Outcomes(asked, context.Typed);
-        var options = Options(asked, values, directory, isLike ? step.Together?.Header ?? [] : []);
-        var offer = new Offer(
-            outcomes,
-            prefill,
+            : Outcomes(currentStep, context.Typed);
+        var options = Options(currentStep, values, directory, isLike ? step.Together?.Header ?? [] : []);
+        var examples =
             isLike || Facts.SkipsExamples
                 ? CaseJson.Empty
-                : Run.Examples.Example(context, asked, outcomes.FirstOrDefault()?.Outcome.Id, directory),
-            options,
-            late
-        )
+                : Run.Examples.Example(context, currentStep, outcomes.FirstOrDefault()?.Outcome.Id, directory);
+        var offer = new Offer(outcomes, prefill, examples, options, late)
         {
-            Obstacles = confirms || isLike ? [] : Run.Obstacles.Of(asked, context.Typed),
-            RefusesOwnOrganisation = isLike ? [] : [.. Run.Obstacles.FieldsThatRefuseOwnOrganisation(asked)],
+            Obstacles = isConfirmation || isLike ? [] : Run.Obstacles.Of(currentStep, context.Typed),
+            RefusesOwnOrganisation = isLike ? [] : [.. Run.Obstacles.FieldsThatRefuseOwnOrganisation(currentStep)],
             MayBeDemanded =
             [
-                .. Run.Obstacles.CheckedFields(asked),
+                .. Run.Obstacles.CheckedFields(currentStep),
                 .. late is null ? [] : new[] { FormObstacles.LateReason.Id },
             ],
             BasisOn = step.Basis is { } basis ? Run.DayOf(basis) : null,
             Scores = scores ?? ImmutableSortedDictionary<string, OfferedScores>.Empty,
-            Step = asked with { Fields = [.. asked.Fields.Select(field => WithoutHiddenColumns(field, step, values))] },
+            Step = currentStep with
+            {
+                Fields = [.. currentStep.Fields.Select(field => WithoutHiddenColumns(field, step, values))],
+            },
             Part = context.Part,
             Sheet = sheet,
-            Trouble = emptyBody?.Sentence ?? sheet?.Trouble ?? unscored,
+            Trouble = emptyBody?.Sentence ?? sheet?.Trouble ?? scoresError,
             EmptyBody = emptyBody?.Seat,
             Meeting = meeting,
-            FindsOutcome = !confirms && (step.Outcomes.Any(outcome => outcome.Computed) || !step.Parts.IsEmpty),
+            FindsOutcome = !isConfirmation && (step.Outcomes.Any(outcome => outcome.Computed) || !step.Parts.IsEmpty),
             Foreseen = foreseen,
-            Warnings = confirms
+            Warnings = isConfirmation
                 ? []
-                : [.. Warnings(asked, context.Typed, values), .. trouble is null ? [] : new[] { trouble }],
+                :
+                [
+                    .. Warnings(currentStep, context.Typed, values),
+                    .. previewError is null ? [] : new[] { previewError },
+                ],
             Same = [.. (step.Together?.Same ?? []).Select(same => same.Of(values))],
             Marks = Marks(step, values),
-            NotAsked =
-            [
-                .. asked
-                    .Fields.Where(field =>
-                        field.ShownWhen is { } shown && !shown.Holds(values) && !HumanStep.IsOfOutcome(shown)
-                    )
-                    .Select(field => field.Id),
-            ],
+            NotAsked = [.. currentStep.Fields.Where(IsHidden).Select(field => field.Id)],
             Demanded =
             [
-                .. asked.Fields.Where(field => field.RequiredWhen?.Holds(values) == true).Select(field => field.Id),
+                .. currentStep
+                    .Fields.Where(field => field.RequiredWhen?.Holds(values) == true)
+                    .Select(field => field.Id),
             ],
         };
-        return confirms || isLike ? offer : new LikelyAnswers(Run, context, offer).Add();
+        return isConfirmation || isLike ? offer : new LikelyAnswers(Run, context, offer).Add();
+
+        bool IsHidden(Field field) =>
+            field.ShownWhen is { } shown && !shown.Holds(values) && !HumanStep.IsOfOutcome(shown);
     }
 
     /// <summary>Removes from all rows the columns that the answers of other steps hide.</summary>
@@ -103,10 +104,10 @@ internal sealed class Offers(Run run) : RunPart(run)
 
     private ImmutableArray<Text> Warnings(HumanStep step, JsonElement form, IValues values)
     {
-        var drawn = step
+        var ofChecks = step
             .Checks.Where(check => check.Warns && IsFilledIn(check.Path.Split('[')[0]) && !check.Applied.Holds(values))
             .Select(check => Merge.Fill(check.Sentence, check.That.WhereItFails(values)));
-        return [.. drawn, .. new DoubtfulDates(Facts, Today).In(step, form, values)];
+        return [.. ofChecks, .. new DoubtfulDates(Facts, Today).In(step, form, values)];
 
         // a step that approves an earlier form can warn about a field of that form
         bool IsFilledIn(string path) =>
@@ -168,8 +169,8 @@ internal sealed class Offers(Run run) : RunPart(run)
         if (item.Pending is { } pending)
             return JsonElement.Parse(pending.Data);
         var data = JsonNode.Parse(context.Typed.GetRawText())!.AsObject();
-        var own = Definition.Step(step.Id);
-        foreach (var (field, value) in row ? own.PrefillOfRow(context) : own.Prefill(context))
+        var wholeStep = Definition.Step(step.Id);
+        foreach (var (field, value) in row ? wholeStep.PrefillOfRow(context) : wholeStep.Prefill(context))
             data[field] = value?.DeepClone();
         if (meeting is not null)
             step.TakeOver(data, meeting.Sheet);
@@ -218,10 +219,10 @@ internal sealed class Offers(Run run) : RunPart(run)
         };
 
         static bool IsPerson(JsonProperty field, PersonId? person) =>
-            person is { } otherPerson
+            person is { } wanted
             && field.Name is (VoteSheetFields.Chair or VoteSheetFields.MinutesTaker or VoteSheetFields.SecondPerson)
             && Value.From(field.Value).Number is { } id
-            && id == otherPerson.Value;
+            && id == wanted.Value;
     }
 
     /// <param name="except">The event date of an earlier visit: a new visit has its own.</param>
@@ -245,13 +246,13 @@ internal sealed class Offers(Run run) : RunPart(run)
         foreach (var field in step.Fields.Where(field => !without.Contains(field.Id)))
         {
             if (field.OptionsFrom is not null)
-                options[field.Id] = Listed(field);
+                options[field.Id] = OptionsOf(field);
             foreach (var inner in field.Fields.Where(inner => inner.OptionsFrom is not null))
-                options[$"{field.Id}.{inner.Id}"] = Listed(inner);
+                options[$"{field.Id}.{inner.Id}"] = OptionsOf(inner);
         }
         return options.ToImmutable();
 
-        ImmutableArray<FieldOption> Listed(Field field)
+        ImmutableArray<FieldOption> OptionsOf(Field field)
         {
             var found = FormReader.Options(field, values, directory);
             if (!step.ListsEverybody)
@@ -286,14 +287,14 @@ internal sealed class Offers(Run run) : RunPart(run)
     internal OfferedLine OfferDecided(HumanStep step)
     {
         var grade = Values().At($"{step.Id}.{GradedFields.Grade}");
-        var held = JsonSerializer.SerializeToElement(
+        var form = JsonSerializer.SerializeToElement(
             new Dictionary<string, string> { [GradedFields.Listed] = grade.Print() }
         );
-        return new OfferedLine(held, [])
+        return new OfferedLine(form, [])
         {
             Quota = grade.IsEmpty
                 ? null
-                : StepContext.Try(() => step.QuotaOf(new StepContext(Run, step) { Typed = held }), out _),
+                : StepContext.Try(() => step.QuotaOf(new StepContext(Run, step) { Typed = form }), out _),
         };
     }
 

@@ -6,7 +6,7 @@ using Procedures.Steps;
 namespace Procedures.Running;
 
 /// <summary>
-/// Finds who gets the work of a step: holders of posts, or people named in the case. It excludes the person concerned
+/// Finds who gets the work of a step: holders of posts, or people named in the case. It excludes the subject
 /// and always finds somebody.
 /// </summary>
 internal sealed class Routing(Run run) : RunPart(run)
@@ -25,11 +25,11 @@ internal sealed class Routing(Run run) : RunPart(run)
                 .SelectMany(who => Assignees(who, acting, before, restricted))
                 .DistinctBy(assignee => assignee.Person),
         ];
-        return found.IsEmpty ? LastResort(step) : found;
+        return found.IsEmpty ? FallbackAssignees(step) : found;
     }
 
     /// <summary>Returns the fallback assignees for a step whose rules find nobody.</summary>
-    private ImmutableArray<Assignee> LastResort(HumanStep step) =>
+    private ImmutableArray<Assignee> FallbackAssignees(HumanStep step) =>
         Holders(
             State.Circle is null || Run.Circle.IsPersonnel ? Roles.OrganisationOfficer : Roles.InspectionHead,
             Facts.Organisations.Place("grassroots", State.Organisation, Today)!.Value,
@@ -43,13 +43,13 @@ internal sealed class Routing(Run run) : RunPart(run)
         ?? NextPartOf(step)?.Id;
 
     internal Part? NextPartOf(HumanStep step) =>
-        State.Parts?.GetValueOrDefault(step.Id) is { } begun
-            ? step.Part(begun.Next)
+        State.Parts?.GetValueOrDefault(step.Id) is { } parts
+            ? step.Part(parts.Next)
             : step.First(new StepContext(Run, step));
 
     /// <param name="acting">the organisation from which "above" is counted</param>
     /// <param name="before">the organisation that handled the previous step</param>
-    /// <param name="restricted">the step is need-to-know, whatever the class of its case</param>
+    /// <param name="restricted">the step is restricted, whatever the class of its case</param>
     internal ImmutableArray<Assignee> Assignees(
         Who who,
         OrganisationId? acting,
@@ -68,8 +68,8 @@ internal sealed class Routing(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Finds who gets an email. The person concerned may not handle their own case, but an email that names them reaches
-    /// them, and never their substitute. About restricted work it does so only if the drawing says "own".
+    /// Finds who gets an email. The subject may not handle their own case, but an email that names them reaches
+    /// them, and never their substitute. About restricted work it does so only if the workflow says "own".
     /// </summary>
     internal ImmutableArray<Assignee> Addressees(Who who, OrganisationId? acting, bool restricted = false)
     {
@@ -82,7 +82,7 @@ internal sealed class Routing(Run run) : RunPart(run)
             ?? (who.OrElse is { } other ? Addressees(other, acting, restricted) : []);
     }
 
-    /// <param name="own">the person concerned may be among them</param>
+    /// <param name="own">the case's subject may be among them</param>
     internal ImmutableArray<Assignee> Holders(
         string role,
         OrganisationId place,
@@ -92,14 +92,19 @@ internal sealed class Routing(Run run) : RunPart(run)
         [
             .. (
                 State.Circle is null
-                    ? Routed(role, place, own ? [] : Run.Involvement.Excluded, restricted || State.Class.IsNeedToKnow())
+                    ? HoldersWithAccount(
+                        role,
+                        place,
+                        own ? [] : Run.Involvement.Excluded,
+                        restricted || State.Class.IsNeedToKnow()
+                    )
                     : Facts.Organisations.HoldersWithin(role, place, Today, Run.Involvement.Excluded)
             ).Select(holder => NewAssignee(holder.Person, holder.Name, holder.Role, holder.Organisation, holder.How)),
         ];
 
     /// <summary>
     /// Work under a lost post gives no access. So a former holder who gets the work of that post again, as a substitute
-    /// or by name, gets it as a stand-in. His earlier cases stay closed to him.
+    /// or by name, gets it as a stand-in. Their earlier cases stay closed to them.
     /// </summary>
     internal Assignee NewAssignee(PersonId person, string name, string post, OrganisationId organisation, string how)
     {
@@ -115,7 +120,7 @@ internal sealed class Routing(Run run) : RunPart(run)
     internal bool HasAccess(Assignee assignee) => Facts.HasAccount(assignee.Person) && !HasLostPost(assignee);
 
     /// <summary>Who gets the work of a post. A substitute who cannot sign in any more counts as none.</summary>
-    private ImmutableArray<Holder> Routed(
+    private ImmutableArray<Holder> HoldersWithAccount(
         string role,
         OrganisationId place,
         IReadOnlySet<PersonId> excluded,
@@ -123,19 +128,21 @@ internal sealed class Routing(Run run) : RunPart(run)
     )
     {
         var holders = Facts.Organisations.Route(role, place, Today, excluded, restricted);
-        var gone = holders
+        var withoutAccount = holders
             .Where(holder => holder.How == Holder.AsSubstitute && !Facts.HasAccount(holder.Person))
             .Select(holder => holder.Person)
             .Except(excluded)
             .ToArray();
-        return gone.Length == 0 ? holders : Routed(role, place, excluded.Concat(gone).ToHashSet(), restricted);
+        return withoutAccount.Length == 0
+            ? holders
+            : HoldersWithAccount(role, place, excluded.Concat(withoutAccount).ToHashSet(), restricted);
     }
 
     /// <summary>How a person whom the case names gets its work.</summary>
     internal const string AsPerson = "person";
 
     /// <summary>
-    /// Returns the person named in a field of the case, who must have an account and not be the person concerned.
+    /// Returns the person named in a field of the case, who must have an account and not be the subject.
     /// During an absence it returns the substitute.
     /// </summary>
     internal ImmutableArray<Assignee>? CasePerson(string path, bool own = false, bool restricted = false)
@@ -151,7 +158,7 @@ internal sealed class Routing(Run run) : RunPart(run)
         var role = path.Split('.')[^1];
         if (!Facts.Organisations.IsAbsent(person, Today))
             return [new Assignee(person, Facts.Member(person, Today)?.Name ?? "", role, State.Organisation, AsPerson)];
-        // need-to-know work never goes to a substitute
+        // restricted work never goes to a substitute
         if (restricted || State.Class.IsNeedToKnow())
             return null;
         return
@@ -244,12 +251,12 @@ internal sealed class Routing(Run run) : RunPart(run)
         if (step.CompetentAs is not { } part || on > Today)
             return null;
         var table = Run.Competence.On(on);
-        var then = item.Bodies ?? BodiesOn(State.EventDate);
-        var (was, @is) =
+        var atOpening = item.Bodies ?? BodiesOn(State.EventDate);
+        var (oldBody, newBody) =
             part == Places.Proposer
-                ? ((then.Proposer, then.ProposerBody), (table.Proposer, table.ProposerBody))
-                : ((then.Decider, then.DeciderBody), ((OrganisationId?)table.Decider, table.DeciderBody));
-        if (was == @is)
+                ? ((atOpening.Proposer, atOpening.ProposerBody), (table.Proposer, table.ProposerBody))
+                : ((atOpening.Decider, atOpening.DeciderBody), ((OrganisationId?)table.Decider, table.DeciderBody));
+        if (oldBody == newBody)
             return null;
         var competent = table.InWords(on, Facts.Organisations);
         var reason = new Text(
@@ -291,9 +298,12 @@ internal sealed class Routing(Run run) : RunPart(run)
     internal OrganisationId? HandledAt(IEnumerable<Who> who, Token? token)
     {
         var (acting, before) = token is null ? (null, null) : (ActingBody(token), HandlerBefore(token));
-        Who[] posts = [.. who.Where(otherWho => otherWho.Role is not null && otherWho.When?.Holds(Values()) != false)];
-        var post = posts.FirstOrDefault(otherWho =>
-            Assignees(otherWho, acting, before).Any(assignee => assignee.Person == By.Person)
+        Who[] posts =
+        [
+            .. who.Where(candidate => candidate.Role is not null && candidate.When?.Holds(Values()) != false),
+        ];
+        var post = posts.FirstOrDefault(candidate =>
+            Assignees(candidate, acting, before).Any(assignee => assignee.Person == By.Person)
         ) ?? posts.FirstOrDefault();
         return
             post is not null
@@ -336,7 +346,7 @@ internal sealed class Routing(Run run) : RunPart(run)
         catch (RuleFaultException)
         {
             var staying = item.Assignees.RemoveAll(holder => !HasAccess(holder));
-            return staying.IsEmpty ? LastResort(Definition.Step(item.Step)) : staying;
+            return staying.IsEmpty ? FallbackAssignees(Definition.Step(item.Step)) : staying;
         }
     }
 }

@@ -86,7 +86,7 @@ internal sealed class SharedSheets(Run run) : RunPart(run)
     }
 
     /// <summary>
-    /// Returns the fixed day by which the step is due; in a campaign, that is its milestone. A deadline counted from
+    /// Returns the fixed date by which the step is due; in a campaign, that is its milestone. A deadline counted from
     /// the opening does not limit the meeting day.
     /// </summary>
     private DateOnly? LastDayOf(WorkItem item) =>

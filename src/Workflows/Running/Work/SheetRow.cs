@@ -21,19 +21,24 @@ public sealed record SheetRow(string Sheet, OrganisationId Organisation)
     /// <summary>The day to which somebody has put it off; the others of its sheet do not wait for it.</summary>
     public DateOnly? PutOff { get; init; }
 
-    /// <summary>The sheet that the row is on. Rows that were put off get a separate sheet for each new day.</summary>
+    /// <summary>The sheet that the row is on. Rows that were put off get a separate sheet for each new date.</summary>
     [JsonIgnore]
     public SheetKey Key => new(Sheet, Organisation, PutOff) { Campaign = Campaign };
 
     /// <summary>Returns a sort key. Days and numbers sort in their natural order, and words sort like names.</summary>
     internal static string? OrderOf(Value value) =>
-        value.IsEmpty ? null
-        : value.Day is { } day ? day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)
-        // the offset makes every possible number positive, so that none has a sign
-        : value.Number is { } number
-            ? (number + 1_000_000_000_000m).ToString("0000000000000.######", CultureInfo.InvariantCulture)
-        : value.YesNo is { } yes ? (yes ? "1" : "0")
-        : NameOrder.Of(value.Print());
+        value switch
+        {
+            { IsEmpty: true } => null,
+            { Day: { } day } => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
+            // the offset makes every possible number positive, so that none has a sign
+            { Number: { } number } => (number + 1_000_000_000_000m).ToString(
+                "0000000000000.######",
+                CultureInfo.InvariantCulture
+            ),
+            { YesNo: { } yes } => yes ? "1" : "0",
+            _ => NameOrder.Of(value.Print()),
+        };
 }
 
 /// <summary>One sheet: what an organisation does together at one sitting.</summary>

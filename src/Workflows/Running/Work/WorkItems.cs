@@ -73,7 +73,7 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
         return item!;
     }
 
-    // Work stays with its holders, and the engine refuses to complete it.
+    // Work stays with its assignees, and the engine refuses to complete it.
     void IWaiting.OnSuspension(string reason) { }
 
     // Work was already re-routed during the suspension.
@@ -97,14 +97,14 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
         var token = State.Tokens[item.Token];
         var isOwnStep = step.Id == item.Step;
         var isSame = isOwnStep && change.IsUnchanged;
-        var isGivenByName = item.Assignees.Any(holder =>
-            holder.How == Holder.Colleague && Run.Routing.HasAccess(holder)
+        var isGivenByName = item.Assignees.Any(assignee =>
+            assignee.How == Holder.Colleague && Run.Routing.HasAccess(assignee)
         );
-        var staysWithHolders = !IsPlain(item) || isOwnStep && isGivenByName;
-        var assignees = staysWithHolders ? item.Assignees : Run.Routing.Assignees(step, token);
+        var keepsAssignees = !IsPlain(item) || isOwnStep && isGivenByName;
+        var assignees = keepsAssignees ? item.Assignees : Run.Routing.Assignees(step, token);
         // delegated work stays with the delegate while the person who delegated it is still an assignee
-        var staysClaimed = assignees.Any(holder => holder.Person == (item.DelegatedBy ?? item.ClaimedBy));
-        var redrawn = item with
+        var staysClaimed = assignees.Any(assignee => assignee.Person == (item.DelegatedBy ?? item.ClaimedBy));
+        var migrated = item with
         {
             Step = step.Id,
             Version = isSame ? item.Version : item.Version + 1,
@@ -115,7 +115,7 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
             Part = step.Part(item.Part)?.Id,
             Together = item.InWriting is null ? Run.SharedSheets.RowOf(step, token, item.Together) : null,
         };
-        Emit(new WorkItemRedrawn(redrawn, item.Step));
+        Emit(new WorkItemRedrawn(migrated, item.Step));
     }
 
     // Plain work may always change hands.
@@ -130,6 +130,6 @@ internal sealed class WorkItems(Run run) : RunPart(run), IWaiting
             Run.Rerouting.FollowHolders(item, reason);
     }
 
-    /// <summary>Whether the item waits for its holders, and not for a second person or for written answers.</summary>
+    /// <summary>Whether the item waits for its assignees, and not for a second person or for written answers.</summary>
     private static bool IsPlain(WorkItem item) => item is { Pending: null, InWriting: null };
 }

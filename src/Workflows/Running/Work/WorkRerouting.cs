@@ -31,7 +31,7 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
         var assignees = item.ClaimedBy is null
             ? Run.Routing.HoldersAndColleagues(item)
             : Run.Routing.HoldersToday(item);
-        if (item.ClaimedBy is { } taker && StillMay(taker, item, assignees))
+        if (item.ClaimedBy is { } claimant && CanKeepClaim(claimant, item, assignees))
             KeepClaim(item, assignees, reason);
         else if (item.ClaimedBy is not null || !assignees.SequenceEqual(item.Assignees))
         {
@@ -64,27 +64,27 @@ internal sealed class WorkRerouting(Run run) : RunPart(run)
     /// <summary>
     /// Whether the claimant still holds the right by which the work item was claimed. A substitute's right ends with the absence.
     /// </summary>
-    private bool StillMay(PersonId taker, WorkItem item, ImmutableArray<Assignee> assignees)
+    private bool CanKeepClaim(PersonId claimant, WorkItem item, ImmutableArray<Assignee> assignees)
     {
-        if (assignees.Any(assignee => assignee.Person == taker))
+        if (assignees.Any(assignee => assignee.Person == claimant))
             return true;
-        var own = item.Assignees.FirstOrDefault(assignee => assignee.Person == taker);
+        var own = item.Assignees.FirstOrDefault(assignee => assignee.Person == claimant);
         if (own is not null && Run.Routing.HasLostPost(own))
             return false;
-        if (item.DelegatedBy is { } lender)
-            return Facts.HasAccount(taker) && StillMay(lender, item with { DelegatedBy = null }, assignees);
+        if (item.DelegatedBy is { } delegator)
+            return Facts.HasAccount(claimant) && CanKeepClaim(delegator, item with { DelegatedBy = null }, assignees);
         return own switch
         {
-            { How: Holder.Colleague } => Facts.HasAccount(taker),
+            { How: Holder.Colleague } => Facts.HasAccount(claimant),
             { How: Holder.AsSubstitute } => false,
             // a person whom the case names keeps the work while absent
-            { How: Routing.AsPerson } => Facts.Organisations.IsAbsent(taker, Today) && Facts.HasAccount(taker),
+            { How: Routing.AsPerson } => Facts.Organisations.IsAbsent(claimant, Today) && Facts.HasAccount(claimant),
             { } through => Facts
-                .Organisations.PostsOf(taker, Today)
+                .Organisations.PostsOf(claimant, Today)
                 .Any(post => post.Role == through.Role && post.Organisation == through.Organisation),
             // an officer enters it on behalf of people without an account
             null => Run.Routing.PlaceOf("grassroots") is { } grassroots
-                && Facts.Organisations.PostsOf(taker, Today).Any(post => post.Organisation == grassroots),
+                && Facts.Organisations.PostsOf(claimant, Today).Any(post => post.Organisation == grassroots),
         };
     }
 }

@@ -20,7 +20,7 @@ internal sealed class WorkRights(Run run) : RunPart(run)
                 .Any(assignee => assignee.Person == person)
         );
 
-    /// <summary>Whether a command is about a step that the person concerned may handle in his own case.</summary>
+    /// <summary>Whether a command is about a step that the subject may handle in their own case.</summary>
     internal bool IsOwnStep(Command command) =>
         command switch
         {
@@ -39,7 +39,7 @@ internal sealed class WorkRights(Run run) : RunPart(run)
     {
         RefuseUnless(item.InWriting is null, WrittenRounds.BeingAsked);
         RefuseUnless(By.Person is null || By.Person != Concerned || step.IsForConcerned, Refusal.PersonConcerned);
-        if (item.Assignees.FirstOrDefault(otherAssignee => otherAssignee.Person == By.Person) is { } assignee)
+        if (item.Assignees.FirstOrDefault(candidate => candidate.Person == By.Person) is { } assignee)
         {
             RefuseUnless(item.ClaimedBy is null || item.ClaimedBy == By.Person, Refusal.ClaimedByAnother(item));
             return assignee.How;

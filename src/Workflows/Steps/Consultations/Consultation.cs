@@ -5,7 +5,10 @@ using Procedures.Running;
 
 namespace Procedures.Steps;
 
-/// <summary>Asks others for an answer and waits for enough of them. The small procedure of an answer is drawn in the step itself; see <see cref="AnswerDrawing"/>.</summary>
+/// <summary>
+/// Asks others for an answer and waits for enough of them. The small procedure of an answer is configured in the step itself; see
+/// <see cref="AnswerDrawing"/>.
+/// </summary>
 public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 {
     public const string Agree = "agree",
@@ -31,7 +34,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     public string? Minimum { get; init; }
     public required AskedAnswer Asked { get; init; }
 
-    /// <summary>The form of an answer, as it is drawn.</summary>
+    /// <summary>The form of an answer, as it is configured.</summary>
     public ImmutableArray<Field> Form { get; init; } = [];
 
     /// <summary>What may be answered.</summary>
@@ -40,12 +43,12 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 
     internal override HumanStep Within(ProcedureHead procedure)
     {
-        var drawn = AnswerDrawing.Read(Asked, procedure.Of(Id));
+        var definition = AnswerDrawing.Read(Asked, procedure.Of(Id));
         return this with
         {
             Opened = Opened with
             {
-                Opens = [.. Opened.Opens.Select(opens => opens with { Procedure = drawn.Id, Drawn = drawn })],
+                Opens = [.. Opened.Opens.Select(opens => opens with { Procedure = definition.Id, Drawn = definition })],
             },
         };
     }
@@ -146,12 +149,12 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
     /// <summary>Writes the counts as "12/30", never "12 + 11", because silence does not count as agreement.</summary>
     private Text Words(CampaignCounts counts, int silent)
     {
-        var said = Answers
+        var tally = Answers
             .Where(answer => counts.Count.ContainsKey(answer.Id))
             .Select(answer => (answer.Label, Of: $"{counts.Count[answer.Id]}/{counts.Scope}"))
             .ToArray();
-        var vietnamese = string.Concat(said.Select(entry => $"; {entry.Label.Vi.ToLowerInvariant()} {entry.Of}"));
-        var english = string.Concat(said.Select(entry => $"; {entry.Label.En.ToLowerInvariant()} {entry.Of}"));
+        var vietnamese = string.Concat(tally.Select(entry => $"; {entry.Label.Vi.ToLowerInvariant()} {entry.Of}"));
+        var english = string.Concat(tally.Select(entry => $"; {entry.Label.En.ToLowerInvariant()} {entry.Of}"));
         return new(
             $"Trả lời {counts.Done}/{counts.Scope}, đạt {counts.Share}{vietnamese}; im lặng {silent}/{counts.Scope}",
             $"{counts.Done} of {counts.Scope} answered, {counts.Share}{english}; silent {silent}/{counts.Scope}"
@@ -171,7 +174,7 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
 
     public override IEnumerable<(string Path, Text? Words)> Texts =>
         [
-            .. Form.Select(asked => ($"fields[{asked.Id}].vi", (Text?)asked.Label)),
+            .. Form.Select(formField => ($"fields[{formField.Id}].vi", (Text?)formField.Label)),
             .. Answers.Select(answer => ($"answers[{answer.Id}].vi", (Text?)answer.Label)),
         ];
 
@@ -180,8 +183,8 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
             .. Found.Where(path => path.Path != "areas"),
             .. OfAnswers,
             .. Answers.Select(answer => OfResults.Of(answer.Id, answer.Label)),
-            .. Form.Where(asked => asked is { Type: FieldType.Number, ReadOnly: false })
-                .Select(asked => new RecordPath($"sum.{asked.Id}", RecordPath.Number, asked.Label)),
+            .. Form.Where(formField => formField is { Type: FieldType.Number, ReadOnly: false })
+                .Select(formField => new RecordPath($"sum.{formField.Id}", RecordPath.Number, formField.Label)),
             .. HasReceipts
                 ?
                 [
@@ -213,14 +216,14 @@ public sealed record Consultation(string Id, Text Label) : SubCases(Id, Label)
                         new("Đồng chí được hỏi riêng", "Member who was asked alone")
                     ),
                     new(GivenAnswer.Answer, RecordPath.Text, new("Trả lời", "Answer")),
-                    .. Form.SelectMany(asked =>
-                        asked
+                    .. Form.SelectMany(formField =>
+                        formField
                             .Fields.Select(inner => new RecordPath(
-                                $"{asked.Id}.{inner.Id}",
+                                $"{formField.Id}.{inner.Id}",
                                 FieldKind.IdOf(inner.Type),
                                 inner.Label
                             ))
-                            .Prepend(new(asked.Id, FieldKind.IdOf(asked.Type), asked.Label))
+                            .Prepend(new(formField.Id, FieldKind.IdOf(formField.Type), formField.Label))
                     ),
                 ],
             },
@@ -266,7 +269,7 @@ internal static class ConsultationKind
         "reminders",
     ];
 
-    private static readonly JsonArray Usual =
+    private static readonly JsonArray DefaultAnswers =
     [
         Answer(Consultation.Agree, "Đồng ý", "Agree"),
         Answer(Consultation.Changes, "Đồng ý, có sửa đổi", "Agree with changes"),
@@ -412,11 +415,11 @@ internal static class ConsultationKind
             label,
             Node(activity["answerBy"].Input),
             Items(activity["fields"].Input),
-            answers.Count == 0 ? (JsonArray)Usual.DeepClone() : answers,
+            answers.Count == 0 ? (JsonArray)DefaultAnswers.DeepClone() : answers,
             Node(activity["together"].Input),
             activity["ladder"].Input.Text,
             activity["instructions"].Input.Words(activity["en"]["instructions"].Text),
-            Items(activity["receipts"].Input) is { Count: > 0 } ways ? ways : null
+            Items(activity["receipts"].Input) is { Count: > 0 } receipts ? receipts : null
         )
         {
             Question = activity["question"].Input.Words(),

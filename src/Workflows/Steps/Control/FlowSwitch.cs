@@ -12,27 +12,27 @@ public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase
     public const string Default = "Default";
 
     /// <summary>With more cases than this, not every combination is tried.</summary>
-    private const int MostTogether = 4;
+    private const int MaxCombinedCases = 4;
 
-    public override ImmutableArray<string> Ports => [.. Cases.Select(each => each.Port), Default];
+    public override ImmutableArray<string> Ports => [.. Cases.Select(branch => branch.Port), Default];
     public override IEnumerable<Use> Uses =>
-        Cases.SelectMany(each => Use.Condition($"cases[{each.Port}].condition", each.Condition));
+        Cases.SelectMany(branch => Use.Condition($"cases[{branch.Port}].condition", branch.Condition));
 
     /// <summary>
     /// Returns the combinations of ports to try. When many cases may match together, it tries only each case alone and all of them at once.
     /// </summary>
     internal override IEnumerable<ImmutableArray<string>> Ways =>
         !MatchAny || Cases.Length < 2 ? base.Ways
-        : Cases.Length <= MostTogether
+        : Cases.Length <= MaxCombinedCases
             ?
             [
                 [Default],
-                .. Some([.. Cases.Select(each => each.Port)]),
+                .. SubsetsOf([.. Cases.Select(branch => branch.Port)]),
             ]
-        : [.. base.Ways, [.. Cases.Select(each => each.Port)]];
+        : [.. base.Ways, [.. Cases.Select(branch => branch.Port)]];
 
     /// <summary>Returns every non-empty subset of the ports.</summary>
-    private static IEnumerable<ImmutableArray<string>> Some(ImmutableArray<string> ports) =>
+    private static IEnumerable<ImmutableArray<string>> SubsetsOf(ImmutableArray<string> ports) =>
         Enumerable
             .Range(1, (1 << ports.Length) - 1)
             .Select(bits => ports.Where((_, at) => (bits >> at & 1) != 0).ToImmutableArray());
@@ -40,13 +40,13 @@ public sealed record FlowSwitch(string Id, Text Label, ImmutableArray<SwitchCase
     internal override void Arrive(Run run, Token token, Returned? returned)
     {
         var values = run.Values();
-        ImmutableArray<string> hits =
+        ImmutableArray<string> matches =
         [
             .. Cases.Where(branch => branch.Condition.Holds(values)).Select(branch => branch.Port),
         ];
-        if (hits.IsEmpty)
-            hits = [Default];
-        run.Take(token, MatchAny ? hits : [hits[0]]);
+        if (matches.IsEmpty)
+            matches = [Default];
+        run.Take(token, MatchAny ? matches : [matches[0]]);
     }
 }
 

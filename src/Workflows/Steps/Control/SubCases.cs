@@ -117,18 +117,18 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
     /// <summary>Returns the step's result for these counts of its cases; null: it keeps waiting.</summary>
     internal override Settled? End(StepContext context, CampaignCounts counts)
     {
-        var enough = Opened.Waits switch
+        var isEnough = Opened.Waits switch
         {
             Campaign.All => counts.Open == 0,
             // the step waits for no case: it continues at once, or on its last day
             Campaign.None => Opened.Until is null,
             var rule => counts.Done >= context.Rule(rule).Threshold.Threshold.VotesNeeded(Math.Max(1, counts.Scope)),
         };
-        var over = Opened.Until?.Of(context.Standing).Day is { } until && until <= context.Today;
-        return !enough && !over
+        var isOver = Opened.Until?.Of(context.Standing).Day is { } until && until <= context.Today;
+        return !isEnough && !isOver
             ? null
             : new(
-                enough ? Complete : Incomplete,
+                isEnough ? Complete : Incomplete,
                 new Text(
                     $"Hoàn thành {counts.Done}/{counts.Scope}, đạt {counts.Share}",
                     $"{counts.Done} of {counts.Scope} done, {counts.Share}"
@@ -149,8 +149,8 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             throw new RefusedException(
                 CampaignRefusals.LaunchedTwice(launched.Name, before.OpenedOn ?? before.EventDate)
             );
-        if (Launch.Disorder([.. Launch.Days(Opened, context.Facts, context.Values)]) is { } wrong)
-            throw new RefusedException(wrong);
+        if (Launch.Disorder([.. Launch.Days(Opened, context.Facts, context.Values)]) is { } refusal)
+            throw new RefusedException(refusal);
         return errors.IsEmpty
             ? Settled.Then(
                 Adjusting,
@@ -182,7 +182,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                 continue;
             }
             var person = isPerson ? new PersonId((int)number) : (PersonId?)null;
-            var record = person is { } otherPerson ? context.Facts.Member(otherPerson, context.Today) : null;
+            var record = person is { } id ? context.Facts.Member(id, context.Today) : null;
             var organisation = record?.Cell ?? new OrganisationId((int)number);
             var name = record?.Name ?? context.Facts.Organisations.NameOf(organisation);
             var key = new ScopeKey(
@@ -193,7 +193,7 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
                 (int)number
             ).Row;
             var added = Value.At(row.Json, Change).Print() == Add;
-            if (WhyNot(context.Facts.InScope(context.Case.Id, Id, key), name, added) is { } sentence)
+            if (ScopeError(context.Facts.InScope(context.Case.Id, Id, key), name, added) is { } sentence)
                 errors.Add($"{Rows}[{index}].{field}", sentence);
             else
                 changes.Add(
@@ -211,19 +211,22 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
         }
         if (!errors.IsEmpty)
             return null;
-        var more = changes.Count(change => change.Added);
-        var fewer = changes.Count(change => !change.Added);
+        var addedCount = changes.Count(change => change.Added);
+        var removedCount = changes.Count(change => !change.Added);
         return Settled.Then(
             Adjusting,
-            new($"Phạm vi: thêm {more}, bớt {fewer}.", $"Scope: {more} added, {fewer} removed.")
+            new(
+                $"Phạm vi: thêm {addedCount}, bớt {removedCount}.",
+                $"Scope: {addedCount} added, {removedCount} removed."
+            )
         ) with
         {
             Brings = [new ScopeAdjusted(Id, changes.ToImmutable())],
         };
     }
 
-    private static Text? WhyNot(ScopeStanding? standing, string name, bool added) =>
-        (standing, added) switch
+    private static Text? ScopeError(ScopeStanding? status, string name, bool added) =>
+        (status, added) switch
         {
             ({ IsMeant: true, Number: { } number }, true) => CampaignRefusals.OpenAlready(name, number).Sentence,
             ({ IsMeant: true }, true) => CampaignRefusals.InScope(name),
@@ -294,8 +297,8 @@ public record SubCases(string Id, Text Label) : HumanStep(Id, Label)
             .. Opened.Results.Select(result =>
                 OfResults.Of(
                     result.Id,
-                    Opened.Opens.FirstOrDefault(opens => opens.Procedure == result.Of)?.For.Subjects is { } whose
-                        ? new($"Xếp “{result.Label.Vi}”, {whose.Vi}", $"“{result.Label.En}”, {whose.En}")
+                    Opened.Opens.FirstOrDefault(opens => opens.Procedure == result.Of)?.For.Subjects is { } subjects
+                        ? new($"Xếp “{result.Label.Vi}”, {subjects.Vi}", $"“{result.Label.En}”, {subjects.En}")
                         : new($"Kết quả “{result.Label.Vi}”", $"Result “{result.Label.En}”")
                 )
             ),

@@ -97,7 +97,7 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
     internal override JsonObject Example(StepContext context) => Work(context).Example();
 
     internal override OfferedSheet? Offer(StepContext context) =>
-        StepContext.Try(() => Work(context).Offer(), out var trouble) ?? new OfferedSheet { Trouble = trouble };
+        StepContext.Try(() => Work(context).Offer(), out var error) ?? new OfferedSheet { Trouble = error };
 
     internal override Settled? Settle(StepContext context, JsonElement data, Errors errors) =>
         Work(context with { Typed = data }).Settle(errors);
@@ -121,8 +121,8 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
         if (shortForm["votes"] is not JsonArray votes || example["counts"] is not JsonArray rows)
             return;
         for (var i = 0; i < Math.Min(votes.Count, rows.Count); i++)
-            if (votes[i] is JsonObject both)
-                foreach (var (box, count) in both)
+            if (votes[i] is JsonObject boxes)
+                foreach (var (box, count) in boxes)
                     rows[i]![box] = count?.DeepClone();
             else
                 rows[i]!["for"] = votes[i]?.DeepClone();
@@ -133,7 +133,7 @@ public sealed record Election(string Id, Text Label) : HumanStep(Id, Label)
 internal interface IElectionWork
 {
     /// <summary>Of the fields of the sheet, those that are asked for now.</summary>
-    ImmutableArray<Field> Sheet(ImmutableArray<Field> drawn);
+    ImmutableArray<Field> Sheet(ImmutableArray<Field> fields);
     JsonObject Prefill();
     JsonObject Example();
     OfferedSheet Offer();

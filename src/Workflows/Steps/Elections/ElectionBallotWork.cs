@@ -31,16 +31,16 @@ internal sealed class ElectionBallotWork : IElectionWork
         present = day.Present(@base);
     }
 
-    private Round Ahead => before.Course.Next!;
+    private Round CurrentRound => before.Course.Next!;
     private bool IsVoid => ElectionForm.Yes(context.Typed, ElectionFields.Void);
 
-    public ImmutableArray<Field> Sheet(ImmutableArray<Field> drawn)
+    public ImmutableArray<Field> Sheet(ImmutableArray<Field> fields)
     {
-        var tooFew = day.TooFew() is not null;
-        var left = Counted(context.Typed) is { Stage: ElectionStage.Asks } after ? after.Next : null;
+        var lacksQuorum = day.TooFew() is not null;
+        var nextRound = Counted(context.Typed) is { Stage: ElectionStage.Asks } after ? after.Next : null;
         return
         [
-            .. day.Asked(drawn)
+            .. day.Asked(fields)
                 .Where(IsAsked)
                 .Select(field =>
                     field.Id switch
@@ -48,7 +48,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                         ElectionFields.Valid => field with { Required = !IsVoid },
                         ElectionFields.Counts => field with
                         {
-                            Fields = Ahead.HasSurplus
+                            Fields = CurrentRound.HasSurplus
                                 ? [.. field.Fields.Where(column => column.Id != "against")]
                                 :
                                 [
@@ -78,12 +78,12 @@ internal sealed class ElectionBallotWork : IElectionWork
             field.Id switch
             {
                 ElectionFields.MeetingDate or ElectionFields.RollChanges or ElectionFields.Complaints => true,
-                ElectionFields.Counts => !tooFew && !IsVoid,
-                ElectionFields.Next => !tooFew && !IsVoid && left is not null,
+                ElectionFields.Counts => !lacksQuorum && !IsVoid,
+                ElectionFields.Next => !lacksQuorum && !IsVoid && nextRound is not null,
                 // a tie round takes no new candidates
-                ElectionFields.ReopenList => !tooFew && !IsVoid && left is { Kind: not RoundKind.Tie },
-                ElectionFields.VoidReason => !tooFew && IsVoid,
-                _ => !tooFew,
+                ElectionFields.ReopenList => !lacksQuorum && !IsVoid && nextRound is { Kind: not RoundKind.Tie },
+                ElectionFields.VoidReason => !lacksQuorum && IsVoid,
+                _ => !lacksQuorum,
             };
     }
 
@@ -96,7 +96,7 @@ internal sealed class ElectionBallotWork : IElectionWork
             [ElectionFields.Valid] = present,
         };
         data[ElectionFields.Counts] = new JsonArray([
-            .. Ahead.Names.Select(name => new JsonObject { ["member"] = name.Member.Value }),
+            .. CurrentRound.Names.Select(name => new JsonObject { ["member"] = name.Member.Value }),
         ]);
         if (
             Board.Where(person => person != context.By.Person).Select(person => (PersonId?)person).FirstOrDefault() is
@@ -113,8 +113,9 @@ internal sealed class ElectionBallotWork : IElectionWork
         data[ElectionFields.RollChanges] = null;
         data[ElectionFields.Void] = null;
         data[ElectionFields.Counts] = new JsonArray([
-            .. Ahead.Names.Select(
-                (name, i) => new JsonObject { ["member"] = name.Member.Value, ["for"] = i < Ahead.Seats ? present : 0 }
+            .. CurrentRound.Names.Select(
+                (name, i) =>
+                    new JsonObject { ["member"] = name.Member.Value, ["for"] = i < CurrentRound.Seats ? present : 0 }
             ),
         ]);
         return data;
@@ -133,8 +134,8 @@ internal sealed class ElectionBallotWork : IElectionWork
         {
             Numbers =
             [
-                new("round", new("Lần bầu", "Round"), Ahead.Number),
-                new("seats", new("Cần bầu", "Seats"), Ahead.Seats),
+                new("round", new("Lần bầu", "Round"), CurrentRound.Number),
+                new("seats", new("Cần bầu", "Seats"), CurrentRound.Seats),
                 new("base", new("Được tính", "Base"), @base.Size),
                 new("present", new("Có mặt", "Present"), present),
                 .. IsTie
@@ -147,7 +148,7 @@ internal sealed class ElectionBallotWork : IElectionWork
                     "names",
                     RoundWords,
                     [
-                        .. Ahead.Names.Select(name => new OfferedRow(
+                        .. CurrentRound.Names.Select(name => new OfferedRow(
                             name.Name,
                             Note(name.Member, after, needed),
                             name.Member
@@ -173,14 +174,14 @@ internal sealed class ElectionBallotWork : IElectionWork
 
     private Text? Note(PersonId member, ElectionCourse? after, int needed)
     {
-        if (Counts(context.Typed)?.FirstOrDefault(otherCount => otherCount.Member == member) is not { } count)
+        if (Counts(context.Typed)?.FirstOrDefault(candidate => candidate.Member == member) is not { } count)
             return null;
         if (after is null)
             return count.For < needed && !IsTie
                 ? new($"thiếu {needed - count.For} phiếu", $"{needed - count.For} short")
                 : null;
         var result = after.Rounds[^1].Result!;
-        if (result.Elected.Any(otherCount => otherCount.Member == member))
+        if (result.Elected.Any(candidate => candidate.Member == member))
             return new("Trúng cử", "Elected");
         if (result.Tied.Contains(member))
             return after.Stage == ElectionStage.Ballot
@@ -191,14 +192,14 @@ internal sealed class ElectionBallotWork : IElectionWork
             : new("ít phiếu hơn", "fewer votes");
     }
 
-    private bool IsTie => Ahead.Kind == RoundKind.Tie && MostDecides;
+    private bool IsTie => CurrentRound.Kind == RoundKind.Tie && MostVotesWin;
 
-    private Text RoundWords => ElectionWords.Of(Ahead.Kind);
+    private Text RoundWords => ElectionWords.Of(CurrentRound.Kind);
 
     public Settled? Settle(Errors errors)
     {
-        if (day.TooFew() is { } few)
-            return new(Election.NoMeeting, few)
+        if (day.TooFew() is { } noQuorum)
+            return new(Election.NoMeeting, noQuorum)
             {
                 TookPlace = false,
                 Record = Settled.Recorded(before with { Changes = changes }),
@@ -213,7 +214,7 @@ internal sealed class ElectionBallotWork : IElectionWork
         var voided = before.Course.Voided(Count([]), @base.Size, reason);
         return Settled.Then(
             Election.Ballot,
-            new($"Hủy lần bầu {Ahead.Number}: {reason}", $"Round {Ahead.Number} is void: {reason}")
+            new($"Hủy lần bầu {CurrentRound.Number}: {reason}", $"Round {CurrentRound.Number} is void: {reason}")
         ) with
         {
             Record = Settled.Recorded(Record(voided, null)),
@@ -247,7 +248,7 @@ internal sealed class ElectionBallotWork : IElectionWork
             );
             return null;
         }
-        foreach (var problem in Ahead.Check(Count(counts)))
+        foreach (var problem in CurrentRound.Check(Count(counts)))
             errors.Add(problem.Path, new(problem.Vi, problem.En));
         if (!errors.IsEmpty)
             return null;
@@ -286,17 +287,17 @@ internal sealed class ElectionBallotWork : IElectionWork
     /// <summary>Returns the election's course after the round as typed so far; null while counts are missing or do not add up.</summary>
     private ElectionCourse? Counted(JsonElement data)
     {
-        if (IsVoid || day.TooFew() is not null || Counts(data) is not { } counts)
+        if (IsVoid || day.TooFew() is not null || Counts(data) is not { } votes)
             return null;
-        var count = Count(counts);
-        if (!Ahead.Check(count).IsEmpty)
+        var count = Count(votes);
+        if (!CurrentRound.Check(count).IsEmpty)
             return null;
-        var mostVotesWin = MostDecides;
+        var mostVotesWin = MostVotesWin;
         var maxRounds = step.Rounds is { } rule ? day.Rule(rule).Count : 0;
         return before.Course.Counted(count, @base.Size, threshold.Threshold.Threshold, mostVotesWin, maxRounds);
     }
 
-    private bool MostDecides => step.Tie is { } tie && day.Rule(tie).On;
+    private bool MostVotesWin => step.Tie is { } tie && day.Rule(tie).On;
 
     private RoundCount Count(ImmutableArray<NameCount> names) =>
         new(
@@ -322,18 +323,18 @@ internal sealed class ElectionBallotWork : IElectionWork
                 )
             )
             .Where(row => row is { Who: not null, For: not null })
-            .Select(row => new NameCount(row.Who!.Value, row.For!.Value, Ahead.HasSurplus ? null : row.Against))
+            .Select(row => new NameCount(row.Who!.Value, row.For!.Value, CurrentRound.HasSurplus ? null : row.Against))
             .ToImmutableArray();
         return
-            counts.Length == Ahead.Names.Length
-            && Ahead.Names.All(name => counts.Any(count => count.Member == name.Member))
+            counts.Length == CurrentRound.Names.Length
+            && CurrentRound.Names.All(name => counts.Any(count => count.Member == name.Member))
             ? counts
             : null;
     }
 
     private ElectionRecord Record(ElectionCourse course, Text? words)
     {
-        var held = course.Rounds[^1];
+        var lastRound = course.Rounds[^1];
         return (
             before with
             {
@@ -343,17 +344,17 @@ internal sealed class ElectionBallotWork : IElectionWork
                 Course = course,
                 Changes = changes,
                 Words = words?.Vi,
-                Round = held.Round.Number,
+                Round = lastRound.Round.Number,
                 RoundKind = RoundWords.Vi,
                 Base = @base.Size,
                 Present = present,
-                ToElect = held.Round.Seats,
-                Needed = held.Result is { Needed: > 0 } result ? result.Needed : null,
-                Invalid = held.Count.Collected - held.Count.Valid,
+                ToElect = lastRound.Round.Seats,
+                Needed = lastRound.Result is { Needed: > 0 } result ? result.Needed : null,
+                Invalid = lastRound.Count.Collected - lastRound.Count.Valid,
                 Threshold = threshold.Cited.Vi,
-                Voided = held.Void,
+                Voided = lastRound.Void,
                 Complaint = Value.TextAt(context.Typed, ElectionFields.Complaints),
-                HadBoxes = !held.Round.HasSurplus,
+                HadBoxes = !lastRound.Round.HasSurplus,
                 Held =
                 [
                     .. course.Rounds.Select(round => new HeldRow(
@@ -371,14 +372,14 @@ internal sealed class ElectionBallotWork : IElectionWork
                 },
                 Counted =
                 [
-                    .. held
+                    .. lastRound
                         .Count.Names.OrderByDescending(name => name.For)
                         .Select(
                             (name, i) =>
                                 new CountedRow(
                                     i + 1,
                                     name.Member,
-                                    held.Round.Names.First(candidate => candidate.Member == name.Member).Name,
+                                    lastRound.Round.Names.First(candidate => candidate.Member == name.Member).Name,
                                     name.For,
                                     name.Against,
                                     Share(name.For),

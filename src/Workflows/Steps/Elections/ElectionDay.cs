@@ -24,10 +24,10 @@ internal sealed class ElectionDay
     /// <summary>The members of a cell meet, not delegates or a committee.</summary>
     private bool IsOfCell => meeting?.IsOfCell != false;
 
-    public ElectionDay(Election step, StepContext asked, IEnumerable<RollChange> now)
+    public ElectionDay(Election step, StepContext stepContext, IEnumerable<RollChange> changes)
     {
-        On = step.DayOfEvent(asked);
-        context = asked with { On = On };
+        On = step.DayOfEvent(stepContext);
+        context = stepContext with { On = On };
         var visit = context.Visit(step.Meeting);
         Organisation = context.Case.Organisation;
         meeting = context.Definition.Nodes.GetValueOrDefault(step.Meeting) as Meeting;
@@ -66,20 +66,20 @@ internal sealed class ElectionDay
                 .OrderBy(other => other.Visit!.Number)
                 .Select(other => (other.Step, ElectionRecord.Read(other.Visit!.Record) ?? new())),
         ];
-        var here = roll.Attendance.Came.ToBuilder();
-        var ever = here.ToImmutable().ToBuilder();
-        foreach (var change in Before.SelectMany(other => other.Record.Changes).Concat(now))
+        var present = roll.Attendance.Came.ToBuilder();
+        var attended = present.ToImmutable().ToBuilder();
+        foreach (var change in Before.SelectMany(other => other.Record.Changes).Concat(changes))
         {
             if (change.Came)
             {
-                ever.Add(change.Member);
-                here.Add(change.Member);
+                attended.Add(change.Member);
+                present.Add(change.Member);
             }
             else
-                here.Remove(change.Member);
+                present.Remove(change.Member);
         }
-        came = ever.ToImmutable();
-        Here = here.ToImmutable();
+        came = attended.ToImmutable();
+        Here = present.ToImmutable();
         threshold = step.Threshold;
     }
 
@@ -126,13 +126,13 @@ internal sealed class ElectionDay
     /// Returns the people who may be on a list. At a congress of delegates, this includes nominees of its organisation who are not
     /// delegates.
     /// </summary>
-    public ImmutableArray<RollMember> Electable(IEnumerable<PersonId> named) =>
+    public ImmutableArray<RollMember> Electable(IEnumerable<PersonId> nominees) =>
         IsOfCell
             ? Members
             :
             [
                 .. Members,
-                .. named
+                .. nominees
                     .Distinct()
                     .Where(person => Members.All(member => member.Person != person))
                     .Select(person => context.Facts.Member(person, On))
@@ -174,8 +174,8 @@ internal sealed class ElectionDay
 
     /// <summary>Returns why a member of the meeting cannot count ballots now; null: the member is present.</summary>
     public Text? Absence(PersonId person) =>
-        !Here.Contains(person) && Members.FirstOrDefault(member => member.Person == person) is { } away
-            ? MeetingDuties.Absent(away.Name)
+        !Here.Contains(person) && Members.FirstOrDefault(member => member.Person == person) is { } absentee
+            ? MeetingDuties.Absent(absentee.Name)
             : null;
 
     /// <summary>Those of a base who are there now.</summary>
@@ -213,7 +213,7 @@ internal sealed class ElectionDay
             .Select(post => post.Role);
         if (step.Role is { } role)
             return roles.Contains(role);
-        var ledTheCell = roles.Any(held => held is Roles.CellSecretary or Roles.CellDeputy);
+        var ledTheCell = roles.Any(post => post is Roles.CellSecretary or Roles.CellDeputy);
         return Committee(step).Contains(person) || ledTheCell && step.Body is null or Bodies.CellCommittee;
     }
 

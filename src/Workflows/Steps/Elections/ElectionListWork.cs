@@ -65,7 +65,7 @@ internal sealed class ElectionListWork : IElectionWork
     /// <summary>Seats are asked only for the first list of a body. A post has one seat, and a new list is for the seats that are left.</summary>
     private bool AsksSeats => step.Body is not null && before.Course.Rounds.IsEmpty;
 
-    private bool IsAnew => !before.Course.Rounds.IsEmpty;
+    private bool IsReopened => !before.Course.Rounds.IsEmpty;
 
     /// <summary>Everybody among whom the meeting elects has a post already. The seat stays vacant.</summary>
     private bool IsNobodyLeft => electorate.Among is { } among && among.All(electorate.Posts.Contains);
@@ -76,12 +76,12 @@ internal sealed class ElectionListWork : IElectionWork
             "Everybody who could be elected has another post. This one stays vacant."
         );
 
-    public ImmutableArray<Field> Sheet(ImmutableArray<Field> drawn)
+    public ImmutableArray<Field> Sheet(ImmutableArray<Field> allFields)
     {
         if (IsNobodyLeft)
-            return [.. drawn.Where(field => field.Id == ElectionFields.MeetingDate)];
-        var list = List(context.Typed);
-        var fields = day.Asked(drawn)
+            return [.. allFields.Where(field => field.Id == ElectionFields.MeetingDate)];
+        var list = ReadList(context.Typed);
+        var fields = day.Asked(allFields)
             .Where(field => field.Id != ElectionFields.Seats || AsksSeats)
             .Where(field => field.Id != ElectionFields.Keep || list.IsTooLong);
         return [.. fields.Select(Adapt)];
@@ -99,7 +99,10 @@ internal sealed class ElectionListWork : IElectionWork
         field with
         {
             OptionsFrom = null,
-            Options = [.. list.Accepted.Select(who => new FieldOption($"{who.Member}", new Text(who.Name)))],
+            Options =
+            [
+                .. list.Accepted.Select(candidate => new FieldOption($"{candidate.Member}", new Text(candidate.Name))),
+            ],
             Help = new(
                 $"Nhiều nhất {list.Most} người: những người được nhiều người đồng ý nhất; bằng nhau thì đại hội chọn.",
                 $"At most {list.Most}: those with most supporters; between equals the meeting chooses."
@@ -122,7 +125,7 @@ internal sealed class ElectionListWork : IElectionWork
             data[ElectionFields.Seats] = seats;
         // start with the counting board of the previous list, without those who are candidates or absent
         var earlier = day.Before.Reverse().Select(other => other.Step.Id);
-        var elections = IsAnew ? earlier.Prepend(step.Id) : earlier;
+        var elections = IsReopened ? earlier.Prepend(step.Id) : earlier;
         var board = elections.Select(AvailableTellers).FirstOrDefault(rows => rows.Length > 0);
         data[ElectionFields.Board] = board is null
             ? new JsonArray(new JsonObject { ["head"] = true }, new JsonObject())
@@ -147,9 +150,9 @@ internal sealed class ElectionListWork : IElectionWork
         if (AsksSeats)
             data[ElectionFields.Seats] = seats;
         var formWithSeats = JsonSerializer.SerializeToElement(new JsonObject { [ElectionFields.Seats] = seats });
-        var names = List(formWithSeats).Accepted;
+        var names = ReadList(formWithSeats).Accepted;
         var namesNeeded = rules.SurplusRequired ? seats + 1 : seats;
-        var free = day
+        var available = day
             .Members.Where(member =>
                 names.All(name => name.Member != member.Person)
                 && day.Here.Contains(member.Person)
@@ -157,9 +160,8 @@ internal sealed class ElectionListWork : IElectionWork
             )
             .Select(member => member.Person)
             .ToArray();
-        var added = free.Where(person =>
-                electorate.ReasonsAgainst(person).IsEmpty && !electorate.Committee.Contains(person)
-            )
+        var added = available
+            .Where(person => electorate.ReasonsAgainst(person).IsEmpty && !electorate.Committee.Contains(person))
             .OrderBy(HasWonAPost)
             .Take(Math.Max(0, namesNeeded - names.Length))
             .ToArray();
@@ -172,7 +174,7 @@ internal sealed class ElectionListWork : IElectionWork
                 ["supporters"] = electorate.Present,
             }),
         ]);
-        var tellers = free.Except(added).Reverse().Take(2);
+        var tellers = available.Except(added).Reverse().Take(2);
         data[ElectionFields.Board] = new JsonArray([
             .. tellers.Select((person, i) => new JsonObject { ["member"] = person.Value, ["head"] = i == 0 }),
         ]);
@@ -192,9 +194,17 @@ internal sealed class ElectionListWork : IElectionWork
             return new() { Trouble = day.TooFew() };
         if (IsNobodyLeft)
             return new() { Result = NobodyLeft };
-        var list = List(context.Typed);
-        var candidates = list.Names.Select(who => new OfferedRow(who.Name, How(who.Member), who.Member));
-        var rejected = list.Away.Select(who => new OfferedRow(who.Name, new Text(who.Vi, who.En), who.Member));
+        var list = ReadList(context.Typed);
+        var candidates = list.Names.Select(candidate => new OfferedRow(
+            candidate.Name,
+            NominationOf(candidate.Member),
+            candidate.Member
+        ));
+        var rejected = list.Away.Select(candidate => new OfferedRow(
+            candidate.Name,
+            new Text(candidate.Vi, candidate.En),
+            candidate.Member
+        ));
         return new()
         {
             Numbers = [.. NumbersOf(list)],
@@ -221,15 +231,15 @@ internal sealed class ElectionListWork : IElectionWork
 
     public Settled? Settle(Errors errors)
     {
-        if (day.TooFew() is { } few)
-            return new(Election.NoMeeting, few) { TookPlace = false, Record = Settled.Recorded(before) };
+        if (day.TooFew() is { } noQuorum)
+            return new(Election.NoMeeting, noQuorum) { TookPlace = false, Record = Settled.Recorded(before) };
         if (IsNobodyLeft)
             return new(Election.Incomplete, NobodyLeft)
             {
                 TookPlace = false,
                 Record = Settled.Recorded(before with { Office = Office, Words = NobodyLeft.Vi }),
             };
-        var list = List(context.Typed);
+        var list = ReadList(context.Typed);
         foreach (var problem in list.Problems)
             errors.Add(problem.Path, new(problem.Vi, problem.En));
         foreach (var (index, row) in ElectionForm.Rows(context.Typed, ElectionFields.Board).Index())
@@ -245,7 +255,10 @@ internal sealed class ElectionListWork : IElectionWork
             Open = course.Open,
             Names =
             [
-                .. list.Names.Select((who, i) => new CandidateRow(i + 1, who.Member, who.Name, How(who.Member).Vi)),
+                .. list.Names.Select(
+                    (candidate, i) =>
+                        new CandidateRow(i + 1, candidate.Member, candidate.Name, NominationOf(candidate.Member).Vi)
+                ),
             ],
             Away = list.Away,
             Support = rules.Support?.VotesNeeded(electorate.Present),
@@ -278,7 +291,7 @@ internal sealed class ElectionListWork : IElectionWork
 
     private int Seats(JsonElement data)
     {
-        if (IsAnew)
+        if (IsReopened)
             return before.Course.Open;
         if (!AsksSeats)
             return 1;
@@ -286,7 +299,7 @@ internal sealed class ElectionListWork : IElectionWork
         return typedSeats ?? (int)(step.Seats?.Of(context.Values).Number ?? rules.SeatsMin ?? 1);
     }
 
-    private CandidateList List(JsonElement data)
+    private CandidateList ReadList(JsonElement data)
     {
         var withdrawals = MemberRows(data, ElectionFields.Withdrawn)
             .Select(row => new Withdrawal(row.Member, ElectionForm.Yes(row.Json, "allowed")));
@@ -305,8 +318,8 @@ internal sealed class ElectionListWork : IElectionWork
     }
 
     private ImmutableArray<PersonId> Proposed =>
-        IsAnew
-            ? [.. before.Course.NotElected.Select(who => who.Member)]
+        IsReopened
+            ? [.. before.Course.NotElected.Select(candidate => candidate.Member)]
             : ElectionForm.People(step.Proposed is null ? Value.Empty : context.Values.At(step.Proposed));
 
     private static IEnumerable<FloorName> Floor(JsonElement data)
@@ -332,21 +345,21 @@ internal sealed class ElectionListWork : IElectionWork
     }
 
     /// <summary>How a name came onto the list, as the minutes say it.</summary>
-    private Text How(PersonId person)
+    private Text NominationOf(PersonId person)
     {
-        if (IsAnew && Proposed.Contains(person))
+        if (IsReopened && Proposed.Contains(person))
             return new("chưa trúng cử ở lần bầu trước", "not elected in the round before");
         if (Proposed.Contains(person))
             return new("cấp ủy giới thiệu", "put forward by the committee");
-        var name = Floor(context.Typed).FirstOrDefault(otherName => otherName.Member == person);
+        var nomination = Floor(context.Typed).FirstOrDefault(entry => entry.Member == person);
         var support =
-            name?.Supporters is { } supporters && rules.Support is not null
+            nomination?.Supporters is { } supporters && rules.Support is not null
                 ? (
                     Vi: $", {supporters}/{electorate.Present} người đồng ý",
                     En: $", {supporters} of {electorate.Present} agree"
                 )
                 : (Vi: "", En: "");
-        return name?.By == person
+        return nomination?.By == person
             ? new($"tự ứng cử{support.Vi}", $"stands himself{support.En}")
             : new($"đại hội đề cử{support.Vi}", $"nominated from the floor{support.En}");
     }

@@ -45,7 +45,7 @@ public sealed record Field(string Id, FieldType Type, Text Label)
     public ImmutableArray<Term> NotBefore { get; init; } = [];
     public ImmutableArray<Term> NotAfter { get; init; } = [];
 
-    /// <summary>May lie in the future (a planned meeting).</summary>
+    /// <summary>May be in the future (a planned meeting).</summary>
     public bool Future { get; init; }
     public Condition? RequiredWhen { get; init; }
     public Condition? ShownWhen { get; init; }

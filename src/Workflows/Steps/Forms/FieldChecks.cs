@@ -27,7 +27,7 @@ internal sealed class FieldChecks(
             if (field.ShownWhen?.Holds(values) == false)
             {
                 data.Remove(field.Id);
-                Forget(path);
+                RemoveErrors(path);
                 continue;
             }
             if (field is { ReadOnly: true, Prefill: { } prefill })
@@ -51,7 +51,7 @@ internal sealed class FieldChecks(
     public void Refuse(string path, Text sentence) => errors.Add(new FieldError(path, sentence));
 
     /// <summary>Removes the errors of a hidden field, because its content does not matter.</summary>
-    private void Forget(string path)
+    private void RemoveErrors(string path)
     {
         var inRows = path + "[";
         for (var i = errors.Count - 1; i >= 0; i--)
@@ -64,10 +64,10 @@ internal sealed class FieldChecks(
     /// </summary>
     private sealed class RowInForm(IValues form, JsonObject row) : IValues
     {
-        private IValues Now => form.InRow(new ObjectValue(JsonSerializer.SerializeToElement(row)));
+        private IValues Current => form.InRow(new ObjectValue(JsonSerializer.SerializeToElement(row)));
 
         public Value At(string path) =>
-            row[path] is { } cell ? Value.From(JsonSerializer.SerializeToElement(cell)) : Now.At(path);
+            row[path] is { } cell ? Value.From(JsonSerializer.SerializeToElement(cell)) : Current.At(path);
 
         public Text? NameOf(string path) => form.NameOf(path);
 
@@ -90,7 +90,7 @@ internal sealed class FieldChecks(
 
         public Value Latest(ImmutableArray<string> paths) => form.Latest(paths);
 
-        public IValues InRow(ObjectValue inner) => Now.InRow(inner);
+        public IValues InRow(ObjectValue inner) => Current.InRow(inner);
     }
 }
 

@@ -61,17 +61,17 @@ internal static partial class FieldConversion
         };
         if (text is null)
             return null;
-        var kept = new StringBuilder(text.Length);
+        var cleaned = new StringBuilder(text.Length);
         foreach (var letter in Spelling.WithLineFeeds(text).ReplaceLineEndings("\n"))
         {
             if (letter is '\n' or '\t')
-                kept.Append(lines ? letter : ' ');
+                cleaned.Append(lines ? letter : ' ');
             else if (!char.IsControl(letter))
-                kept.Append(letter);
+                cleaned.Append(letter);
         }
         try
         {
-            return Spelling.Of(kept.ToString().Trim());
+            return Spelling.Of(cleaned.ToString().Trim());
         }
         catch (ArgumentException)
         {

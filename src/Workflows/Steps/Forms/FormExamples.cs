@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-/// <summary>Example values of fields, for demonstrations and robots.</summary>
+/// <summary>Example values of fields, for demos and automated tests.</summary>
 internal static class FormExamples
 {
     public static JsonNode? Of(Field field, ExampleSources sources)
@@ -12,38 +12,40 @@ internal static class FormExamples
             return Rows(field, sources, (int)rows);
         if (field.Example?.Of(sources.Values) is { IsEmpty: false } given)
             return kind.Fit(given, sources.Directory);
-        if (field.Prefill?.Of(sources.Values) is not { IsEmpty: false } filled)
+        if (field.Prefill?.Of(sources.Values) is not { IsEmpty: false } prefill)
             return kind.Invent(field, sources);
-        return field.Type == FieldType.Repeat ? Whole(field, filled, sources) : kind.Fit(filled, sources.Directory);
+        return field.Type == FieldType.Repeat
+            ? CompleteRows(field, prefill, sources)
+            : kind.Fit(prefill, sources.Directory);
     }
 
     /// <summary>Returns example rows with their required fields: as many as asked, or else the fewest allowed, but at least one.</summary>
-    public static JsonArray Rows(Field field, ExampleSources sources, int? asked = null) =>
+    public static JsonArray Rows(Field field, ExampleSources sources, int? count = null) =>
         new([
             .. Enumerable
-                .Range(0, asked ?? Math.Max(1, field.MinItems ?? 1))
-                .Select(n => Row(field, n, sources, []))
-                .Where(row => asked is not null || !LacksSomebody(field, row)),
+                .Range(0, count ?? Math.Max(1, field.MinItems ?? 1))
+                .Select(index => Row(field, index, sources, []))
+                .Where(row => count is not null || !LacksMember(field, row)),
         ]);
 
     /// <summary>Completes existing rows with examples for the fields that they still lack.</summary>
-    private static JsonArray Whole(Field group, Value rows, ExampleSources sources) =>
+    private static JsonArray CompleteRows(Field group, Value rows, ExampleSources sources) =>
         new([
             .. rows.Items.Select(
-                (row, n) =>
+                (row, index) =>
                     row is ObjectValue given
-                        ? Row(group, n, sources, JsonNode.Parse(given.Json.GetRawText())!.AsObject())
+                        ? Row(group, index, sources, JsonNode.Parse(given.Json.GetRawText())!.AsObject())
                         : row.ToJson()
             ),
         ]);
 
     /// <summary>Checks whether a row lacks a required member, because there is nobody to name.</summary>
-    private static bool LacksSomebody(Field group, JsonObject row) =>
+    private static bool LacksMember(Field group, JsonObject row) =>
         group.Fields.Any(field =>
             field is { Type: FieldType.Member, Required: true, ShownWhen: null } && !row.ContainsKey(field.Id)
         );
 
-    private static JsonObject Row(Field group, int n, ExampleSources sources, JsonObject row)
+    private static JsonObject Row(Field group, int index, ExampleSources sources, JsonObject row)
     {
         foreach (var field in group.Fields.Where(field => !row.ContainsKey(field.Id)))
         {
@@ -52,7 +54,10 @@ internal static class FormExamples
                 continue;
             if (!field.Required && field.RequiredWhen?.Holds(inRow) != true && field.Example is null)
                 continue;
-            if ((Nth(field, n, inRow, sources.Directory) ?? Of(field, sources with { Values = inRow })) is { } example)
+            if (
+                (Nth(field, index, inRow, sources.Directory) ?? Of(field, sources with { Values = inRow })) is
+                { } example
+            )
                 row[field.Id] = example;
         }
         return row;
@@ -62,10 +67,10 @@ internal static class FormExamples
         values.MembersOf(Value.Of(cell.Id)).Any(other => other.At("subject.person").IsSameAs(member));
 
     /// <summary>Returns the n-th member, cell or list item for the n-th row, so that two sponsors are two different people.</summary>
-    private static JsonValue? Nth(Field field, int n, IValues values, IFormDirectory directory)
+    private static JsonValue? Nth(Field field, int index, IValues values, IFormDirectory directory)
     {
-        if (n > 0 && field is { Type: FieldType.Text, Example: null, Prefill: null })
-            return JsonValue.Create($"Mẫu {n + 1}");
+        if (index > 0 && field is { Type: FieldType.Text, Example: null, Prefill: null })
+            return JsonValue.Create($"Mẫu {index + 1}");
         if (
             field.Example is not null
             || field.Type is not (FieldType.Member or FieldType.Choice) && field.OptionsFrom != FormReader.Cells
@@ -78,10 +83,12 @@ internal static class FormExamples
             : FormReader.Options(field, values, directory);
         // a row that sends a member to a cell must not name the member's own cell
         if (field.OptionsFrom == FormReader.Cells && values.At(MembersTerm.Member) is { IsEmpty: false } member)
-            options = [.. options.Where(cell => !Belongs(member, cell, values)).Take(n + 1)];
-        return n >= options.Length ? null
-            : field.Type == FieldType.Choice ? JsonValue.Create(options[n].Id)
-            : IdFieldKind.FirstId([options[n]]);
+            options = [.. options.Where(cell => !Belongs(member, cell, values)).Take(index + 1)];
+        if (index >= options.Length)
+            return null;
+        return field.Type == FieldType.Choice
+            ? JsonValue.Create(options[index].Id)
+            : IdFieldKind.FirstId([options[index]]);
     }
 }
 

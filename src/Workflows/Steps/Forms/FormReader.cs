@@ -126,27 +126,27 @@ internal sealed class FormValues(HumanStep step, string? outcome, IValues @case,
     {
         if (row is not null && Find(row.Json, path) is { } inRow)
             return inRow;
-        var own = Own(path);
-        var dot = own.IndexOf('.', StringComparison.Ordinal);
-        var head = dot < 0 ? own : own[..dot];
+        var localPath = WithoutStepId(path);
+        var dot = localPath.IndexOf('.', StringComparison.Ordinal);
+        var head = dot < 0 ? localPath : localPath[..dot];
         if (step.Field(head) is not null)
         {
             if (Data[head] is not { } node)
                 return Value.Empty;
             var value = JsonSerializer.SerializeToElement(node);
-            return dot < 0 ? Value.From(value) : Value.At(value, own[(dot + 1)..]);
+            return dot < 0 ? Value.From(value) : Value.At(value, localPath[(dot + 1)..]);
         }
         if (path == "outcome" && outcome is not null)
             return Value.Of(outcome);
         return @case.At(path);
     }
 
-    private string Own(string path) =>
+    private string WithoutStepId(string path) =>
         path.StartsWith($"{step.Id}.", StringComparison.Ordinal) ? path[(step.Id.Length + 1)..] : path;
 
     public Value Latest(ImmutableArray<string> paths) =>
         paths
-            .Where(path => step.Field(Own(path).Split('.')[0]) is not null)
+            .Where(path => step.Field(WithoutStepId(path).Split('.')[0]) is not null)
             .Select(At)
             .FirstOrDefault(value => !value.IsEmpty)
         ?? @case.Latest(paths);
@@ -155,7 +155,7 @@ internal sealed class FormValues(HumanStep step, string? outcome, IValues @case,
         row.ValueKind == JsonValueKind.Object && row.TryGetProperty(path, out var value) ? Value.From(value) : null;
 
     public Text? NameOf(string path) =>
-        step.Field(Own(path)) is { } field ? DayNames.Within(field.Label) : @case.NameOf(path);
+        step.Field(WithoutStepId(path)) is { } field ? DayNames.Within(field.Label) : @case.NameOf(path);
 
     public Value Rule(string id) => @case.Rule(id);
 

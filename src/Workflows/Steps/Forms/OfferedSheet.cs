@@ -4,8 +4,8 @@ using Procedures.Votes;
 namespace Procedures.Steps;
 
 /// <summary>
-/// The information beside a form: the numbers that it is measured against, and its result so far. Pages and robots show it without knowing
-/// the kind.
+/// The information beside a form: the numbers that it is measured against, and its result so far. Pages and API clients show it without
+/// knowing the kind.
 /// </summary>
 public sealed record OfferedSheet
 {

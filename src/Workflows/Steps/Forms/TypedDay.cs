@@ -8,7 +8,15 @@ namespace Procedures.Steps;
 /// </summary>
 public static partial class TypedDay
 {
-    private static readonly string[] Forms = ["d/M/yyyy", "ddMMyyyy", "d-M-yyyy", "d.M.yyyy", "d M yyyy", "yyyy-MM-dd"];
+    private static readonly string[] Formats =
+    [
+        "d/M/yyyy",
+        "ddMMyyyy",
+        "d-M-yyyy",
+        "d.M.yyyy",
+        "d M yyyy",
+        "yyyy-MM-dd",
+    ];
 
     /// <summary>The product records no date outside these years. Any other year is a typing mistake.</summary>
     internal const int FirstYear = 1900,
@@ -18,7 +26,7 @@ public static partial class TypedDay
     public static DateOnly? Read(string? text) =>
         DateOnly.TryParseExact(
             Spelling.Figures(text),
-            Forms,
+            Formats,
             CultureInfo.InvariantCulture,
             DateTimeStyles.None,
             out var day

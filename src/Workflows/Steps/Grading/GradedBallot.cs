@@ -17,7 +17,7 @@ internal sealed class GradedBallot
         quorum;
     private readonly VoteBase @base;
     private readonly ImmutableSortedDictionary<string, Text> barred;
-    private readonly Func<string, Power?> may;
+    private readonly Func<string, Power?> powerOf;
 
     /// <summary>The key, in the record of a meeting that did not take place, that holds the result of the previous ballot.</summary>
     internal const string Before = "before";
@@ -37,33 +37,33 @@ internal sealed class GradedBallot
             )
             .Without(VoteSheetFields.ExcludedIn(context.Typed));
         barred = step.Gates is { } gates ? context.Barred(gates) : ImmutableSortedDictionary<string, Text>.Empty;
-        may = context.PowersOf(step.Body);
+        powerOf = context.PowersOf(step.Body);
     }
 
-    private int Typed(string field) => Value.At(context.Typed, field).Whole ?? 0;
+    private int TypedCount(string field) => Value.At(context.Typed, field).Whole ?? 0;
 
-    private int Present => Typed(VoteSheetFields.Present);
+    private int Present => TypedCount(VoteSheetFields.Present);
     private string Name => context.Case.Subject.Name;
 
     /// <summary>The number from which the share is calculated: the size of the base, or the number present.</summary>
-    private int Whole => threshold.Threshold.Base == WhoCounts.Present ? Present : @base.Size;
+    private int BaseSize => threshold.Threshold.Base == WhoCounts.Present ? Present : @base.Size;
     private int Needed => NeededBy(threshold);
     private int PresentNeeded => quorum.Threshold.Threshold.VotesNeeded(Math.Max(1, @base.Size));
 
-    private int NeededBy(RuleValue rule) => rule.Threshold.Threshold.VotesNeeded(Math.Max(1, Whole));
+    private int NeededBy(RuleValue rule) => rule.Threshold.Threshold.VotesNeeded(Math.Max(1, BaseSize));
 
     /// <summary>The grades that may be marked.</summary>
     public ImmutableArray<BallotGrade> Open =>
-        [.. Named.Where(grade => !barred.ContainsKey(grade.Id)).Select(OnBallot)];
+        [.. ListedGrades.Where(grade => !barred.ContainsKey(grade.Id)).Select(OnBallot)];
 
     /// <summary>The grades that the competence table gives to this body, including barred ones.</summary>
-    private IEnumerable<Grade> Named => grades.Grades.Where(grade => may(grade.Id) is not null);
+    private IEnumerable<Grade> ListedGrades => grades.Grades.Where(grade => powerOf(grade.Id) is not null);
 
     /// <summary>A row with zero votes for each open grade.</summary>
-    public JsonArray NoVotes => GradedFields.Rows(Open.Select(on => KeyValuePair.Create(on.Grade.Id, 0)));
+    public JsonArray NoVotes => GradedFields.Rows(Open.Select(option => KeyValuePair.Create(option.Grade.Id, 0)));
 
     private BallotGrade OnBallot(Grade grade) =>
-        may(grade.Id) == Power.Decide
+        powerOf(grade.Id) == Power.Decide
             ? new(grade, Needed, true)
             : new(grade, grade.ToPropose is { } rule ? NeededBy(context.Rule(rule)) : Needed, false);
 
@@ -92,24 +92,24 @@ internal sealed class GradedBallot
             Rows = OfferedRows.Of(@base),
             Ballot = new(
                 [
-                    .. Named
+                    .. ListedGrades
                         .Select(OnBallot)
-                        .Select(on => new OfferedGrade(
-                            on.Grade.Id,
-                            on.Grade.Name,
-                            on.Grade.Short,
-                            on.Grade.Accumulates,
-                            on.Needed,
-                            barred.GetValueOrDefault(on.Grade.Id)
+                        .Select(option => new OfferedGrade(
+                            option.Grade.Id,
+                            option.Grade.Name,
+                            option.Grade.Short,
+                            option.Grade.Accumulates,
+                            option.Needed,
+                            barred.GetValueOrDefault(option.Grade.Id)
                         )
                         {
-                            Decides = on.Decides,
+                            Decides = option.Decides,
                         }),
                 ],
                 @base.Size,
                 Needed,
                 PresentNeeded,
-                Named.All(grade => may(grade.Id) == Power.Decide)
+                ListedGrades.All(grade => powerOf(grade.Id) == Power.Decide)
             )
             {
                 Called = grades.Called,
@@ -121,12 +121,12 @@ internal sealed class GradedBallot
     /// <summary>Returns an example in which everybody present, or else the whole base, votes for the first open grade.</summary>
     public JsonObject Example()
     {
-        var came = Present >= Math.Max(Needed, PresentNeeded) && Present <= @base.Size ? Present : @base.Size;
+        var present = Present >= Math.Max(Needed, PresentNeeded) && Present <= @base.Size ? Present : @base.Size;
         PersonId[] others =
         [
             .. @base.Counted.Select(member => member.Member).Where(person => person != context.Concerned),
         ];
-        var sheet = new JsonObject { [VoteSheetFields.For] = step.Asked is null ? null : came };
+        var sheet = new JsonObject { [VoteSheetFields.For] = step.Asked is null ? null : present };
         foreach (
             var empty in (string[])
                 [
@@ -146,13 +146,13 @@ internal sealed class GradedBallot
             var count in (string[])
                 [VoteSheetFields.Present, VoteSheetFields.Issued, VoteSheetFields.Collected, VoteSheetFields.Valid]
         )
-            sheet[count] = came;
-        foreach (var (part, member) in ((string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker]).Zip(others))
-            sheet[part] = member.Value;
+            sheet[count] = present;
+        foreach (var (duty, member) in ((string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker]).Zip(others))
+            sheet[duty] = member.Value;
         foreach (var second in others.Skip(2).Concat(others).Where(person => person != context.By.Person).Take(1))
             sheet[VoteSheetFields.SecondPerson] = second.Value;
         sheet[GradedFields.Votes] = GradedFields.Rows(
-            Open.Select((on, at) => KeyValuePair.Create(on.Grade.Id, at == 0 ? came : 0))
+            Open.Select((option, index) => KeyValuePair.Create(option.Grade.Id, index == 0 ? present : 0))
         );
         if (others.Length > 0)
             sheet[GradedFields.Tellers] = new JsonArray(new JsonObject { [GradedFields.Member] = others[^1].Value });
@@ -175,10 +175,10 @@ internal sealed class GradedBallot
                 context.On,
                 VoteForm.SecretBallot,
                 Present,
-                Typed(VoteSheetFields.Issued),
-                Typed(VoteSheetFields.Collected),
-                Typed(VoteSheetFields.Valid),
-                Typed(VoteSheetFields.Valid),
+                TypedCount(VoteSheetFields.Issued),
+                TypedCount(VoteSheetFields.Collected),
+                TypedCount(VoteSheetFields.Valid),
+                TypedCount(VoteSheetFields.Valid),
                 0,
                 null
             ),
@@ -187,31 +187,31 @@ internal sealed class GradedBallot
         );
         foreach (var problem in problems.Where(problem => problem.Path == VoteSheetFields.Present))
             errors.Add(problem.Path, new(problem.Vi, problem.En));
-        SeeWhoActs(errors);
+        CheckDuties(errors);
         if (!errors.IsEmpty)
             return null;
-        if (TooFew() is { } few)
-            return new(GradedVote.NoMeeting, few)
+        if (QuorumError() is { } noQuorum)
+            return new(GradedVote.NoMeeting, noQuorum)
             {
                 TookPlace = false,
-                Record = Record(null, null, 0, few, context.LastVoted),
+                Record = Record(null, null, 0, noQuorum, context.LastVoted),
             };
 
-        if (step.Asked is { } question && Asked(question) is var motion)
+        if (step.Asked is { } question && CountQuestion(question) is var motion)
         {
             if (!motion.AddsUp)
                 return Refuse(errors, VoteSheetFields.For, motion.Refusal(question.Label));
             if (!motion.IsAdopted)
             {
-                var no = new Text(
+                var rejection = new Text(
                     $"{question.Label.Vi}: tán thành {motion.For}/{motion.Base}, cần {motion.Needed}: không thông qua.",
                     $"{question.Label.En}: {motion.For} of {motion.Base} in favour, {motion.Needed} needed: not adopted."
                 );
-                return new(GradedVote.None, no) { Record = Record(null, null, motion.For, no) };
+                return new(GradedVote.None, rejection) { Record = Record(null, null, motion.For, rejection) };
             }
         }
         if (Value.TextAt(context.Typed, GradedFields.Listed) is { } listed)
-            return OnList(listed, errors);
+            return SettleOnList(listed, errors);
 
         foreach (var problem in problems)
             errors.Add(problem.Path, new(problem.Vi, problem.En));
@@ -221,10 +221,10 @@ internal sealed class GradedBallot
     private Settled? SettleOwnBallot(Errors errors)
     {
         var votes = GradedFields.VotesIn(context.Typed);
-        var valid = Typed(VoteSheetFields.Valid);
+        var valid = TypedCount(VoteSheetFields.Valid);
         foreach (var vote in votes.Where(vote => vote.Count > 0))
-            if (NotOpen(vote.Grade) is { } why)
-                errors.Add($"{GradedFields.Votes}[{vote.Row}].{GradedFields.Count}", why);
+            if (GradeError(vote.Grade) is { } reason)
+                errors.Add($"{GradedFields.Votes}[{vote.Row}].{GradedFields.Count}", reason);
         if (votes.Sum(vote => (long)vote.Count) is var sum && sum != valid)
             errors.Add(
                 GradedFields.Votes,
@@ -236,23 +236,23 @@ internal sealed class GradedBallot
         if (!errors.IsEmpty)
             return null;
         var result = Count() ?? GradedCounting.Count(Open, ImmutableDictionary<string, int>.Empty, Needed);
-        return Ended(
+        return SettleWith(
             result.Result,
             result.How,
             result.Sum,
-            GradedWords.Of(result, Needed, Whole, grades.Called, grades.One),
+            GradedWords.Of(result, Needed, BaseSize, grades.Called, grades.One),
             errors
         );
     }
 
     /// <summary>Settles a vote on a list. One count applies to the whole list, and the case gets the grade that it has on the list.</summary>
-    private Settled? OnList(string listed, Errors errors)
+    private Settled? SettleOnList(string listed, Errors errors)
     {
-        if (NotOpen(listed) is { } why)
-            return Refuse(errors, GradedFields.Listed, why);
-        var votes = Typed(GradedFields.ListFor);
-        var against = Typed(GradedFields.ListAgainst);
-        var on = Open.First(grade => grade.Grade.Id == listed);
+        if (GradeError(listed) is { } reason)
+            return Refuse(errors, GradedFields.Listed, reason);
+        var votes = TypedCount(GradedFields.ListFor);
+        var against = TypedCount(GradedFields.ListAgainst);
+        var option = Open.First(grade => grade.Grade.Id == listed);
         if ((long)votes + against > Present)
             return Refuse(
                 errors,
@@ -262,38 +262,38 @@ internal sealed class GradedBallot
                     $"{votes} for and {against} against are more than the {Present} present; count again."
                 )
             );
-        var result = votes >= on.Needed ? on : null;
-        return Ended(
+        var result = votes >= option.Needed ? option : null;
+        return SettleWith(
             result,
             result is null ? null : GradedVote.ByList,
             votes,
             new(
-                $"Cần {on.Needed}/{Whole} phiếu; tán thành cả danh sách {votes}: {(result is null ? "không đạt" : Called(on.Grade).Vi)}",
-                $"{on.Needed} of {Whole} votes needed; {votes} for the whole list: {(result is null ? "not reached" : Called(on.Grade).En)}"
+                $"Cần {option.Needed}/{BaseSize} phiếu; tán thành cả danh sách {votes}: {(result is null ? "không đạt" : Called(option.Grade).Vi)}",
+                $"{option.Needed} of {BaseSize} votes needed; {votes} for the whole list: {(result is null ? "not reached" : Called(option.Grade).En)}"
             ),
             errors
         );
     }
 
-    private Settled? Ended(BallotGrade? result, string? how, int sum, Text words, Errors errors)
+    private Settled? SettleWith(BallotGrade? result, string? how, int sum, Text words, Errors errors)
     {
         if (
             result is not null
             && Value.At(context.Typed, GradedFields.Down).YesNo == true
             && result.Grade.Id == step.Quota?.Grade
-            && Open.SkipWhile(on => on.Grade.Id != result.Grade.Id).Skip(1).FirstOrDefault() is { } lower
+            && Open.SkipWhile(option => option.Grade.Id != result.Grade.Id).Skip(1).FirstOrDefault() is { } lower
         )
-            (result, how, words) = (
-                lower,
-                GradedVote.ByQuota,
-                new(
-                    $"{words.Vi}; vượt chỉ tiêu, đưa xuống {lower.Grade.Name.Vi}",
-                    $"{words.En}; over the quota, moved down to {lower.Grade.Name.En}"
-                )
+        {
+            result = lower;
+            how = GradedVote.ByQuota;
+            words = new(
+                $"{words.Vi}; vượt chỉ tiêu, đưa xuống {lower.Grade.Name.Vi}",
+                $"{words.En}; over the quota, moved down to {lower.Grade.Name.En}"
             );
+        }
         if (result is null)
             return new(GradedVote.NoneReached, words) { Record = Record(null, how, sum, words) };
-        if (Ending(result) is { } outcome)
+        if (OutcomeOf(result) is { } outcome)
             return new(outcome, words) { Record = Record(result, how, sum, words) };
         return Refuse(
             errors,
@@ -311,9 +311,9 @@ internal sealed class GradedBallot
     private Text Body => context.Facts.Organisations.Bodies.LabelOf(context.Seat(step.Body).Body);
 
     /// <summary>Why nobody can mark a grade; null: it may be marked.</summary>
-    private Text? NotOpen(string grade) =>
-        barred.GetValueOrDefault(grade) is { } why ? GradedWords.NotOpen(Name, NameOf(grade), why)
-        : may(grade) is null
+    private Text? GradeError(string grade) =>
+        barred.GetValueOrDefault(grade) is { } reason ? GradedWords.NotOpen(Name, NameOf(grade), reason)
+        : powerOf(grade) is null
             ? new(
                 $"Phiếu của {Body.Vi.ToLowerInvariant()} không có {NameOf(grade).Vi}.",
                 $"{NameOf(grade).En} is not on the ballot of the {Body.En.ToLowerInvariant()}."
@@ -321,34 +321,34 @@ internal sealed class GradedBallot
         : null;
 
     /// <summary>
-    /// Returns the outcome for a grade. A body that may decide only proposes when no other outcome is drawn, but a proposal never becomes a
-    /// decision. Null: only a decision is drawn, and the body may not take it.
+    /// Returns the outcome for a grade. A body that may decide only proposes when no other outcome is connected, but a proposal never
+    /// becomes a decision. Null: only a decision is connected, and the body may not take it.
     /// </summary>
-    private string? Ending(BallotGrade on) =>
+    private string? OutcomeOf(BallotGrade option) =>
         (
             (string?[])
                 [
-                    on.Grade.Id == Grade.None ? GradedVote.None : null,
-                    on.Decides ? GradedVote.Decided : null,
+                    option.Grade.Id == Grade.None ? GradedVote.None : null,
+                    option.Decides ? GradedVote.Decided : null,
                     GradedVote.Proposes,
                 ]
-        ).FirstOrDefault(id => id is not null && step.Outcomes.Any(drawn => drawn.Id == id));
+        ).FirstOrDefault(id => id is not null && step.Outcomes.Any(outcome => outcome.Id == id));
 
     /// <summary>False once it is known that no ballot was held: too few came, or the question put first was answered with no.</summary>
     public bool IsHeld =>
         Value.At(context.Typed, VoteSheetFields.Present).IsEmpty
-        || TooFew() is null
+        || QuorumError() is null
             && (
                 step.Asked is not { } question
                 || Value.At(context.Typed, VoteSheetFields.For).IsEmpty
-                || Asked(question).IsAdopted
+                || CountQuestion(question).IsAdopted
             );
 
-    private MotionCount Asked(FirstQuestion question) =>
+    private MotionCount CountQuestion(FirstQuestion question) =>
         new(
-            Typed(VoteSheetFields.For),
-            Typed(VoteSheetFields.Against),
-            Typed(VoteSheetFields.NoOpinion),
+            TypedCount(VoteSheetFields.For),
+            TypedCount(VoteSheetFields.Against),
+            TypedCount(VoteSheetFields.NoOpinion),
             @base.Size,
             Present,
             question.Threshold is { } rule
@@ -356,7 +356,7 @@ internal sealed class GradedBallot
                 : @base.Size / 2 + 1
         );
 
-    private Text? TooFew()
+    private Text? QuorumError()
     {
         if (step.Minimum is { } rule && context.Rule(rule).Count is var minimum && @base.Size < minimum)
             return new(
@@ -371,21 +371,21 @@ internal sealed class GradedBallot
             );
     }
 
-    /// <summary>Checks that the person who is graded does not chair, take the minutes or count the votes for his own row.</summary>
-    private void SeeWhoActs(Errors errors)
+    /// <summary>Checks that the person who is graded does not chair, take the minutes or count the votes for their own row.</summary>
+    private void CheckDuties(Errors errors)
     {
         if (context.Concerned is not { } concerned)
             return;
-        var own = new Text(
+        var error = new Text(
             $"Đồng chí {Name} là người được xét nên không chủ trì, không ghi biên bản, không kiểm phiếu dòng này.",
             $"{Name} is the person concerned: neither chairs, nor takes the minutes, nor counts this row."
         );
-        foreach (var part in (string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker])
-            if (GradedFields.PersonIn(context.Typed, part) == concerned)
-                errors.Add(part, own);
-        foreach (var (at, row) in Value.At(context.Typed, GradedFields.Tellers).Items.OfType<ObjectValue>().Index())
+        foreach (var duty in (string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker])
+            if (GradedFields.PersonIn(context.Typed, duty) == concerned)
+                errors.Add(duty, error);
+        foreach (var (index, row) in Value.At(context.Typed, GradedFields.Tellers).Items.OfType<ObjectValue>().Index())
             if (GradedFields.PersonIn(row.Json, GradedFields.Member) == concerned)
-                errors.Add($"{GradedFields.Tellers}[{at}].{GradedFields.Member}", own);
+                errors.Add($"{GradedFields.Tellers}[{index}].{GradedFields.Member}", error);
     }
 
     /// <summary>A grade that is only proposed may need more votes of its own than the others.</summary>
@@ -397,27 +397,25 @@ internal sealed class GradedBallot
     /// <param name="before">the earlier ballot that stays valid when this one did not take place</param>
     private JsonElement Record(BallotGrade? result, string? how, int sum, Text words, LastBallot? before = null)
     {
-        var measure = ThresholdOf(result, how);
+        var appliedRule = ThresholdOf(result, how);
         var votes = GradedFields.VotesIn(context.Typed).ToLookup(vote => vote.Grade, vote => vote.Count);
         var record = new JsonObject
         {
             ["sum"] = sum,
-            ["needed"] = NeededBy(measure),
-            ["base"] = Whole,
-            ["valid"] = Typed(VoteSheetFields.Valid),
-            ["invalid"] = Math.Max(0, Typed(VoteSheetFields.Collected) - Typed(VoteSheetFields.Valid)),
+            ["needed"] = NeededBy(appliedRule),
+            ["base"] = BaseSize,
+            ["valid"] = TypedCount(VoteSheetFields.Valid),
+            ["invalid"] = Math.Max(0, TypedCount(VoteSheetFields.Collected) - TypedCount(VoteSheetFields.Valid)),
             ["presentNeeded"] = PresentNeeded,
             ["votes"] = new JsonObject(
-                grades.Grades.Select(otherGrade =>
-                    KeyValuePair.Create(otherGrade.Id, (JsonNode?)votes[otherGrade.Id].Sum())
-                )
+                grades.Grades.Select(listed => KeyValuePair.Create(listed.Id, (JsonNode?)votes[listed.Id].Sum()))
             ),
-            ["threshold"] = measure.Cited.Vi,
+            ["threshold"] = appliedRule.Cited.Vi,
             ["words"] = words.Vi,
         };
         if (Value.At(context.Typed, GradedFields.Listed).IsEmpty && Count() is { Running: { IsEmpty: false } sums })
             record["added"] = new JsonArray([
-                .. sums.Select(otherSum => new JsonObject { ["name"] = otherSum.Grade.Vi, ["sum"] = otherSum.Sum }),
+                .. sums.Select(running => new JsonObject { ["name"] = running.Grade.Vi, ["sum"] = running.Sum }),
             ]);
         if (before is not null)
             record[Before] = JsonSerializer.SerializeToNode(before, CaseJson.Options);

@@ -152,7 +152,7 @@ public static class GradedFields
 
     private static readonly Condition IsListed = new Compare(new PathTerm(Listed), Operator.IsNotEmpty, null);
 
-    /// <summary>Votes by grade, as rows or as <c>{"excellent": 12}</c>.</summary>
+    /// <summary>Reads the votes for each grade from the rows of the form.</summary>
     internal static ImmutableArray<(string Grade, int Count, int Row)> VotesIn(JsonElement data) =>
         [
             .. Value

@@ -166,7 +166,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         },
     ];
 
-    /// <summary>The votes of a grade are read by its id; the rule says which there are.</summary>
+    /// <summary>Adds the merge fields that the minutes of a graded ballot need.</summary>
     internal override IEnumerable<RecordPath> PaperWords =>
         [.. base.PaperWords, MinutesPaths.Tally, MinutesPaths.Removal, .. MinutesPaths.OfList];
 
@@ -210,15 +210,15 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
     {
         if (StepContext.Try(() => new GradedBallot(this, context), out _) is not { } ballot)
             return [];
-        var start = new JsonObject { [GradedFields.Votes] = ballot.NoVotes };
+        var prefill = new JsonObject { [GradedFields.Votes] = ballot.NoVotes };
         if (
             IsList
             && Proposed is { } path
             && context.Values.At(path).Print() is { Length: > 0 } proposed
-            && ballot.Open.Any(on => on.Grade.Id == proposed)
+            && ballot.Open.Any(option => option.Grade.Id == proposed)
         )
-            start[GradedFields.Listed] = proposed;
-        return start;
+            prefill[GradedFields.Listed] = proposed;
+        return prefill;
     }
 
     /// <summary>Prefills the proposed grade of a list row. Whether that grade is still open is checked when the list is decided.</summary>
@@ -232,7 +232,7 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         StepContext.Try(() => new GradedBallot(this, context).Example(), out _) ?? [];
 
     /// <summary>
-    /// Replaces the person who is graded as chair, minutes taker or teller of his own row. An empty ballot count takes the value of the
+    /// Replaces the person who is graded as chair, minutes taker or teller of their own row. An empty ballot count takes the value of the
     /// count before it (present, issued, collected, valid).
     /// </summary>
     internal override JsonElement Fill(StepContext context)
@@ -253,10 +253,10 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
             typed[GradedFields.Votes] = StepContext.Try(() => new GradedBallot(this, context), out _)?.NoVotes;
         if (context.Concerned is not { } concerned)
             return JsonSerializer.SerializeToElement(typed);
-        if (GradedFields.PersonIn(context.Typed, GradedFields.StandIn) is { } other && other != concerned)
-            foreach (var part in (string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker])
-                if (GradedFields.PersonIn(context.Typed, part) == concerned)
-                    typed[part] = other.Value;
+        if (GradedFields.PersonIn(context.Typed, GradedFields.StandIn) is { } standIn && standIn != concerned)
+            foreach (var duty in (string[])[VoteSheetFields.Chair, VoteSheetFields.MinutesTaker])
+                if (GradedFields.PersonIn(context.Typed, duty) == concerned)
+                    typed[duty] = standIn.Value;
         if (
             typed[GradedFields.Tellers] is JsonArray tellers
             && context
@@ -264,20 +264,20 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
                 .EnumerateArray()
                 .Select(row => GradedFields.PersonIn(row, GradedFields.Member))
                 .ToArray()
-                is var counting
-            && counting.Any(person => person is not null && person != concerned)
+                is var tellerIds
+            && tellerIds.Any(person => person is not null && person != concerned)
         )
-            for (var at = counting.Length - 1; at >= 0; at--)
-                if (counting[at] == concerned)
-                    tellers.RemoveAt(at);
+            for (var index = tellerIds.Length - 1; index >= 0; index--)
+                if (tellerIds[index] == concerned)
+                    tellers.RemoveAt(index);
         return JsonSerializer.SerializeToElement(typed);
     }
 
     internal override OfferedSheet Offer(StepContext context)
     {
         context = context with { Typed = Fill(context) };
-        if (StepContext.Try(() => new GradedBallot(this, context).Offered(), out var trouble) is not { } offered)
-            return new() { Trouble = trouble };
+        if (StepContext.Try(() => new GradedBallot(this, context).Offered(), out var error) is not { } offered)
+            return new() { Trouble = error };
         var isCounted =
             GradedFields.VotesIn(context.Typed).Any(vote => vote.Count > 0)
             || !Value.At(context.Typed, GradedFields.ListFor).IsEmpty
@@ -286,8 +286,8 @@ public sealed record GradedVote(string Id, Text Label) : HumanStep(Id, Label)
         return offered with
         {
             Ballot = offered.Ballot! with { Proposed = proposed },
-            Quota = StepContext.Try(() => QuotaOf(context), out trouble),
-            Trouble = trouble,
+            Quota = StepContext.Try(() => QuotaOf(context), out error),
+            Trouble = error,
             Result = isCounted
                 ? StepContext.Try(() => Settle(context, context.Typed, new Errors([]))?.Words, out _)
                 : null,
@@ -458,7 +458,7 @@ internal static class GradedVoteKind
             ? step
             : step with
             {
-                Question = null, // elsewhere the title of the page: here it is put to the body
+                Question = null, // in other steps this is the page title
                 // the first question may be answered with no, so the outcome "none" is not optional
                 Outcomes =
                 [

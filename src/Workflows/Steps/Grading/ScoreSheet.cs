@@ -21,25 +21,30 @@ public sealed record ScoreLine(
 /// <param name="rule">a rule's value on that day</param>
 /// <param name="values">the values that gates and criteria read</param>
 /// <param name="reasonOf">returns the text that explains a gate</param>
-internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IValues values, Func<Gate, Text> reasonOf)
+internal sealed class ScoreSheet(
+    Scores settings,
+    Func<string, RuleValue> rule,
+    IValues values,
+    Func<Gate, Text> reasonOf
+)
 {
-    private readonly CriteriaRule criteria = rule(drawn.Criteria).Criteria;
-    private readonly ImmutableArray<Criterion> asked =
+    private readonly CriteriaRule criteria = rule(settings.Criteria).Criteria;
+    private readonly ImmutableArray<Criterion> applicable =
     [
-        .. rule(drawn.Criteria).Criteria.Criteria.Where(criterion => criterion.When?.Holds(values) != false),
+        .. rule(settings.Criteria).Criteria.Criteria.Where(criterion => criterion.When?.Holds(values) != false),
     ];
 
     private ImmutableArray<ScoreLine>? knownLines;
     private ImmutableSortedDictionary<string, Text>? barredByGates;
 
-    public ImmutableArray<Band> Bands { get; } = drawn.Bands is { } bands ? rule(bands).Bands.Bands : [];
+    public ImmutableArray<Band> Bands { get; } = settings.Bands is { } bands ? rule(bands).Bands.Bands : [];
 
     public ImmutableArray<ScoreLine> Lines =>
-        knownLines ??= drawn.By switch
+        knownLines ??= settings.By switch
         {
             Scores.ByCriteria =>
             [
-                .. asked.Select(criterion => new ScoreLine(
+                .. applicable.Select(criterion => new ScoreLine(
                     criterion.Id,
                     criterion.Group,
                     criterion.Name,
@@ -53,15 +58,15 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
             [
                 .. criteria
                     .InOrder.Select(group =>
-                        (group, of: asked.Where(criterion => criterion.Group == group.Id).ToArray())
+                        (group, of: applicable.Where(criterion => criterion.Group == group.Id).ToArray())
                     )
                     .Where(entry => entry.of.Length > 0)
-                    .Select(entry => Whole(entry.group.Id, entry.group.Name, entry.of)),
+                    .Select(entry => CombinedLine(entry.group.Id, entry.group.Name, entry.of)),
             ],
-            _ => [Whole(Scores.Total, new("Tổng điểm", "Total"), criteria.Criteria)],
+            _ => [CombinedLine(Scores.Total, new("Tổng điểm", "Total"), criteria.Criteria)],
         };
 
-    private static ScoreLine Whole(string id, Text label, IReadOnlyCollection<Criterion> of) =>
+    private static ScoreLine CombinedLine(string id, Text label, IReadOnlyCollection<Criterion> of) =>
         new(id, null, label, of.Sum(criterion => criterion.Max), of.Min(criterion => criterion.Step), "points");
 
     private decimal? Computed(Criterion criterion) =>
@@ -83,11 +88,11 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
         var points = Lines.Select(line => PointsOf(line, given)).ToArray();
         if (points.Any(point => point is null))
             return null;
-        return drawn.By == Scores.ByTotal
+        return settings.By == Scores.ByTotal
             ? points[0]
             : Scoring.Scaled(
                 points.Sum() ?? 0,
-                asked.Sum(criterion => criterion.Max),
+                applicable.Sum(criterion => criterion.Max),
                 criteria.Criteria.Sum(criterion => criterion.Max)
             );
     }
@@ -95,12 +100,12 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
     /// <summary>Why grades are not open, by the points (null: not known yet) and by the gates.</summary>
     public ImmutableSortedDictionary<string, Text> Barred(decimal? sum)
     {
-        var barred = barredByGates ??= drawn.Gates is { } gates
+        var barred = barredByGates ??= settings.Gates is { } gates
             ? ByGates(rule(gates).Gates, values, reasonOf)
             : ImmutableSortedDictionary<string, Text>.Empty;
         if (sum is not { } points)
             return barred;
-        var few = new Text(
+        var tooFewPoints = new Text(
             $"tổng điểm là {Value.Of(points).Print()}",
             $"the points are {points.ToString("0.##", CultureInfo.InvariantCulture)}"
         );
@@ -108,7 +113,12 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
             Bands
                 .Where(band => points < band.From)
                 .Select(band =>
-                    KeyValuePair.Create(band.Id, barred.TryGetValue(band.Id, out var also) ? Both(few, also) : few)
+                    KeyValuePair.Create(
+                        band.Id,
+                        barred.TryGetValue(band.Id, out var gateReason)
+                            ? JoinReasons(tooFewPoints, gateReason)
+                            : tooFewPoints
+                    )
                 )
         );
     }
@@ -124,11 +134,12 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
             .GroupBy(entry => entry.Grade, entry => entry.Words)
             .ToImmutableSortedDictionary(
                 grade => grade.Key,
-                grade => grade.Distinct().Aggregate(Both),
+                grade => grade.Distinct().Aggregate(JoinReasons),
                 StringComparer.Ordinal
             );
 
-    private static Text Both(Text first, Text second) => new($"{first.Vi}; {second.Vi}", $"{first.En}; {second.En}");
+    private static Text JoinReasons(Text first, Text second) =>
+        new($"{first.Vi}; {second.Vi}", $"{first.En}; {second.En}");
 
     /// <summary>The best grade that points and gates leave open.</summary>
     public Band? Ceiling(ImmutableSortedDictionary<string, Text> barred) =>
@@ -142,7 +153,7 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
             .Select(line => (Line: line, Points: PointsOf(line, given)))
             .Where(entry => entry.Points is not null)
             .ToArray();
-        var found = new JsonObject
+        var stored = new JsonObject
         {
             [Scores.Given] = new JsonObject(
                 lines.Select(line =>
@@ -156,25 +167,25 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
             ),
         };
         var groups =
-            drawn.By == Scores.ByGroups
+            settings.By == Scores.ByGroups
                 ? lines.Select(line => (line.Line.Id, line.Points))
                 : lines
                     .Where(line => line.Line.Group is not null)
                     .GroupBy(line => line.Line.Group!)
                     .Select(group => (Id: group.Key, Points: group.Sum(entry => entry.Points)));
         if (groups.ToArray() is { Length: > 0 } sums)
-            found[Scores.Group] = new JsonObject(
+            stored[Scores.Group] = new JsonObject(
                 sums.Select(entry => KeyValuePair.Create(entry.Id, (JsonNode?)JsonValue.Create(entry.Points!.Value)))
             );
         if (SumOf(given) is not { } sum)
-            return found;
-        found[Scores.Sum] = sum;
+            return stored;
+        stored[Scores.Sum] = sum;
         var barred = Barred(sum);
         if (Bands.FirstOrDefault(band => sum >= band.From) is { } by)
-            found[Scores.Band] = by.Id;
+            stored[Scores.Band] = by.Id;
         if (Ceiling(barred) is { } best)
-            found[Scores.Ceiling] = best.Id;
-        found[Scores.Blocked] = new JsonArray([
+            stored[Scores.Ceiling] = best.Id;
+        stored[Scores.Blocked] = new JsonArray([
             .. barred.Select(pair => new JsonObject
             {
                 [Scores.Grade] = pair.Key,
@@ -182,6 +193,6 @@ internal sealed class ScoreSheet(Scores drawn, Func<string, RuleValue> rule, IVa
                 ["en"] = pair.Value.En,
             }),
         ]);
-        return found;
+        return stored;
     }
 }

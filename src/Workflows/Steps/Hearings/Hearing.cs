@@ -60,14 +60,15 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     public override ImmutableArray<RecordPath> Paths => Found;
 
     /// <summary>
-    /// With these outcomes the person was heard, or had the chance. Any other drawn outcome postpones the hearing and requires no fields.
+    /// With these outcomes the person was heard, or had the chance. Any other configured outcome postpones the hearing and requires no
+    /// fields.
     /// </summary>
-    private static bool Ends(string outcome) => outcome is Heard or Written or Declined or Absent;
+    private static bool IsFinal(string outcome) => outcome is Heard or Written or Declined or Absent;
 
     internal override ImmutableArray<Field> Sheet(StepContext context)
     {
         var hearers = StepContext.Try(() => BodyOf(context), out _)
-            is { Members: { Length: > 0 and <= MostToChoose } members }
+            is { Members: { Length: > 0 and <= MaxListedHearers } members }
             ? members
             : [];
         return
@@ -89,28 +90,28 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     }
 
     /// <summary>With more people than this, the form offers a search by name instead of a list.</summary>
-    private const int MostToChoose = 60;
+    private const int MaxListedHearers = 60;
 
     private static bool IsAsked(string field, string outcome) =>
-        Ends(outcome) && field is HearingFields.HeardOn or HearingFields.HeardBy or HearingFields.MinutesKeptAt
+        IsFinal(outcome) && field is HearingFields.HeardOn or HearingFields.HeardBy or HearingFields.MinutesKeptAt
         || outcome is Heard or Written && field is HearingFields.Statement or HearingFields.SignedByPerson;
 
-    /// <summary>A postponed hearing keeps its invitations. If the user is a member of the body, he is prefilled as the hearer.</summary>
+    /// <summary>A postponed hearing keeps its invitations. If the user is a member of the body, they are prefilled as the hearer.</summary>
     internal override JsonObject Prefill(StepContext context)
     {
-        var start = new JsonObject();
+        var prefill = new JsonObject();
         if (
             context.Visit(Id) is { } before
-            && !Ends(before.Outcome)
+            && !IsFinal(before.Outcome)
             && Value.At(before.Data, HearingFields.Invitations) is { IsEmpty: false } invited
         )
-            start[HearingFields.Invitations] = invited.ToJson();
+            prefill[HearingFields.Invitations] = invited.ToJson();
         if (
             context.By.Person is { } person
             && StepContext.Try(() => BodyOf(context), out _)?.Members.Any(row => row.Person == person) == true
         )
-            start[HearingFields.HeardBy] = person.Value;
-        return start;
+            prefill[HearingFields.HeardBy] = person.Value;
+        return prefill;
     }
 
     /// <summary>In the example the person was invited every week, in time, and came. With this data every outcome passes.</summary>
@@ -124,7 +125,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                     [HearingFields.Invitations] = new JsonArray([
                         .. Enumerable
                             .Range(1 - context.Rule(Invitations).Count, context.Rule(Invitations).Count)
-                            .Select(week => Invite(context, context.On.AddDays(7 * week))),
+                            .Select(week => ExampleInvitation(context, context.On.AddDays(7 * week))),
                     ]),
                 };
                 if (BodyOf(context).Members is [var first, ..])
@@ -134,7 +135,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
             out _
         ) ?? [];
 
-    private JsonObject Invite(StepContext context, DateOnly day)
+    private JsonObject ExampleInvitation(StepContext context, DateOnly day)
     {
         var sent = Iso(context.Before(day, Notice).AddDays(-7));
         var invitedFor = Iso(day);
@@ -163,19 +164,19 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     }
 
     internal override OfferedSheet Offer(StepContext context) =>
-        (StepContext.Try(() => Offered(context), out var trouble) ?? new()) with
+        (StepContext.Try(() => BuildOffer(context), out var error) ?? new()) with
         {
-            Trouble = trouble,
+            Trouble = error,
         };
 
-    private OfferedSheet Offered(StepContext context)
+    private OfferedSheet BuildOffer(StepContext context)
     {
         var body = BodyOf(context);
         return new()
         {
             Numbers =
             [
-                new("invited", Found[0].Label, MissedOf(context, context.Typed)),
+                new("invited", Found[0].Label, CountMissed(context, context.Typed)),
                 new(
                     "needed",
                     new("Số lần mời cần có để ghi vắng mặt", "Needed to record absence"),
@@ -194,7 +195,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                     "invitations",
                     HearingFields.All[0].Label,
                     [
-                        .. Invited(context, context.Typed)
+                        .. InvitationsIn(context, context.Typed)
                             .Select(invitation => new OfferedRow($"{invitation.For.Print()}", NoteOf(invitation))),
                     ]
                 ),
@@ -221,14 +222,14 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     {
         if (context.Chosen is not { Id: var outcome })
             return null;
-        if (!Ends(outcome))
+        if (!IsFinal(outcome))
             return new Settled(outcome);
-        if (context.Case.Rests?.FirstOrDefault(rest => rest.Covers(context.On)) is { } rest)
+        if (context.Case.Rests?.FirstOrDefault(suspension => suspension.Covers(context.On)) is { } suspension)
             errors.Add(
                 HearingFields.HeardOn,
                 new(
-                    $"Từ ngày {rest.From.Print()} đến ngày {rest.To.Print()} hồ sơ chưa xem xét, nên không nghe trình bày ngày {context.On.Print()}.",
-                    $"From {rest.From.Print()} to {rest.To.Print()} the case was deferred: there is no hearing on {context.On.Print()}."
+                    $"Từ ngày {suspension.From.Print()} đến ngày {suspension.To.Print()} hồ sơ chưa xem xét, nên không nghe trình bày ngày {context.On.Print()}.",
+                    $"From {suspension.From.Print()} to {suspension.To.Print()} the case was deferred: there is no hearing on {context.On.Print()}."
                 )
             );
         var body = BodyOf(context);
@@ -244,8 +245,8 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
                     $"Who hears must be a member of {body.Name.En}."
                 )
             );
-        var invited = Invited(context, data);
-        var missed = MissedOf(context, data);
+        var invited = InvitationsIn(context, data);
+        var missed = CountMissed(context, data);
         var needed = context.Rule(Invitations).Count;
         var isTooFew = outcome == Absent && missed < needed;
         if (isTooFew)
@@ -305,7 +306,7 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
         public bool Holds(DateOnly day) => HoldsFrom <= day;
     }
 
-    private ImmutableArray<Invitation> Invited(StepContext context, JsonElement data) =>
+    private ImmutableArray<Invitation> InvitationsIn(StepContext context, JsonElement data) =>
         [
             .. from entry in Value.At(data, HearingFields.Invitations).Items.OfType<ObjectValue>().Index()
             let row = entry.Item.Json
@@ -324,8 +325,8 @@ public sealed record Hearing(string Id, Text Label) : HumanStep(Id, Label)
     /// Counts the days, up to the event date, for which the person was invited in time and with proof, and did not ask for another day with
     /// a reason. Two letters for the same day count as one invitation.
     /// </summary>
-    private int MissedOf(StepContext context, JsonElement data) =>
-        Invited(context, data)
+    private int CountMissed(StepContext context, JsonElement data) =>
+        InvitationsIn(context, data)
             .Where(invitation =>
                 invitation.For <= context.On && invitation.Holds(invitation.For) && !invitation.IsExcused
             )
@@ -470,7 +471,7 @@ internal static class HearingKind
             },
             Kind
         );
-        // drop the field for the person's own proposal when the drawing gives it no options
+        // drop the field for the person's own proposal when the workflow gives it no options
         return step with
         {
             Fields =

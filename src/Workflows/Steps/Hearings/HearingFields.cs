@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-/// <summary>The fields that every hearing has: how somebody was invited, who heard him, and what he said.</summary>
+/// <summary>The fields that every hearing has: how somebody was invited, who heard them, and what they said.</summary>
 public static class HearingFields
 {
     public const string Invitations = "invitations",
@@ -24,7 +24,7 @@ public static class HearingFields
         Answer = "answer",
         Reason = "reason";
 
-    /// <summary>The person asks for another day. If he gives a reason, this day does not count as missed.</summary>
+    /// <summary>The person asks for another day. If they give a reason, this day does not count as missed.</summary>
     public const string AsksDelay = "asks-delay";
 
     /// <summary>The fields of the statement and its signing. They are dropped when the person neither spoke nor wrote.</summary>
@@ -94,7 +94,7 @@ public static class HearingFields
             Fields = [new("member", FieldType.Member, new("Đồng chí", "Member")) { Required = true }],
         },
         new(Statement, FieldType.LongText, new("Nội dung trình bày", "Statement")),
-        // the drawing supplies the options
+        // the workflow supplies the options
         new(OwnProposal, FieldType.Choice, new("Tự đề nghị hình thức", "Own proposal")),
         new(MinutesKeptAt, FieldType.Text, new("Nơi lưu biên bản", "Where the minutes are kept")),
         new(SignedByPerson, FieldType.YesNo, new("Người trình bày ký biên bản", "Signed by who was heard")),

@@ -5,7 +5,7 @@ using Procedures.Running;
 namespace Procedures.Steps;
 
 /// <summary>
-/// A meeting of a body. It is convened first, if the drawing says so. Then the roll says who came, and the system computes whether the
+/// A meeting of a body. It is convened first, if the workflow says so. Then the roll says who came, and the system computes whether the
 /// meeting may decide and what it adopted by member card.
 /// </summary>
 public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
@@ -105,7 +105,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         ];
 
     /// <summary>
-    /// Starts with the invitation, also after a postponement. Skips it when the planned day is today or earlier, or when the last meeting
+    /// Starts with the invitation, also after a postponement. Skips it when the planned date is today or earlier, or when the last meeting
     /// had no quorum.
     /// </summary>
     internal override Part? First(StepContext context) =>
@@ -160,8 +160,8 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
     internal override void TakeOver(JsonObject start, JsonElement meeting)
     {
         base.TakeOver(start, meeting);
-        if (meeting.TryGetProperty(MeetingFields.Roll, out var away))
-            MeetingForm.TakeOver(start, away);
+        if (meeting.TryGetProperty(MeetingFields.Roll, out var absentees))
+            MeetingForm.TakeOver(start, absentees);
     }
 
     internal override JsonObject Example(StepContext context)
@@ -213,13 +213,13 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 
     private static bool IsConvened(StepContext context) => context.Part?.Id != Convene;
 
-    /// <summary>Returns the planned day, from the last invitation, a postponement or the drawing.</summary>
+    /// <summary>Returns the planned date, from the last invitation, a postponement or the workflow.</summary>
     internal DateOnly? Planned(StepContext context)
     {
         if (context.Finished.LastOrDefault(part => part.Part == Convene) is { } invited)
             return Value.At(invited.Data, MeetingFields.PlannedOn).Day;
-        if (context.Case.Visits.GetValueOrDefault(Id) is { Outcome: Postpone } put)
-            return Value.At(put.Data, MeetingFields.NewDate).Day;
+        if (context.Case.Visits.GetValueOrDefault(Id) is { Outcome: Postpone } postponement)
+            return Value.At(postponement.Data, MeetingFields.NewDate).Day;
         return Convening?.Planned.Of(context.Values).Day;
     }
 
@@ -266,15 +266,15 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
             {
                 // keep the participants' attendance counts, although this meeting does not take place
                 Record = Rows is null ? null : MeetingRecord.Kept(context.Visit(Id)?.Record),
-                // notify the people who were invited to a day that has not passed, or who must come on a new day
+                // notify the people who were invited to a day that has not passed, or who must come on a new date
                 Brings =
-                    Invited(context) is { } invited
+                    LastInvitation(context) is { } invited
                     && (invited.Day >= context.Today || chosen.Id == Postpone)
-                    && !IsInvitedElsewhere(invited.Said)
+                    && !IsInvitedElsewhere(invited.Data)
                         ?
                         [
                             .. MeetingInvitation.CancelledForLeavers(this, context),
-                            MeetingInvitation.CalledOff(this, context, data, invited.Day, invited.Said),
+                            MeetingInvitation.CalledOff(this, context, data, invited.Day, invited.Data),
                         ]
                         : [],
             };
@@ -293,17 +293,17 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
         Value.At(invitation, MeetingFields.InvitedElsewhere).YesNo == true;
 
     /// <summary>Returns the day that was last announced to the invited people, and the data of the invitation.</summary>
-    private (DateOnly Day, JsonElement Said)? Invited(StepContext context)
+    private (DateOnly Day, JsonElement Data)? LastInvitation(StepContext context)
     {
         var invited = context.Finished.LastOrDefault(part => part.Part == Convene)
             ?? context.Voided.LastOrDefault(part => part.Part == Convene);
         if (invited is not null)
             return Value.At(invited.Data, MeetingFields.PlannedOn).Day is { } day ? (day, invited.Data) : null;
         return
-            context.Visit(Id) is { Outcome: Postpone, Data: var put }
-            && !Value.At(put, MeetingFields.PlannedOn).IsEmpty
-            && Value.At(put, MeetingFields.NewDate).Day is { } moved
-            ? (moved, put)
+            context.Visit(Id) is { Outcome: Postpone, Data: var postponement }
+            && !Value.At(postponement, MeetingFields.PlannedOn).IsEmpty
+            && Value.At(postponement, MeetingFields.NewDate).Day is { } moved
+            ? (moved, postponement)
             : null;
     }
 
@@ -373,7 +373,7 @@ public sealed record Meeting(string Id, Text Label) : HumanStep(Id, Label)
 }
 
 /// <summary>How a meeting is convened.</summary>
-/// <param name="Planned">the initial planned day</param>
+/// <param name="Planned">the initial planned date</param>
 /// <param name="Notice">rule: the least time between invitation and meeting</param>
 /// <param name="ByItself">rule: how long before the day an untouched invitation goes out automatically</param>
 public sealed record Convening(Term Planned, string? Notice, string? ByItself)

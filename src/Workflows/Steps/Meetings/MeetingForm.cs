@@ -9,33 +9,33 @@ namespace Procedures.Steps;
 internal static class MeetingForm
 {
     /// <summary>
-    /// Returns the invitation's initial values: the planned day, and the rest from an earlier invitation. Time and place default to those
+    /// Returns the invitation's initial values: the planned date, and the rest from an earlier invitation. Time and place default to those
     /// of the last meeting.
     /// </summary>
     public static JsonObject Convening(Meeting meeting, StepContext context)
     {
         var before = Earlier(meeting, context);
-        var start = new JsonObject();
+        var prefill = new JsonObject();
         foreach (var field in MeetingFields.OfConvening.Where(field => field.Id != MeetingFields.PlannedOn))
-            if (Value.At(before, field.Id) is { IsEmpty: false } said)
-                start[field.Id] = said.ToJson();
+            if (Value.At(before, field.Id) is { IsEmpty: false } value)
+                prefill[field.Id] = value.ToJson();
             else if (
                 field.Id is MeetingFields.Time or MeetingFields.Place or MeetingFields.InvitedElsewhere
                 && context.Values.At($"previous.{meeting.Id}.{field.Id}") is { IsEmpty: false } usual
             )
-                start[field.Id] = usual.ToJson();
+                prefill[field.Id] = usual.ToJson();
         if (meeting.Planned(context) is { } day && day >= context.Today)
-            start[MeetingFields.PlannedOn] = Value.Of(day).ToJson();
-        return start;
+            prefill[MeetingFields.PlannedOn] = Value.Of(day).ToJson();
+        return prefill;
     }
 
-    /// <summary>Returns the invitation's initial values. If the planned day has passed, it uses the last day of the period.</summary>
+    /// <summary>Returns the invitation's initial values. If the planned date has passed, it uses the last day of the period.</summary>
     public static JsonObject Announced(Meeting meeting, StepContext context)
     {
-        var start = Convening(meeting, context);
-        if (!start.ContainsKey(MeetingFields.PlannedOn) && LastDay(context) is var last && last >= context.Today)
-            start[MeetingFields.PlannedOn] = Value.Of(last).ToJson();
-        return start;
+        var prefill = Convening(meeting, context);
+        if (!prefill.ContainsKey(MeetingFields.PlannedOn) && LastDay(context) is var last && last >= context.Today)
+            prefill[MeetingFields.PlannedOn] = Value.Of(last).ToJson();
+        return prefill;
     }
 
     /// <summary>Returns the latest possible day of the meeting: the end of the period for a planned case, or else today.</summary>
@@ -57,26 +57,26 @@ internal static class MeetingForm
         var latest = LastDay(context) is var last && last < context.Today ? last : context.Today;
         var day = meeting.Planned(context) is { } planned && planned <= latest ? planned : latest;
         var members = Members(meeting, context with { On = day });
-        var start = new JsonObject
+        var prefill = new JsonObject
         {
             [MeetingFields.MeetingDate] = Value.Of(day).ToJson(),
             [MeetingFields.Roll] = new JsonArray([
-                .. members.Select(member => Row(member, Excuse(member, day, context))),
+                .. members.Select(member => Row(member, KnownState(member, day, context))),
             ]),
         };
         if (Before(MeetingFields.Place) is { IsEmpty: false } usualPlace)
-            start[MeetingFields.Place] = usualPlace.ToJson();
+            prefill[MeetingFields.Place] = usualPlace.ToJson();
         if (context.Finished.LastOrDefault(part => part.Part == Meeting.Convene) is { } invited)
         {
             if (Value.At(invited.Data, MeetingFields.Place) is { IsEmpty: false } place)
-                start[MeetingFields.Place] = place.ToJson();
+                prefill[MeetingFields.Place] = place.ToJson();
             // the announced items count as discussed, unless the user unticks them
             var announced = Value
                 .At(invited.Data, MeetingFields.Agenda)
                 .Print()
                 .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
             if (announced.Length > 0)
-                start[MeetingFields.Lines] = new JsonArray([
+                prefill[MeetingFields.Lines] = new JsonArray([
                     .. announced.Select(item => new JsonObject
                     {
                         [MeetingFields.Item] = item,
@@ -85,36 +85,36 @@ internal static class MeetingForm
                 ]);
         }
         if (!meeting.Motions.IsEmpty)
-            start[MeetingFields.Motions] = Put(meeting, context);
-        var leads = Leads(meeting, context, day, members);
-        if (!leads.IsEmpty)
-            start[MeetingFields.Chair] = leads[0].Value;
+            prefill[MeetingFields.Motions] = MotionRows(meeting, context);
+        var leaders = LeadersOf(meeting, context, day, members);
+        if (!leaders.IsEmpty)
+            prefill[MeetingFields.Chair] = leaders[0].Value;
         // Keep the last minutes taker. In a cell without one, take the second leader, or else another member.
         if (
-            Before(MeetingFields.MinutesTaker).Whole is { } writer
-            && writer != leads.FirstOrDefault().Value
-            && (!meeting.IsOfCell || members.Any(member => member.Person.Value == writer))
+            Before(MeetingFields.MinutesTaker).Whole is { } minutesTaker
+            && minutesTaker != leaders.FirstOrDefault().Value
+            && (!meeting.IsOfCell || members.Any(member => member.Person.Value == minutesTaker))
         )
-            start[MeetingFields.MinutesTaker] = writer;
-        else if (meeting.IsOfCell && !leads.IsEmpty)
-            start[MeetingFields.MinutesTaker] = SecondAfter(leads, members, day, context).Value;
-        if (Before(MeetingFields.MinutesKeptAt) is { IsEmpty: false } kept)
-            start[MeetingFields.MinutesKeptAt] = kept.ToJson();
+            prefill[MeetingFields.MinutesTaker] = minutesTaker;
+        else if (meeting.IsOfCell && !leaders.IsEmpty)
+            prefill[MeetingFields.MinutesTaker] = DefaultMinutesTaker(leaders, members, day, context).Value;
+        if (Before(MeetingFields.MinutesKeptAt) is { IsEmpty: false } keptAt)
+            prefill[MeetingFields.MinutesKeptAt] = keptAt.ToJson();
         // a class keeps the people and places of its last session
         if (meeting.Rows is not null && context.Visit(meeting.Id)?.Data is { } earlier)
             foreach (
                 var field in (string[])
                     [MeetingFields.Chair, MeetingFields.MinutesTaker, MeetingFields.Place, MeetingFields.MinutesKeptAt]
             )
-                if (Value.At(earlier, field) is { IsEmpty: false } said)
-                    start[field] = said.ToJson();
-        return start;
+                if (Value.At(earlier, field) is { IsEmpty: false } value)
+                    prefill[field] = value.ToJson();
+        return prefill;
 
         Value Before(string field) => context.Values.At($"previous.{meeting.Id}.{field}");
     }
 
     /// <summary>Returns the leader of the body, then the deputies. It includes only those who belong to the body and are not away.</summary>
-    private static ImmutableArray<PersonId> Leads(
+    private static ImmutableArray<PersonId> LeadersOf(
         Meeting meeting,
         StepContext context,
         DateOnly day,
@@ -137,9 +137,9 @@ internal static class MeetingForm
         ];
     }
 
-    /// <summary>Returns the deputy, or else the first official member who is expected. Only a leader who is alone gets both duties.</summary>
-    private static PersonId SecondAfter(
-        ImmutableArray<PersonId> leads,
+    /// <summary>Returns the deputy, or else the first full member who is expected. Only a leader who is alone gets both duties.</summary>
+    private static PersonId DefaultMinutesTaker(
+        ImmutableArray<PersonId> leaders,
         ImmutableArray<RollMember> members,
         DateOnly day,
         StepContext context
@@ -147,25 +147,26 @@ internal static class MeetingForm
     {
         var expected = members
             .Where(member => member is { State: MemberStates.Official, TemporaryHere: false })
-            .Where(member => Excuse(member, day, context) is null && member.Person != context.Concerned)
+            .Where(member => KnownState(member, day, context) is null && member.Person != context.Concerned)
             .Select(member => member.Person);
-        return leads.Concat(expected).FirstOrDefault(person => person != leads[0], leads[0]);
+        return leaders.Concat(expected).FirstOrDefault(person => person != leaders[0], leaders[0]);
     }
 
     /// <summary>Copies the roll of the same meeting from another case. Members who are not listed there were present.</summary>
-    public static void TakeOver(JsonObject start, JsonElement away)
+    public static void TakeOver(JsonObject prefill, JsonElement absentees)
     {
-        if (start[MeetingFields.Roll] is not JsonArray roll)
+        if (prefill[MeetingFields.Roll] is not JsonArray roll)
             return;
-        var states = away.EnumerateArray()
+        var states = absentees
+            .EnumerateArray()
             .DistinctBy(row => Value.At(row, MeetingFields.Member).Whole)
             .ToDictionary(row => Value.At(row, MeetingFields.Member).Whole ?? 0);
-        start[MeetingFields.Roll] = new JsonArray([
+        prefill[MeetingFields.Roll] = new JsonArray([
             .. roll.OfType<JsonObject>()
                 .Select(row =>
                     Value.At(JsonSerializer.SerializeToElement(row), MeetingFields.Member).Whole is { } member
-                    && states.TryGetValue(member, out var there)
-                        ? JsonNode.Parse(there.GetRawText())
+                    && states.TryGetValue(member, out var absence)
+                        ? JsonNode.Parse(absence.GetRawText())
                         : new JsonObject
                         {
                             [MeetingFields.Member] = row[MeetingFields.Member]?.DeepClone(),
@@ -196,10 +197,10 @@ internal static class MeetingForm
     public static void NameDuties(JsonObject example, Meeting meeting, StepContext context)
     {
         var members = Members(meeting, context);
-        if (!meeting.IsOfCell || Leads(meeting, context, context.On, members) is not [var chair, ..] leads)
+        if (!meeting.IsOfCell || LeadersOf(meeting, context, context.On, members) is not [var chair, ..] leaders)
             return;
         example[MeetingFields.Chair] = chair.Value;
-        example[MeetingFields.MinutesTaker] = SecondAfter(leads, members, context.On, context).Value;
+        example[MeetingFields.MinutesTaker] = DefaultMinutesTaker(leaders, members, context.On, context).Value;
     }
 
     /// <summary>
@@ -214,21 +215,23 @@ internal static class MeetingForm
         var rest = Value.TextAt(context.Typed, MeetingFields.Rest);
         if (typed[MeetingFields.Roll] is JsonArray || rest is not null)
         {
-            var said = Rows(context.Typed, MeetingFields.Roll, MeetingFields.Member)
+            var typedRows = Rows(context.Typed, MeetingFields.Roll, MeetingFields.Member)
                 .ToLookup(row => row.Key, row => row.Row);
             var roll = new JsonArray([
-                .. said.SelectMany(rows => rows).Select(row => JsonNode.Parse(row.GetRawText())),
+                .. typedRows.SelectMany(rows => rows).Select(row => JsonNode.Parse(row.GetRawText())),
             ]);
             foreach (var row in roll.OfType<JsonObject>())
                 row[MeetingFields.State] ??= rest;
-            foreach (var member in Members(meeting, context).Where(member => !said.Contains(member.Person.ToString())))
+            foreach (
+                var member in Members(meeting, context).Where(member => !typedRows.Contains(member.Person.ToString()))
+            )
                 if ((RollStates.KnownOf(member) ?? rest) is { } state)
                     roll.Add((JsonNode)Row(member, state));
             typed[MeetingFields.Roll] = roll;
             typed.Remove(MeetingFields.Rest);
         }
         if (!meeting.Motions.IsEmpty && typed[MeetingFields.Motions] is null)
-            typed[MeetingFields.Motions] = Put(meeting, context);
+            typed[MeetingFields.Motions] = MotionRows(meeting, context);
         return JsonSerializer.SerializeToElement(typed);
     }
 
@@ -253,24 +256,22 @@ internal static class MeetingForm
     {
         var members = Members(meeting, context).ToDictionary(member => member.Person.ToString());
         var states = new Dictionary<string, string>();
-        var wrong = false;
+        var hasErrors = false;
         foreach (var (key, row, number) in Rows(data, MeetingFields.Roll, MeetingFields.Member))
         {
             var path = $"{MeetingFields.Roll}[{number}]";
             if (!members.TryGetValue(key, out var member))
             {
-                var stranger = context
-                    .Facts.Member(new(int.Parse(key, CultureInfo.InvariantCulture)), context.Today)
-                    ?.Name
+                var name = context.Facts.Member(new(int.Parse(key, CultureInfo.InvariantCulture)), context.Today)?.Name
                     ?? key;
                 var place = context.Seat(meeting.Body).Organisation;
                 Refuse(
                     path,
                     meeting.Rows is not null
-                        ? new($"Đồng chí {stranger} không có trong danh sách.", $"{stranger} is not on the list.")
+                        ? new($"Đồng chí {name} không có trong danh sách.", $"{name} is not on the list.")
                         : new(
-                            $"Đồng chí {stranger} không thuộc {context.Facts.Organisations.NameOf(place)} vào ngày họp.",
-                            $"{stranger} was not in {context.Facts.Organisations.LabelOf(place).En} on that day."
+                            $"Đồng chí {name} không thuộc {context.Facts.Organisations.NameOf(place)} vào ngày họp.",
+                            $"{name} was not in {context.Facts.Organisations.LabelOf(place).En} on that day."
                         )
                 );
                 continue;
@@ -301,7 +302,7 @@ internal static class MeetingForm
             .Values.Where(member => !states.ContainsKey(member.Person.ToString()))
             .Select(member => member.Name)
             .ToArray();
-        if (missing.Length > 0 && !wrong)
+        if (missing.Length > 0 && !hasErrors)
             errors.Add(MeetingFields.Roll, Missing(missing));
         return new MeetingRoll([
             .. members
@@ -312,7 +313,7 @@ internal static class MeetingForm
         void Refuse(string path, Text sentence)
         {
             errors.Add(path, sentence);
-            wrong = true;
+            hasErrors = true;
         }
     }
 
@@ -429,12 +430,12 @@ internal static class MeetingForm
 
     private static Text Missing(string[] names)
     {
-        const int Few = 4;
-        var some = string.Join(", ", names.Take(Few));
-        var more = names.Length - Few;
+        const int MaxNames = 4;
+        var listed = string.Join(", ", names.Take(MaxNames));
+        var more = names.Length - MaxNames;
         return new(
-            $"Chưa điểm danh: {some}{(more > 0 ? $" và {more} đồng chí khác" : "")}.",
-            $"Not on the roll yet: {some}{(more > 0 ? $" and {more} more" : "")}."
+            $"Chưa điểm danh: {listed}{(more > 0 ? $" và {more} đồng chí khác" : "")}.",
+            $"Not on the roll yet: {listed}{(more > 0 ? $" and {more} more" : "")}."
         );
     }
 
@@ -457,7 +458,7 @@ internal static class MeetingForm
     }
 
     /// <summary>Returns the state that is known before the meeting, from the register or from an absence that the member announced.</summary>
-    private static string? Excuse(RollMember member, DateOnly day, StepContext context) =>
+    private static string? KnownState(RollMember member, DateOnly day, StepContext context) =>
         RollStates.KnownOf(member)
         ?? (context.Facts.Organisations.IsAbsent(member.Person, day) ? RollStates.Excused : null);
 
@@ -473,13 +474,13 @@ internal static class MeetingForm
 
     private static JsonArray Unopposed(Meeting meeting, StepContext context)
     {
-        var motions = Put(meeting, context);
+        var motions = MotionRows(meeting, context);
         foreach (var motion in motions.OfType<JsonObject>())
             motion[MeetingFields.Against] = 0;
         return motions;
     }
 
-    private static JsonArray Put(Meeting meeting, StepContext context) =>
+    private static JsonArray MotionRows(Meeting meeting, StepContext context) =>
         new([
             .. meeting
                 .Motions.Where(motion => motion.IsPut(context))

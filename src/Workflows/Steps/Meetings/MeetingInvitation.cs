@@ -102,13 +102,13 @@ internal static class MeetingInvitation
         StepContext context,
         MeetingNews news,
         DateOnly on,
-        JsonElement said
+        JsonElement invitation
     ) =>
         new(meeting.Id, news, on, Invitees(meeting, context))
         {
-            Time = Words(said, MeetingFields.Time),
-            Place = Words(said, MeetingFields.Place),
-            Agenda = Words(said, MeetingFields.Agenda),
+            Time = Words(invitation, MeetingFields.Time),
+            Place = Words(invitation, MeetingFields.Place),
+            Agenda = Words(invitation, MeetingFields.Agenda),
         };
 
     private static ImmutableArray<Recipient> Invitees(Meeting meeting, StepContext context)
@@ -119,7 +119,7 @@ internal static class MeetingInvitation
             .Where(member => member is { HasMail: true, Suspended: false, TemporaryElsewhere: false })
             .Select(member => new Recipient(member.Person, member.Name, "member"));
         // also invite the member who is assigned to the cell; if the cell has none, nobody is invited instead
-        var follows = meeting.IsOfCell
+        var assignedMembers = meeting.IsOfCell
             ? context
                 .Facts.Organisations.PostAt(
                     context.Seat(meeting.Body).Organisation,
@@ -129,7 +129,7 @@ internal static class MeetingInvitation
                 .Where(post => !post.OnPaper)
                 .Select(post => new Recipient(post.Person, post.Name, post.Role))
             : [];
-        return [.. invited.Concat(follows).DistinctBy(recipient => recipient.Person)];
+        return [.. invited.Concat(assignedMembers).DistinctBy(recipient => recipient.Person)];
     }
 
     private static Text? Changes(JsonElement before, JsonElement now)
@@ -161,6 +161,6 @@ internal static class MeetingInvitation
             ? new($"{name.Vi} {now.Print()}", $"{name.En} {now.Print()}")
             : new($"{name.Vi} {before.Print()} → {now.Print()}", $"{name.En} {before.Print()} → {now.Print()}");
 
-    private static string? Words(JsonElement said, string field) =>
-        Value.At(said, field) is { IsEmpty: false } text ? text.Print() : null;
+    private static string? Words(JsonElement invitation, string field) =>
+        Value.At(invitation, field) is { IsEmpty: false } text ? text.Print() : null;
 }

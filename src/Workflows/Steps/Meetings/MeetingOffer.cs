@@ -9,24 +9,24 @@ internal static class MeetingOffer
 {
     /// <summary>Returns who is on the roll and how each person counts, how many must be present, and the result so far.</summary>
     public static OfferedSheet Of(Meeting meeting, StepContext context) =>
-        StepContext.Try(() => Measured(meeting, context), out var trouble) ?? new OfferedSheet { Trouble = trouble };
+        StepContext.Try(() => Build(meeting, context), out var error) ?? new OfferedSheet { Trouble = error };
 
-    private static OfferedSheet Measured(Meeting meeting, StepContext context)
+    private static OfferedSheet Build(Meeting meeting, StepContext context)
     {
         var errors = new Errors([]);
         var roll = MeetingForm.Roll(meeting, context, MeetingForm.Filled(meeting, context), errors);
         var members = MeetingForm.Members(meeting, context);
         var quorum = meeting.Quorum is { } share ? context.Rule(share).Threshold : null;
-        var absent = MeetingForm.Base(meeting, context, quorum?.Base, Everybody(members, RollStates.Absent));
-        var present = MeetingForm.Base(meeting, context, quorum?.Base, Everybody(members, RollStates.Present));
+        var baseIfAbsent = MeetingForm.Base(meeting, context, quorum?.Base, RollWith(members, RollStates.Absent));
+        var baseIfPresent = MeetingForm.Base(meeting, context, quorum?.Base, RollWith(members, RollStates.Present));
         var count = MeetingForm.Count(
             meeting,
             context,
-            MeetingForm.Base(meeting, context, quorum?.Base, Everybody(members, RollStates.Absent, roll)),
+            MeetingForm.Base(meeting, context, quorum?.Base, RollWith(members, RollStates.Absent, roll)),
             roll,
             quorum?.Threshold
         );
-        var always = absent.Counted.Select(member => member.Member).ToHashSet();
+        var alwaysCounted = baseIfAbsent.Counted.Select(member => member.Member).ToHashSet();
         return new OfferedSheet
         {
             Numbers =
@@ -35,17 +35,17 @@ internal static class MeetingOffer
                 new("present", new("Có mặt", "Present"), count.Present),
                 new("needed", new("Cần có mặt", "Must be present"), count.Needed),
                 // members who count only when they are present may raise the quorum
-                .. present.Size == absent.Size
+                .. baseIfPresent.Size == baseIfAbsent.Size
                     ? []
                     : Enumerable
-                        .Range(0, present.Size - absent.Size + 1)
+                        .Range(0, baseIfPresent.Size - baseIfAbsent.Size + 1)
                         .Select(more => new OfferedNumber(
                             $"neededWith{more}",
                             new(
                                 $"Cần có mặt khi {more} đồng chí được miễn đến dự",
                                 $"Must be present when {more} come who need not"
                             ),
-                            quorum?.Threshold.VotesNeeded(Math.Max(1, absent.Size + more)) ?? 1
+                            quorum?.Threshold.VotesNeeded(Math.Max(1, baseIfAbsent.Size + more)) ?? 1
                         )),
             ],
             Rows =
@@ -76,14 +76,14 @@ internal static class MeetingOffer
                 new(
                     "counted",
                     new("Được tính để họp", "Counted for the quorum"),
-                    [.. absent.Counted.Select(member => new OfferedRow(member.Name, null, member.Member))]
+                    [.. baseIfAbsent.Counted.Select(member => new OfferedRow(member.Name, null, member.Member))]
                 ),
                 new(
                     "countedWhenPresent",
                     new("Chỉ tính khi có mặt", "Counted only when present"),
                     [
-                        .. present
-                            .Counted.Where(member => !always.Contains(member.Member))
+                        .. baseIfPresent
+                            .Counted.Where(member => !alwaysCounted.Contains(member.Member))
                             .Select(member => new OfferedRow(member.Name, null, member.Member)),
                     ]
                 ),
@@ -97,7 +97,7 @@ internal static class MeetingOffer
     }
 
     /// <summary>Returns a roll on which everybody has the given state, except those whose state is known.</summary>
-    private static MeetingRoll Everybody(ImmutableArray<RollMember> members, string state, MeetingRoll? known = null) =>
+    private static MeetingRoll RollWith(ImmutableArray<RollMember> members, string state, MeetingRoll? known = null) =>
         new([
             .. members.Select(member =>
                 known?.Rows.FirstOrDefault(row => row.Member.Person == member.Person) ?? new RollRow(member, state)

@@ -43,7 +43,7 @@ internal static class MeetingPack
                 new("probationers", RecordPath.Number, new("Đảng viên dự bị", "Probationary members")),
             ];
 
-    /// <summary>Null for a meeting that may do without a vote.</summary>
+    /// <summary>Returns the data to print; null if the meeting has no required motion.</summary>
     public static JsonElement? Of(Meeting meeting, StepContext context)
     {
         if (!MustVote(meeting))

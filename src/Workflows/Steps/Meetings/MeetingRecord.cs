@@ -15,7 +15,7 @@ internal static class MeetingRecord
     /// <summary>For participants whom a step names: how many of its meetings each has attended and missed.</summary>
     public const string Sessions = "sessions";
     private const string Came = "came",
-        Stayed = "missed";
+        Absences = "missed";
 
     internal static readonly RecordPath OfSessions = new(
         Sessions,
@@ -27,7 +27,7 @@ internal static class MeetingRecord
         [
             new(MeetingFields.Member, RecordPath.Member, new("Họ và tên", "Name")),
             new(Came, RecordPath.Number, new("Số buổi dự", "Came to")),
-            new(Stayed, RecordPath.Number, new("Số buổi vắng", "Missed")),
+            new(Absences, RecordPath.Number, new("Số buổi vắng", "Missed")),
         ],
     };
 
@@ -45,12 +45,14 @@ internal static class MeetingRecord
             {
                 [MeetingFields.Member] = row.Member.Person.Value,
                 [Came] = Times(row, Came) + (row.State == RollStates.Present ? 1 : 0),
-                [Stayed] = Times(row, Stayed) + (row.State == RollStates.Present ? 0 : 1),
+                [Absences] = Times(row, Absences) + (row.State == RollStates.Present ? 0 : 1),
             }),
         ]);
 
         int Times(RollRow row, string column) =>
-            known.TryGetValue(row.Member.Person.Value, out var had) ? Value.At(had.Json, column).Whole ?? 0 : 0;
+            known.TryGetValue(row.Member.Person.Value, out var previous)
+                ? Value.At(previous.Json, column).Whole ?? 0
+                : 0;
     }
 
     /// <summary>Returns the part of the record that is kept when the next meeting does not take place.</summary>

@@ -112,15 +112,15 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
     /// </summary>
     internal override JsonObject Example(StepContext context)
     {
-        if (StepContext.Try(() => Measure(context), out _) is not { } vote)
+        if (StepContext.Try(() => RequirementsOf(context), out _) is not { } vote)
             return [];
-        var came =
+        var present =
             Value.At(context.Typed, VoteSheetFields.Present).Number is { } known
             && known >= Math.Max(vote.Needed, vote.QuorumNeeded)
             && known <= vote.Base.Size
                 ? (int)known
                 : vote.Base.Size;
-        var sheet = VoteSheetFields.Unanimous(vote.Base, came);
+        var sheet = VoteSheetFields.Unanimous(vote.Base, present);
         if (!Permits(VoteSheetFields.SecretBallot))
         {
             sheet[VoteSheetFields.Form] = Forms[0];
@@ -138,8 +138,8 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
 
     internal override OfferedSheet Offer(StepContext context)
     {
-        if (StepContext.Try(() => Measure(context), out var trouble) is not { } vote)
-            return new() { Trouble = trouble };
+        if (StepContext.Try(() => RequirementsOf(context), out var error) is not { } vote)
+            return new() { Trouble = error };
         return new()
         {
             Vote = vote,
@@ -156,7 +156,7 @@ public sealed record Vote(string Id, Text Label) : HumanStep(Id, Label)
         };
     }
 
-    private OfferedVote Measure(StepContext context)
+    private OfferedVote RequirementsOf(StepContext context)
     {
         var (organisation, body) = context.Seat(Body);
         var @base = context.Base(Body);

@@ -43,7 +43,7 @@ public static partial class VoteSheetFields
     /// Returns a secret ballot in which everybody present is in favour. The first members of the base are chair, minutes taker and second
     /// person.
     /// </summary>
-    internal static JsonObject Unanimous(VoteBase @base, int came)
+    internal static JsonObject Unanimous(VoteBase @base, int present)
     {
         var sheet = new JsonObject
         {
@@ -53,9 +53,9 @@ public static partial class VoteSheetFields
             [Against] = 0,
         };
         foreach (var count in (string[])[Present, Issued, Collected, Valid, For])
-            sheet[count] = came;
-        foreach (var (part, member) in ((string[])[Chair, MinutesTaker, SecondPerson]).Zip(@base.Counted))
-            sheet[part] = member.Member.Value;
+            sheet[count] = present;
+        foreach (var (duty, member) in ((string[])[Chair, MinutesTaker, SecondPerson]).Zip(@base.Counted))
+            sheet[duty] = member.Member.Value;
         return sheet;
     }
 

@@ -17,12 +17,12 @@ public sealed record VotingBody(string Kind, string? Of)
     /// <summary>In place of a rule: the share that the competence table names.</summary>
     public const string OfCompetence = "competence";
 
-    /// <summary>The step whose field "body" may name another kind; null: the kind is drawn.</summary>
+    /// <summary>The step whose field "body" may name another kind; null: the kind is fixed.</summary>
     public string? ChosenAt { get; init; }
 
     public bool IsCell => Kind == CellMeeting;
 
-    /// <summary>The place word with which the competence table names it; null: the drawing names it.</summary>
+    /// <summary>The place word with which the competence table names it; null: the workflow names it.</summary>
     public string? CompetentAs =>
         Kind switch
         {

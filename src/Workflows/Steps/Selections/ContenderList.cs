@@ -2,7 +2,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Steps;
 
-/// <summary>Where a poll or a ranking finds who competes, in which group and for how many places.</summary>
+/// <summary>The paths from which a poll or ranking reads its contenders, their groups and the number of places.</summary>
 /// <param name="Names">a column, "apply.rows.name", or one value, "subject.person"</param>
 /// <param name="Group">a column of the same rows</param>
 /// <param name="Places">one number, or a column of the rows from which the group was chosen; null: no limit</param>
@@ -112,7 +112,7 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
         return int.TryParse(group, out var number) ? number - 1 : null;
     }
 
-    /// <summary>The drawn field of a column; null when a step has computed it.</summary>
+    /// <summary>The configured field of a column; null when a step has computed it.</summary>
     private static Field? FieldAt(StepContext context, string path) =>
         path.Split('.') is [var step, var list, var column]
             ? ColumnsOf(context, step, list).FirstOrDefault(field => field.Id == column)
@@ -126,7 +126,7 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
         if (Group is null)
             return [];
         var options = FieldAt(context, Group) is { } field ? OptionsOf(context, field) : [];
-        var handedOn = RowsOf(Group) is { } rows ? Cells(context, $"{rows}.{GroupName}") : [];
+        var groupNames = RowsOf(Group) is { } rows ? Cells(context, $"{rows}.{GroupName}") : [];
         return
         [
             .. Cells(context, Group)
@@ -134,7 +134,10 @@ internal sealed record ContenderList(string Names, string? Group, Term? Places)
                 .Select(
                     (id, row) =>
                         options.FirstOrDefault(option => option.Id == id)
-                        ?? new(id, new(handedOn.ElementAtOrDefault(row) is { IsEmpty: false } name ? name.Print() : id))
+                        ?? new(
+                            id,
+                            new(groupNames.ElementAtOrDefault(row) is { IsEmpty: false } name ? name.Print() : id)
+                        )
                 ),
         ];
     }

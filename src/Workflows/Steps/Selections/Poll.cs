@@ -5,7 +5,7 @@ using Procedures.Votes;
 
 namespace Procedures.Steps;
 
-/// <summary>A secret ballot over names, without a second round. It hands on those who passed.</summary>
+/// <summary>A secret ballot over names, without a second round. Later steps read who passed.</summary>
 internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : HumanStep(Id, Label)
 {
     public const string Passed = "passed";
@@ -47,10 +47,10 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
             ? PollFields.All
             :
             [
-                .. PollFields.All.Select(drawn =>
-                    drawn with
+                .. PollFields.All.Select(pollField =>
+                    pollField with
                     {
-                        Fields = drawn.Fields.RemoveAll(column => column.Id == ContenderList.GroupName),
+                        Fields = pollField.Fields.RemoveAll(column => column.Id == ContenderList.GroupName),
                     }
                 ),
             ];
@@ -123,8 +123,8 @@ internal sealed record Poll(string Id, Text Label, ContenderList Candidates) : H
     internal override OfferedSheet Offer(StepContext context) =>
         new()
         {
-            Result = StepContext.Try(() => Settle(context, context.Typed, new Errors([]))?.Words, out var trouble),
-            Trouble = trouble,
+            Result = StepContext.Try(() => Settle(context, context.Typed, new Errors([]))?.Words, out var error),
+            Trouble = error,
         };
 
     internal override Settled? Settle(StepContext context, JsonElement data, Errors errors)

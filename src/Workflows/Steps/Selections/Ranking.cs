@@ -29,7 +29,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
     public override Text? Act => new("Xác nhận bảng xếp hạng", "Confirm the ranking");
     public override ImmutableArray<RecordPath> Paths => RankingKind.Found;
     internal override ImmutableArray<Field> OwnFields =>
-        [.. TieChoice.Fields.Select(drawn => drawn with { Private = true })];
+        [.. TieChoice.Fields.Select(tieField => tieField with { Private = true })];
 
     public override IEnumerable<Use> Uses =>
         [
@@ -50,9 +50,9 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
         TieChoice.Example(StepContext.Try(() => Shortlists(context, Qualified(context)), out _) ?? []);
 
     internal override OfferedSheet Offer(StepContext context) =>
-        StepContext.Try(() => Offered(context), out var trouble) ?? new() { Trouble = trouble };
+        StepContext.Try(() => BuildOffer(context), out var error) ?? new() { Trouble = error };
 
-    private OfferedSheet Offered(StepContext context)
+    private OfferedSheet BuildOffer(StepContext context)
     {
         var qualified = Qualified(context);
         var lists = Shortlists(context, qualified);
@@ -63,9 +63,9 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
             Result = Settle(context, context.Typed, new Errors([]))?.Words,
             Rows =
             [
-                new("passed", RankingKind.Passed.Label, Shown(certain)),
-                new("tied", new("Ngang điểm ở chỉ tiêu cuối", "Equal at the last place"), Shown(tied)),
-                new("reserve", RankingKind.Reserve.Label, Shown(qualified.Except(certain).Except(tied))),
+                new("passed", RankingKind.Passed.Label, RowsOf(certain)),
+                new("tied", new("Ngang điểm ở chỉ tiêu cuối", "Equal at the last place"), RowsOf(tied)),
+                new("reserve", RankingKind.Reserve.Label, RowsOf(qualified.Except(certain).Except(tied))),
                 new(
                     "failed",
                     new("Không đủ điểm, vắng hoặc đã thôi", "Below the minimum, absent or dropped out"),
@@ -78,7 +78,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
             ],
         };
 
-        static ImmutableArray<OfferedRow> Shown(IEnumerable<Contender> ranked) =>
+        static ImmutableArray<OfferedRow> RowsOf(IEnumerable<Contender> ranked) =>
             [.. ranked.Select(contender => new OfferedRow(contender.Label, new(SumOf(contender))))];
     }
 
@@ -98,7 +98,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
         if (!errors.IsEmpty)
             return null;
         var candidates = Candidates.In(context).Length;
-        // the sentence goes into lists and mails, so it names nobody
+        // the sentence goes into lists and emails, so it names nobody
         var words = new Text(
             $"Xét {candidates} người: {qualified.Length} đủ điểm, {winners.Count} được chọn",
             $"Of {candidates}, {qualified.Length} have enough points and {winners.Count} get a place"
@@ -139,12 +139,12 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
         var scored =
             from contender in Contenders(context)
             where !droppedOut.Contains(contender.Code)
-            let own = points.ElementAtOrDefault(contender.Row)
-            where own >= minimum
-            let total = own.Value + (bonus.ElementAtOrDefault(contender.Row) ?? 0)
+            let ownPoints = points.ElementAtOrDefault(contender.Row)
+            where ownPoints >= minimum
+            let total = ownPoints.Value + (bonus.ElementAtOrDefault(contender.Row) ?? 0)
             select contender with
             {
-                Merit = (total, own.Value, tieBreak.ElementAtOrDefault(contender.Row) ?? 0),
+                Merit = (total, ownPoints.Value, tieBreak.ElementAtOrDefault(contender.Row) ?? 0),
             };
         return
         [
@@ -188,11 +188,11 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
             ? []
             :
             [
-                .. LastTime(context, "droppedOut")
+                .. FromLastVisit(context, "droppedOut")
                     .Union(Without.Of(context.Standing).Items.Select(code => code.Print())),
             ];
 
-    private IEnumerable<string> LastTime(StepContext context, string path) =>
+    private IEnumerable<string> FromLastVisit(StepContext context, string path) =>
         context.Visit(Id) is { Lapsed: false, Record: { } record }
             ? Value.At(record, path).Items.Select(code => code.Print())
             : [];
@@ -200,7 +200,7 @@ internal sealed record Ranking(string Id, Text Label, ContenderList Candidates, 
     /// <summary>When somebody has dropped out, the others keep their places: a settled tie is not opened again.</summary>
     private Shortlist[] Shortlists(StepContext context, Contender[] qualified)
     {
-        var placed = DroppedOut(context).Length > 0 ? LastTime(context, "passed.code").ToHashSet() : [];
+        var placed = DroppedOut(context).Length > 0 ? FromLastVisit(context, "passed.code").ToHashSet() : [];
         return [.. qualified.GroupBy(contender => contender.Group.Id).Select(OfGroup)];
 
         Shortlist OfGroup(IGrouping<string, Contender> group)

@@ -41,7 +41,7 @@ internal static class TieChoice
         ];
     }
 
-    /// <summary>The first of the equals are chosen.</summary>
+    /// <summary>In the example, the first of the tied contenders are chosen.</summary>
     public static JsonObject Example(IEnumerable<Shortlist> lists)
     {
         JsonNode[] first =

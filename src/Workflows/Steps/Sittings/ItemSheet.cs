@@ -28,7 +28,7 @@ internal sealed class ItemSheet(StepContext context, int number, bool isBefore =
         var @base = context.Step.BaseOfOwnBallot(context);
         form[Present] = @base.Counted.Count(member => inRoom.Contains(member.Member));
 
-        // On a shared sheet the person concerned would count, but here he has a ballot of his own.
+        // On a shared sheet the case's subject would count, but here they have a ballot of their own.
         if (
             context.Step.ListsEverybody
             && @base.Excluded.FirstOrDefault(member => member.Reason == ExclusionReasons.PersonConcerned)

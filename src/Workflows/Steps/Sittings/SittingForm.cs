@@ -24,7 +24,7 @@ internal static class SittingForm
         return ofMeeting;
     }
 
-    /// <summary>Whoever enters the result takes the minutes. If he is the chair, the first other member who is present does.</summary>
+    /// <summary>Whoever enters the result takes the minutes. If that is the chair, the first other member who is present does.</summary>
     private static int? LikelyMinutesTaker(JsonObject ofMeeting, PersonId? entering)
     {
         var form = JsonSerializer.SerializeToElement(ofMeeting);
@@ -96,11 +96,11 @@ internal static class SittingForm
         var body = context.Facts.Organisations.Bodies.NameOf(context.Seat(meeting.Body).Body);
         var day = Value.At(data, isResult ? MeetingFields.MeetingDate : MeetingFields.PlannedOn).Print();
         var title = $"{body} họp ngày {day}";
-        var brings = settled.Brings;
+        var events = settled.Brings;
         if (title != context.Case.Title)
-            brings = brings.Add(new CaseNamed(title));
+            events = events.Add(new CaseNamed(title));
         if (isResult)
-            brings = brings.Add(new SittingRecorded());
-        return settled with { Record = Settled.Recorded(record), Brings = brings };
+            events = events.Add(new SittingRecorded());
+        return settled with { Record = Settled.Recorded(record), Brings = events };
     }
 }

@@ -5,7 +5,7 @@ namespace Procedures.Steps;
 
 /// <summary>
 /// Sends fields to another system, and waits until the deadline for that system to fill in the form.
-/// Somebody holds the work meanwhile, and may enter an answer that came another way.
+/// Meanwhile the task has an assignee, who may enter an answer that came another way.
 /// </summary>
 public sealed record AskSystemStep(string Id, Text Label, Sending Sending) : HumanStep(Id, Label), ISendingStep
 {

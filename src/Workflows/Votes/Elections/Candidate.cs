@@ -9,7 +9,7 @@ public sealed record Candidate(PersonId Member, string Name);
 public sealed record TurnedAway(PersonId Member, string Name, string Vi, string En);
 
 /// <summary>
-/// Who may stand: an official member of the organisation whose right to vote has begun by the day of the election and who is not suspended.
+/// Who may stand: an full member of the organisation whose right to vote has begun by the day of the election and who is not suspended.
 /// Age and health are judged by people.
 /// </summary>
 public static class Standing

@@ -24,43 +24,43 @@ public sealed record CandidateList(
 
     public static CandidateList Of(ListSheet sheet, ListRules rules, Electorate electorate)
     {
-        var away = ImmutableArray.CreateBuilder<TurnedAway>();
-        var standing = new List<(Candidate Who, int Supporters)>();
+        var rejected = ImmutableArray.CreateBuilder<TurnedAway>();
+        var contenders = new List<(Candidate Who, int Supporters)>();
         foreach (var person in sheet.Proposed.Distinct())
-            if (MayStand(person, electorate, away))
-                standing.Add((electorate.Named(person), int.MaxValue));
+            if (MayStand(person, electorate, rejected))
+                contenders.Add((electorate.Named(person), int.MaxValue));
         foreach (
             var name in sheet.Floor.DistinctBy(name => name.Member).Where(name => !sheet.Proposed.Contains(name.Member))
         )
-            if (Refused(name, sheet, rules, electorate) is { } refused)
-                away.Add(refused);
-            else if (MayStand(name.Member, electorate, away))
-                standing.Add((electorate.Named(name.Member), name.Supporters ?? 0));
-        foreach (var gone in sheet.Withdrawn.Where(withdrawal => withdrawal.Allowed))
-            if (standing.RemoveAll(contender => contender.Who.Member == gone.Member) > 0)
-                away.Add(
-                    Says(
-                        electorate.Named(gone.Member),
+            if (RejectionOf(name, sheet, rules, electorate) is { } rejection)
+                rejected.Add(rejection);
+            else if (MayStand(name.Member, electorate, rejected))
+                contenders.Add((electorate.Named(name.Member), name.Supporters ?? 0));
+        foreach (var leaver in sheet.Withdrawn.Where(withdrawal => withdrawal.Allowed))
+            if (contenders.RemoveAll(contender => contender.Who.Member == leaver.Member) > 0)
+                rejected.Add(
+                    Reject(
+                        electorate.Named(leaver.Member),
                         who => $"{who} xin rút, đại hội đồng ý.",
                         who => $"{who} withdrew; the meeting agreed."
                     )
                 );
 
         int? most = rules.SurplusMax is { } cap ? sheet.Seats + cap.Allowed(sheet.Seats) : null;
-        var names = Kept(standing, sheet.Keep, most);
-        foreach (var (who, _) in standing.Where(contender => names?.Contains(contender.Who) == false))
-            away.Add(
-                Says(
+        var names = Shorten(contenders, sheet.Keep, most);
+        foreach (var (who, _) in contenders.Where(contender => names?.Contains(contender.Who) == false))
+            rejected.Add(
+                Reject(
                     who,
                     name => $"{name}: danh sách quá dài, đại hội không giữ lại.",
                     name => $"{name}: the list was too long, the meeting did not keep the name."
                 )
             );
-        var all = InOrder(standing.Select(contender => contender.Who));
+        var all = InOrder(contenders.Select(contender => contender.Who));
         var list = new CandidateList(
             sheet.Seats,
             names is { } kept ? InOrder(kept) : all,
-            away.ToImmutable(),
+            rejected.ToImmutable(),
             most,
             all,
             []
@@ -69,9 +69,9 @@ public sealed record CandidateList(
         {
             Problems =
             [
-                .. list.WrongLength(rules),
-                .. WrongMotion(sheet, rules, electorate),
-                .. list.WrongBoard(sheet.Board, electorate),
+                .. list.LengthProblems(rules),
+                .. MotionProblems(sheet, rules, electorate),
+                .. list.BoardProblems(sheet.Board, electorate),
             ],
         };
     }
@@ -79,16 +79,16 @@ public sealed record CandidateList(
     private static ImmutableArray<Candidate> InOrder(IEnumerable<Candidate> names) =>
         [.. names.OrderBy(who => Organisations.NameOrder.Of(who.Name), StringComparer.Ordinal)];
 
-    private static bool MayStand(PersonId person, Electorate electorate, ImmutableArray<TurnedAway>.Builder away)
+    private static bool MayStand(PersonId person, Electorate electorate, ImmutableArray<TurnedAway>.Builder rejected)
     {
         var reasons = electorate.ReasonsAgainst(person);
         if (!reasons.IsEmpty)
-            away.Add(Standing.Away(electorate.Named(person), reasons, electorate.On, electorate.Organisation));
+            rejected.Add(Standing.Away(electorate.Named(person), reasons, electorate.On, electorate.Organisation));
         return reasons.IsEmpty;
     }
 
     /// <summary>Returns why a nomination from the floor is not put to the meeting at all; null if it is.</summary>
-    private static TurnedAway? Refused(FloorName name, ListSheet sheet, ListRules rules, Electorate electorate)
+    private static TurnedAway? RejectionOf(FloorName name, ListSheet sheet, ListRules rules, Electorate electorate)
     {
         var who = electorate.Named(name.Member);
         if (
@@ -106,18 +106,22 @@ public sealed record CandidateList(
                 $"{bound.Name} sits on the convening committee: may neither nominate outside its list nor stand without being on it."
             );
         if (!name.Agreed)
-            return Says(who, word => $"{word} không nhận đề cử.", word => $"{word} does not accept the nomination.");
+            return Reject(
+                who,
+                nominee => $"{nominee} không nhận đề cử.",
+                nominee => $"{nominee} does not accept the nomination."
+            );
         if (rules.Support is not { } support || electorate.Present == 0)
             return null;
         var supporters = name.Supporters ?? 0;
         var needed = support.VotesNeeded(electorate.Present);
         return supporters >= needed
             ? null
-            : Says(
+            : Reject(
                 who,
-                word =>
-                    $"{word} được {supporters}/{electorate.Present} người đồng ý giới thiệu, cần {needed}: chưa được vào danh sách.",
-                word => $"{supporters} of {electorate.Present} support {word}, {needed} are needed."
+                nominee =>
+                    $"{nominee} được {supporters}/{electorate.Present} người đồng ý giới thiệu, cần {needed}: chưa được vào danh sách.",
+                nominee => $"{supporters} of {electorate.Present} support {nominee}, {needed} are needed."
             );
     }
 
@@ -125,77 +129,77 @@ public sealed record CandidateList(
     /// Returns the candidates whom the meeting keeps. If it did not choose, the committee's names come first, then those with the most
     /// supporters. Null: there is a tie at the cut-off, or too many were kept, so the meeting has to choose.
     /// </summary>
-    private static ImmutableArray<Candidate>? Kept(
-        List<(Candidate Who, int Supporters)> standing,
+    private static ImmutableArray<Candidate>? Shorten(
+        List<(Candidate Who, int Supporters)> contenders,
         ImmutableArray<PersonId> keep,
         int? most
     )
     {
-        if (most is not { } length || standing.Count <= length)
-            return [.. standing.Select(contender => contender.Who)];
+        if (most is not { } length || contenders.Count <= length)
+            return [.. contenders.Select(contender => contender.Who)];
         if (
-            standing
+            contenders
                 .Where(contender => keep.Contains(contender.Who.Member))
                 .Select(contender => contender.Who)
                 .ToImmutableArray() is
             { IsEmpty: false } chosen
         )
             return chosen.Length <= length ? chosen : null;
-        var ranked = standing.OrderByDescending(contender => contender.Supporters).ToArray();
+        var ranked = contenders.OrderByDescending(contender => contender.Supporters).ToArray();
         return ranked[length - 1].Supporters == ranked[length].Supporters
             ? null
             : [.. ranked.Take(length).Select(contender => contender.Who)];
     }
 
-    private IEnumerable<VoteProblem> WrongLength(ListRules rules)
+    private IEnumerable<VoteProblem> LengthProblems(ListRules rules)
     {
         if (Seats < Math.Max(1, rules.SeatsMin ?? 1) || Seats > rules.SeatsMax)
-            yield return Say(
+            yield return Problem(
                 "seats",
                 $"Được bầu từ {rules.SeatsMin ?? 1} đến {rules.SeatsMax ?? Seats} người; đồng chí đang ghi {Seats}.",
                 $"Between {rules.SeatsMin ?? 1} and {rules.SeatsMax ?? Seats} seats; you gave {Seats}."
             );
         else if (Names.Length > Most)
-            yield return Say(
+            yield return Problem(
                 "keep",
                 $"Danh sách có {Names.Length} người, nhiều nhất được {Most}; đồng chí chọn người giữ lại.",
                 $"{Names.Length} names, at most {Most}; choose who stays."
             );
         else if (rules.SurplusRequired && Surplus < 1)
-            yield return Say(
+            yield return Problem(
                 "floor",
                 $"Danh sách có {Names.Length} người, cần bầu {Seats}; phải có số dư, đồng chí giới thiệu thêm.",
                 $"{Names.Length} names for {Seats} seats: a surplus is needed; add names."
             );
         else if (Surplus < 0)
-            yield return Say(
+            yield return Problem(
                 "floor",
                 $"Danh sách có {Names.Length} người, cần bầu {Seats}; đồng chí giới thiệu thêm.",
                 $"{Names.Length} names for {Seats} seats; add names."
             );
     }
 
-    private static IEnumerable<VoteProblem> WrongMotion(ListSheet sheet, ListRules rules, Electorate electorate)
+    private static IEnumerable<VoteProblem> MotionProblems(ListSheet sheet, ListRules rules, Electorate electorate)
     {
         if (electorate.Base == 0)
             yield break;
         var sum = (long)sheet.For + sheet.Against;
         var needed = rules.Motion.VotesNeeded(electorate.Base);
         if (sum > electorate.Present)
-            yield return Say(
+            yield return Problem(
                 "listFor",
                 $"Đồng ý và không đồng ý danh sách cộng lại {sum}, nhưng chỉ có {electorate.Present} người có mặt được biểu quyết.",
                 $"{sum} voted on the list, but only {electorate.Present} present may vote."
             );
         else if (sheet.For < needed)
-            yield return Say(
+            yield return Problem(
                 "listFor",
                 $"Danh sách được {sheet.For}/{electorate.Base} người đồng ý, cần {needed}; đồng chí trình lại danh sách khác.",
                 $"{sheet.For} of {electorate.Base} agree to the list, {needed} are needed; put another list to the meeting."
             );
     }
 
-    private IEnumerable<VoteProblem> WrongBoard(ImmutableArray<Teller> board, Electorate electorate)
+    private IEnumerable<VoteProblem> BoardProblems(ImmutableArray<Teller> board, Electorate electorate)
     {
         for (var i = 0; i < board.Length; i++)
         {
@@ -223,13 +227,13 @@ public sealed record CandidateList(
             );
     }
 
-    private static TurnedAway Says(
+    private static TurnedAway Reject(
         Candidate who,
         Func<string, FormattableString> vi,
         Func<string, FormattableString> en
     ) => new(who.Member, who.Name, Text(vi(who.Name)), Text(en(who.Name)));
 
-    private static VoteProblem Say(string path, FormattableString vi, FormattableString en) =>
+    private static VoteProblem Problem(string path, FormattableString vi, FormattableString en) =>
         new(path, Text(vi), Text(en));
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);

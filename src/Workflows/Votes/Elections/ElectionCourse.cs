@@ -19,7 +19,7 @@ public enum ElectionStage
     [JsonStringEnumMemberName("list")]
     List,
 
-    /// <summary>A round is ahead.</summary>
+    /// <summary>A ballot is due.</summary>
     [JsonStringEnumMemberName("ballot")]
     Ballot,
 
@@ -43,7 +43,7 @@ public sealed record ElectionCourse
     public int Seats { get; init; }
     public ImmutableArray<HeldRound> Rounds { get; init; } = [];
 
-    /// <summary>The round ahead, or the one that would come if the meeting votes again.</summary>
+    /// <summary>The upcoming round, or the one that would come if the meeting votes again.</summary>
     public Round? Next { get; init; }
     public ElectionStage Stage { get; init; } = ElectionStage.List;
 
@@ -53,27 +53,27 @@ public sealed record ElectionCourse
     {
         get
         {
-            var found = ImmutableArray.CreateBuilder<ElectedMember>();
+            var elected = ImmutableArray.CreateBuilder<ElectedMember>();
             foreach (var held in Rounds)
             foreach (var count in held.Result?.Elected ?? [])
             {
-                var equal =
-                    found.LastOrDefault() is { } before
+                var rank =
+                    elected.LastOrDefault() is { } before
                     && before.Round == held.Round.Number
                     && before.Votes == count.For
                         ? before.Rank
-                        : found.Count + 1;
-                found.Add(
+                        : elected.Count + 1;
+                elected.Add(
                     new(
                         count.Member,
                         held.Round.Names.First(name => name.Member == count.Member).Name,
                         count.For,
                         held.Round.Number,
-                        equal
+                        rank
                     )
                 );
             }
-            return found.ToImmutable();
+            return elected.ToImmutable();
         }
     }
 
@@ -87,7 +87,7 @@ public sealed record ElectionCourse
 
     /// <summary>Those of the last list who were not elected; the next list begins with them.</summary>
     [JsonIgnore]
-    public ImmutableArray<Candidate> NotElected => Rounds.IsEmpty ? [] : Left(Rounds[^1]);
+    public ImmutableArray<Candidate> NotElected => Rounds.IsEmpty ? [] : NotElectedIn(Rounds[^1]);
 
     /// <summary>A list was agreed to: the first one, or a reopened one for the seats that are left.</summary>
     public ElectionCourse Listed(CandidateList list) =>
@@ -103,7 +103,7 @@ public sealed record ElectionCourse
             Stage = ElectionStage.Ballot,
         };
 
-    /// <summary>The round ahead was held and counted.</summary>
+    /// <summary>The upcoming round was held and counted.</summary>
     /// <param name="most">after how many rounds without a result it ends; 0: the meeting decides</param>
     public ElectionCourse Counted(
         RoundCount count,
@@ -118,13 +118,13 @@ public sealed record ElectionCourse
         var after = this with { Rounds = Rounds.Add(held) };
         if (after.Open == 0)
             return after with { Next = null, Stage = ElectionStage.Complete };
-        var equals = held.Result!.Tied;
-        if (!equals.IsEmpty)
+        var tied = held.Result!.Tied;
+        if (!tied.IsEmpty)
         {
             var tie = new Round(
                 round.Number + 1,
                 RoundKind.Tie,
-                [.. round.Names.Where(name => equals.Contains(name.Member))],
+                [.. round.Names.Where(name => tied.Contains(name.Member))],
                 after.Open
             );
             return after with
@@ -141,12 +141,12 @@ public sealed record ElectionCourse
             }
             : after with
             {
-                Next = new(round.Number + 1, RoundKind.Next, Left(held), after.Open),
+                Next = new(round.Number + 1, RoundKind.Next, NotElectedIn(held), after.Open),
                 Stage = ElectionStage.Asks,
             };
     }
 
-    /// <summary>The round ahead does not count; one of the same kind with the same names follows.</summary>
+    /// <summary>The upcoming round does not count; one of the same kind with the same names follows.</summary>
     public ElectionCourse Voided(RoundCount count, int @base, string reason)
     {
         var round = Next ?? throw new InvalidOperationException("no round is ahead");
@@ -171,6 +171,6 @@ public sealed record ElectionCourse
     /// <summary>Seats are left and the meeting stops.</summary>
     public ElectionCourse Stopped() => this with { Next = null, Stage = ElectionStage.Incomplete };
 
-    private static ImmutableArray<Candidate> Left(HeldRound held) =>
+    private static ImmutableArray<Candidate> NotElectedIn(HeldRound held) =>
         [.. held.Round.Names.Where(name => held.Result?.Elected.Any(count => count.Member == name.Member) != true)];
 }

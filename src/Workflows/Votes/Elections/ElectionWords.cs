@@ -15,7 +15,7 @@ public static class ElectionWords
             elected.Select(member => string.Create(CultureInfo.InvariantCulture, $"{member.Name} {member.Votes}"))
         );
         var needed = Needed(election, threshold);
-        var next = Ahead(election);
+        var next = NextAction(election);
         return new(
             $"Trúng cử {head}{(names.Length > 0 ? $": {names}" : "")} ({needed.Vi}){(next is null ? "" : $". {next.Vi}")}",
             $"Elected {head}{(names.Length > 0 ? $": {names}" : "")} ({needed.En}){(next is null ? "" : $". {next.En}")}"
@@ -74,7 +74,7 @@ public static class ElectionWords
         );
     }
 
-    private static Text? Ahead(ElectionCourse election)
+    private static Text? NextAction(ElectionCourse election)
     {
         if (
             election is { Stage: ElectionStage.Ballot or ElectionStage.Asks, Next: { Kind: RoundKind.Tie } tie }
@@ -82,15 +82,15 @@ public static class ElectionWords
         )
         {
             var votes = election.Rounds[^1].Count.Names.First(name => result.Tied.Contains(name.Member)).For;
-            var equals = string.Join(", ", tie.Names.Select(name => name.Name));
+            var tiedNames = string.Join(", ", tie.Names.Select(name => name.Name));
             if (election.Stage == ElectionStage.Asks)
                 return new(
-                    $"{equals} lại cùng {votes} phiếu: đại hội chọn bầu tiếp hay dừng",
-                    $"{equals} have {votes} votes each again: the meeting chooses to vote again or to stop"
+                    $"{tiedNames} lại cùng {votes} phiếu: đại hội chọn bầu tiếp hay dừng",
+                    $"{tiedNames} have {votes} votes each again: the meeting chooses to vote again or to stop"
                 );
             return new(
-                $"{equals} cùng {votes} phiếu: bầu lại riêng giữa những người này, lấy {tie.Seats} người",
-                $"{equals} have {votes} votes each: another ballot between them, {tie.Seats} to be elected"
+                $"{tiedNames} cùng {votes} phiếu: bầu lại riêng giữa những người này, lấy {tie.Seats} người",
+                $"{tiedNames} have {votes} votes each: another ballot between them, {tie.Seats} to be elected"
             );
         }
         if (election.Open == 0 || election.Rounds.IsEmpty || election.Rounds[^1].Void is not null)

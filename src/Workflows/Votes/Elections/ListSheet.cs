@@ -64,7 +64,7 @@ public sealed record Electorate(
     /// <summary>The committee that convened the meeting.</summary>
     public IReadOnlySet<PersonId> Committee { get; init; } = ImmutableHashSet<PersonId>.Empty;
 
-    /// <summary>The only people who may stand; null: every official member may.</summary>
+    /// <summary>The only people who may stand; null: every full member may.</summary>
     public IReadOnlySet<PersonId>? Among { get; init; }
 
     /// <summary>The people whom this meeting has already elected to another post, or to the same body. Nobody is elected twice.</summary>

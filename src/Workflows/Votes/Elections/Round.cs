@@ -33,7 +33,7 @@ public sealed record RoundCount(int Present, int Issued, int Collected, int Vali
 /// <param name="Tied">the candidates who are tied for the last seat; only they stand in the next round</param>
 public sealed record RoundResult(int Needed, ImmutableArray<NameCount> Elected, ImmutableArray<PersonId> Tied);
 
-/// <summary>A ballot ahead: who stands, for how many seats.</summary>
+/// <summary>A round of voting: who stands, for how many seats.</summary>
 /// <param name="Number">from 1; a voided round keeps its number</param>
 public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate> Names, int Seats)
 {
@@ -51,7 +51,7 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
         var problems = ImmutableArray.CreateBuilder<VoteProblem>();
         if (count.Issued > count.Present)
             problems.Add(
-                Say(
+                Problem(
                     "issued",
                     $"Phát ra {count.Issued} phiếu nhưng chỉ {count.Present} đồng chí có mặt được bầu. Đồng chí kiểm tra lại.",
                     $"{count.Issued} ballots issued, but only {count.Present} present may vote. Check again."
@@ -59,7 +59,7 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
             );
         if (count.Collected > count.Issued)
             problems.Add(
-                Say(
+                Problem(
                     "collected",
                     $"Thu về {count.Collected} phiếu, phát ra {count.Issued}; đếm lại, vẫn thừa thì hủy lần bầu này.",
                     $"{count.Collected} collected, {count.Issued} issued; count again, else void the round."
@@ -67,21 +67,21 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
             );
         if (count.Valid > count.Collected)
             problems.Add(
-                Say(
+                Problem(
                     "valid",
                     $"Hợp lệ {count.Valid} phiếu, nhiều hơn {count.Collected} phiếu thu về. Đồng chí đếm lại phiếu hợp lệ.",
                     $"{count.Valid} valid ballots, more than the {count.Collected} collected. Count the valid ballots again."
                 )
             );
         for (var i = 0; i < count.Names.Length; i++)
-            if (Wrong(count.Names[i], count.Valid, $"counts[{i}]") is { } problem)
+            if (ProblemOf(count.Names[i], count.Valid, $"counts[{i}]") is { } problem)
                 problems.Add(problem);
 
         var sum = count.Names.Sum(name => (long)name.For);
         var most = (long)count.Valid * Seats;
         if (problems.Count == 0 && HasSurplus && (sum < count.Valid || sum > most))
             problems.Add(
-                Say(
+                Problem(
                     "counts",
                     $"Cộng các tên được {sum}, phải từ {count.Valid} đến {most}.",
                     $"The names add up to {sum}, not to {count.Valid} … {most}."
@@ -90,7 +90,7 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
         return problems.ToImmutable();
     }
 
-    private VoteProblem? Wrong(NameCount name, int valid, string path)
+    private VoteProblem? ProblemOf(NameCount name, int valid, string path)
     {
         var who = Names.FirstOrDefault(candidate => candidate.Member == name.Member)?.Name ?? $"({name.Member})";
         if (name.For < 0 || name.Against < 0)
@@ -100,13 +100,13 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
                 "A count cannot be less than 0. Please enter it again."
             );
         if (name.For > valid)
-            return Say(
+            return Problem(
                 path + ".for",
                 $"{who} được {name.For} phiếu, nhiều nhất là {valid}.",
                 $"{who} has {name.For} votes, at most {valid} are possible."
             );
         return !HasSurplus && name.For + (long)(name.Against ?? 0) > valid
-            ? Say(
+            ? Problem(
                 path + ".against",
                 $"{who}: đồng ý {name.For} và không đồng ý {name.Against} là {name.For + name.Against}, nhiều nhất là {valid}.",
                 $"{who}: {name.For} for and {name.Against} against make {name.For + name.Against}, at most {valid} are possible."
@@ -122,22 +122,22 @@ public sealed record Round(int Number, RoundKind Kind, ImmutableArray<Candidate>
     public RoundResult Result(RoundCount count, int @base, Threshold threshold, bool mostDecides = true)
     {
         var needed = Kind == RoundKind.Tie && mostDecides ? 0 : threshold.VotesNeeded(@base);
-        var enough = count
+        var qualified = count
             .Names.Where(name => name.For >= needed)
             .OrderByDescending(name => name.For)
             .ToImmutableArray();
-        if (enough.Length <= Seats)
-            return new(needed, enough, []);
-        var last = enough[Seats - 1].For;
-        if (enough[Seats].For < last)
-            return new(needed, enough[..Seats], []);
+        if (qualified.Length <= Seats)
+            return new(needed, qualified, []);
+        var last = qualified[Seats - 1].For;
+        if (qualified[Seats].For < last)
+            return new(needed, qualified[..Seats], []);
         return new(
             needed,
-            [.. enough.Where(name => name.For > last)],
-            [.. enough.Where(name => name.For == last).Select(name => name.Member)]
+            [.. qualified.Where(name => name.For > last)],
+            [.. qualified.Where(name => name.For == last).Select(name => name.Member)]
         );
     }
 
-    private static VoteProblem Say(string path, FormattableString vi, FormattableString en) =>
+    private static VoteProblem Problem(string path, FormattableString vi, FormattableString en) =>
         new(path, vi.ToString(CultureInfo.InvariantCulture), en.ToString(CultureInfo.InvariantCulture));
 }

@@ -37,23 +37,23 @@ public static class GradedCounting
         int needed
     )
     {
-        int Own(BallotGrade on) => votes.GetValueOrDefault(on.Grade.Id);
-        if (ballot.FirstOrDefault(on => Own(on) >= on.Needed) is { } alone)
-            return new(alone, Majority, Own(alone), []);
+        int VotesFor(BallotGrade option) => votes.GetValueOrDefault(option.Grade.Id);
+        if (ballot.FirstOrDefault(option => VotesFor(option) >= option.Needed) is { } winner)
+            return new(winner, Majority, VotesFor(winner), []);
 
         var sum = 0;
         var running = ImmutableArray.CreateBuilder<RunningSum>();
-        foreach (var on in ballot)
+        foreach (var option in ballot)
         {
-            sum += Own(on);
-            running.Add(new(on.Grade, sum));
-            if (on.Grade.Accumulates == Accumulates.Never || sum < needed)
+            sum += VotesFor(option);
+            running.Add(new(option.Grade, sum));
+            if (option.Grade.Accumulates == Accumulates.Never || sum < needed)
                 continue;
             // if the body may only propose this grade, votes for other grades cannot make it the result; the whole tally goes to the level
             // above
-            if (on.Grade.Accumulates == Accumulates.Deciding && !on.Decides)
+            if (option.Grade.Accumulates == Accumulates.Deciding && !option.Decides)
                 break;
-            return new(on, Accumulated, sum, running.ToImmutable());
+            return new(option, Accumulated, sum, running.ToImmutable());
         }
         return new(null, null, sum, running.ToImmutable());
     }

@@ -7,32 +7,32 @@ public static class GradedWords
     /// <param name="one">the word for one grade: "hình thức"; null: "mức"</param>
     public static Text Of(GradedResult result, int needed, int @base, Text? called, Text? one = null)
     {
-        var each = one ?? new("mức", "grade");
+        var noun = one ?? new("mức", "grade");
         var added = one is null
             ? new Text("Cộng dồn", "Added up")
             : new($"Cộng dồn từ {one.Vi} cao nhất", $"Added up from the heaviest {one.En}");
-        if (result.Result is not { } found)
+        if (result.Result is not { } winner)
             return new(
-                $"Không {each.Vi} nào đủ {needed}/{@base} phiếu. {added.Vi}: {Sums(result).Vi}: không {each.Vi} nào đạt",
-                $"No {each.En} has {needed} of {@base} votes. {added.En}: {Sums(result).En}: no {each.En} is reached"
+                $"Không {noun.Vi} nào đủ {needed}/{@base} phiếu. {added.Vi}: {Sums(result).Vi}: không {noun.Vi} nào đạt",
+                $"No {noun.En} has {needed} of {@base} votes. {added.En}: {Sums(result).En}: no {noun.En} is reached"
             );
-        var name = found.Grade.Name;
-        var small = found.Grade.Short;
-        var end = called is null ? name : new Text($"{called.Vi} {name.Vi}", $"{called.En} {name.En}");
+        var name = winner.Grade.Name;
+        var shortName = winner.Grade.Short;
+        var verdict = called is null ? name : new Text($"{called.Vi} {name.Vi}", $"{called.En} {name.En}");
         if (result.How == GradedCounting.Majority)
             return new(
-                $"Cần {found.Needed}/{@base} phiếu; {small.Vi} {result.Sum}: {end.Vi}",
-                $"{found.Needed} of {@base} votes needed; {small.En} {result.Sum}: {end.En}"
+                $"Cần {winner.Needed}/{@base} phiếu; {shortName.Vi} {result.Sum}: {verdict.Vi}",
+                $"{winner.Needed} of {@base} votes needed; {shortName.En} {result.Sum}: {verdict.En}"
             );
         if (called is null)
             return new(
-                $"Không {each.Vi} nào đủ {needed}/{@base} phiếu. {added.Vi}: {Sums(result).Vi}: {end.Vi}",
-                $"No {each.En} has {needed} of {@base} votes. {added.En}: {Sums(result).En}: {end.En}"
+                $"Không {noun.Vi} nào đủ {needed}/{@base} phiếu. {added.Vi}: {Sums(result).Vi}: {verdict.Vi}",
+                $"No {noun.En} has {needed} of {@base} votes. {added.En}: {Sums(result).En}: {verdict.En}"
             );
         var before = Sums(result with { Running = result.Running[..^1] });
         return new(
-            $"Cần {needed}/{@base} phiếu; {before.Vi}, cộng dồn {small.Vi} {result.Sum}: {end.Vi}",
-            $"{needed} of {@base} votes needed; {before.En}, with {small.En} {result.Sum}: {end.En}"
+            $"Cần {needed}/{@base} phiếu; {before.Vi}, cộng dồn {shortName.Vi} {result.Sum}: {verdict.Vi}",
+            $"{needed} of {@base} votes needed; {before.En}, with {shortName.En} {result.Sum}: {verdict.En}"
         );
     }
 

@@ -44,29 +44,29 @@ public sealed record QuotaGroup(
     public bool IsOver => !Over.IsEmpty || !Tied.IsEmpty;
     public bool IsOfOrganisations { get; init; }
 
-    private string Those => IsOfOrganisations ? "đơn vị" : "đồng chí";
+    private string Noun => IsOfOrganisations ? "đơn vị" : "đồng chí";
 
     /// <summary>"Nhóm ngoài hệ thống chính trị: 12/12 chỉ tiêu xuất sắc (63 đồng chí từ Tốt trở lên)".</summary>
     /// <param name="grade">short names of the grade and of the next lower one</param>
     public Text Words(Text grade, Text lower) =>
         new(
-            $"Nhóm {Name}: {Count}/{Allowed} chỉ tiêu {grade.Vi.LowerFirst()} ({Base} {Those} từ {lower.Vi} trở lên)",
+            $"Nhóm {Name}: {Count}/{Allowed} chỉ tiêu {grade.Vi.LowerFirst()} ({Base} {Noun} từ {lower.Vi} trở lên)",
             $"Group {Name}: {Count} of {Allowed} places at {grade.En.LowerFirst()} ({Base} at {lower.En.LowerFirst()} or better)"
         );
 
     /// <summary>The label of the action that moves the rows over the quota down one grade.</summary>
-    public Text Move => new($"Đưa {Over.Length} {Those} xuống mức dưới", $"Move {Over.Length} to the grade below");
+    public Text Move => new($"Đưa {Over.Length} {Noun} xuống mức dưới", $"Move {Over.Length} to the grade below");
 
     /// <summary>Explains why the list cannot be decided as it is; null: the quota is not exceeded.</summary>
     public Text? Refusal(Text grade) =>
         !IsOver ? null
         : Tied.IsEmpty
             ? new(
-                $"Nhóm {Name}: mức {grade.Vi} tối đa {Allowed} {Those}, danh sách đang có {Count}; đồng chí đưa {Over.Length} {Those} xuống mức dưới.",
+                $"Nhóm {Name}: mức {grade.Vi} tối đa {Allowed} {Noun}, danh sách đang có {Count}; đồng chí đưa {Over.Length} {Noun} xuống mức dưới.",
                 $"Group {Name} may have {Allowed} at {grade.En}, the list has {Count}; move {Over.Length} to the grade below."
             )
         : new(
-            $"{Tied.Length} {Those} bằng nhau ở {Places} chỉ tiêu cuối của nhóm {Name}; cấp ủy biểu quyết chọn.",
+            $"{Tied.Length} {Noun} bằng nhau ở {Places} chỉ tiêu cuối của nhóm {Name}; cấp ủy biểu quyết chọn.",
             $"{Tied.Length} are equal for the last {Places} places of {Name}; let the committee vote."
         );
 }
@@ -88,11 +88,11 @@ public static class QuotaCounting
     ) =>
         [
             .. rows.GroupBy(row => row.Ballot)
-                .OrderBy(alike => alike.Key, StringComparer.Ordinal)
-                .SelectMany(alike => CountAlike(cap, grades, grade, groups, alike, tieNeeded)),
+                .OrderBy(ballot => ballot.Key, StringComparer.Ordinal)
+                .SelectMany(ballot => CountBallot(cap, grades, grade, groups, ballot, tieNeeded)),
         ];
 
-    private static IEnumerable<QuotaGroup> CountAlike(
+    private static IEnumerable<QuotaGroup> CountBallot(
         CapRule cap,
         ImmutableArray<string> grades,
         string grade,
@@ -134,37 +134,43 @@ public static class QuotaCounting
             });
     }
 
-    private static QuotaGroup Of(string name, int @base, int allowed, ImmutableArray<QuotaRow> takers, int tieNeeded)
+    private static QuotaGroup Of(
+        string name,
+        int @base,
+        int allowed,
+        ImmutableArray<QuotaRow> contenders,
+        int tieNeeded
+    )
     {
-        var free = Math.Max(0, allowed - takers.Count(row => row.Fixed));
+        var free = Math.Max(0, allowed - contenders.Count(row => row.Fixed));
         QuotaRow[] open =
         [
-            .. takers.Where(row => !row.Fixed).Order(Best).ThenBy(row => row.Key, StringComparer.Ordinal),
+            .. contenders.Where(row => !row.Fixed).Order(BestFirst).ThenBy(row => row.Key, StringComparer.Ordinal),
         ];
-        var group = new QuotaGroup(name, @base, allowed, takers.Length, [], [], 0);
+        var group = new QuotaGroup(name, @base, allowed, contenders.Length, [], [], 0);
         if (open.Length <= free)
             return group;
-        if (free == 0 || Best.Compare(open[free - 1], open[free]) != 0)
+        if (free == 0 || BestFirst.Compare(open[free - 1], open[free]) != 0)
             return group with { Over = Keys(open.Skip(free)) };
 
         // there is a tie across the last place
-        var line = open[free];
-        QuotaRow[] equals = [.. open.Where(row => Best.Compare(row, line) == 0)],
-            behind = [.. open.Where(row => Best.Compare(row, line) > 0)];
-        var places = free - open.Count(row => Best.Compare(row, line) < 0);
-        if (equals.Any(row => row.TieFor is null))
-            return group with { Over = Keys(behind), Tied = [.. equals.Select(row => row.Key)], Places = places };
-        var chosen = Chosen(equals, places, tieNeeded);
-        return group with { Over = Keys(equals.Where(row => !chosen.Contains(row)).Concat(behind)) };
+        var firstWithoutPlace = open[free];
+        QuotaRow[] tied = [.. open.Where(row => BestFirst.Compare(row, firstWithoutPlace) == 0)],
+            behind = [.. open.Where(row => BestFirst.Compare(row, firstWithoutPlace) > 0)];
+        var places = free - open.Count(row => BestFirst.Compare(row, firstWithoutPlace) < 0);
+        if (tied.Any(row => row.TieFor is null))
+            return group with { Over = Keys(behind), Tied = [.. tied.Select(row => row.Key)], Places = places };
+        var chosen = Chosen(tied, places, tieNeeded);
+        return group with { Over = Keys(tied.Where(row => !chosen.Contains(row)).Concat(behind)) };
     }
 
     /// <summary>
     /// Chooses the rows with the most votes among those that have the needed votes. If rows are tied for the last place, none of them gets
     /// it.
     /// </summary>
-    private static HashSet<QuotaRow> Chosen(IEnumerable<QuotaRow> equals, int places, int needed)
+    private static HashSet<QuotaRow> Chosen(IEnumerable<QuotaRow> tied, int places, int needed)
     {
-        QuotaRow[] reached = [.. equals.Where(row => row.TieFor >= needed).OrderByDescending(row => row.TieFor)];
+        QuotaRow[] reached = [.. tied.Where(row => row.TieFor >= needed).OrderByDescending(row => row.TieFor)];
         return reached.Length <= places
             ? [.. reached]
             : [.. reached.Take(places).Where(row => row.TieFor > reached[places].TieFor)];
@@ -174,7 +180,7 @@ public static class QuotaCounting
         [.. rows.Select(row => row.Key).Reverse()];
 
     /// <summary>By points, then by the exact share of votes.</summary>
-    private static readonly Comparer<QuotaRow> Best = Comparer<QuotaRow>.Create(
+    private static readonly Comparer<QuotaRow> BestFirst = Comparer<QuotaRow>.Create(
         (a, b) =>
             (b.Points ?? decimal.MinValue).CompareTo(a.Points ?? decimal.MinValue) is not 0 and var points
                 ? points

@@ -12,12 +12,10 @@ public static class Scoring
         if (of.IsEmpty)
             return null;
         if (criterion.Worth.IsEmpty)
-            return of.Number is { } share ? Cut(criterion.Max * Math.Clamp(share, 0, 1), criterion.Step) : null;
+            return of.Number is { } share ? Truncate(criterion.Max * Math.Clamp(share, 0, 1), criterion.Step) : null;
         var worth = of.Number is { } number
-            ? criterion
-                .Worth.Where(otherWorth => otherWorth.Of.Number <= number)
-                .MaxBy(otherWorth => otherWorth.Of.Number)
-            : criterion.Worth.FirstOrDefault(otherWorth => otherWorth.Of.Print() == of.Print());
+            ? criterion.Worth.Where(level => level.Of.Number <= number).MaxBy(level => level.Of.Number)
+            : criterion.Worth.FirstOrDefault(level => level.Of.Print() == of.Print());
         return criterion.Max * (worth?.PerCent ?? 0) / 100;
     }
 
@@ -25,12 +23,12 @@ public static class Scoring
     /// <param name="asked">the maximum points of the criteria that apply</param>
     /// <param name="whole">the maximum points of all criteria, including those that were left out</param>
     public static decimal Scaled(decimal points, decimal asked, decimal whole) =>
-        asked == whole || asked == 0 ? points : Cut(points * whole / asked, 0.1m);
+        asked == whole || asked == 0 ? points : Truncate(points * whole / asked, 0.1m);
 
     /// <summary>Whether points are given in steps of this size.</summary>
     public static bool Fits(decimal points, decimal step) => step <= 0 || points % step == 0;
 
     // round before truncating, so that a third of 30 is 10 although a decimal cannot hold 1/3 exactly
-    private static decimal Cut(decimal points, decimal step) =>
+    private static decimal Truncate(decimal points, decimal step) =>
         step <= 0 ? points : decimal.Truncate(decimal.Round(points / step, 12)) * step;
 }

@@ -11,7 +11,7 @@ internal sealed class ChoiceFieldKind : FieldKind
     internal override JsonNode? Convert(SentValue sent) =>
         FieldConversion.Clean(sent.Json, lines: false) ?? sent.Refuse("cần chọn một mục.", "one option is needed.");
 
-    internal override void Check(JsonNode value, CheckedField at) => at.CheckOptions([value.GetValue<string>()]);
+    internal override void Check(JsonNode value, CheckedField input) => input.CheckOptions([value.GetValue<string>()]);
 
     internal override Text Missing(Text label) => NotChosen(label);
 

@@ -4,7 +4,7 @@ namespace Procedures.Steps;
 
 internal sealed class DateFieldKind : FieldKind
 {
-    private const string Stored = "yyyy-MM-dd";
+    private const string StoredFormat = "yyyy-MM-dd";
 
     public override Text Name => new("Ngày", "Date");
 
@@ -15,31 +15,31 @@ internal sealed class DateFieldKind : FieldKind
     {
         var typed = sent.Json.ValueKind == JsonValueKind.String ? FieldConversion.Raw(sent.Json) : null;
         if (TypedDay.Read(typed) is { } day)
-            return day.ToString(Stored, CultureInfo.InvariantCulture);
-        var wrong = TypedDay.Wrong(typed);
-        return sent.Refuse(wrong.Vi, wrong.En);
+            return day.ToString(StoredFormat, CultureInfo.InvariantCulture);
+        var error = TypedDay.Wrong(typed);
+        return sent.Refuse(error.Vi, error.En);
     }
 
-    internal override void Check(JsonNode value, CheckedField at)
+    internal override void Check(JsonNode value, CheckedField input)
     {
-        var day = DateOnly.ParseExact(value.GetValue<string>(), Stored, CultureInfo.InvariantCulture);
-        var today = at.Form.Today;
-        if (!at.Field.Future && day > today)
-            at.RefuseAsSubject(
+        var day = DateOnly.ParseExact(value.GetValue<string>(), StoredFormat, CultureInfo.InvariantCulture);
+        var today = input.Form.Today;
+        if (!input.Field.Future && day > today)
+            input.RefuseAsSubject(
                 $"không được ở tương lai (hôm nay {today.Print()}).",
                 $"must not be in the future (today {today.Print()})."
             );
-        foreach (var term in at.Field.NotBefore)
-            if (term.Of(at.Values).Day is { } first && day < first)
-                at.RefuseAsSubject(
-                    $"không được trước {at.NameOf(term).Vi} ({first.Print()}).",
-                    $"must not be before {at.NameOf(term).En} ({first.Print()})."
+        foreach (var term in input.Field.NotBefore)
+            if (term.Of(input.Values).Day is { } first && day < first)
+                input.RefuseAsSubject(
+                    $"không được trước {input.NameOf(term).Vi} ({first.Print()}).",
+                    $"must not be before {input.NameOf(term).En} ({first.Print()})."
                 );
-        foreach (var term in at.Field.NotAfter)
-            if (term.Of(at.Values).Day is { } last && day > last)
-                at.RefuseAsSubject(
-                    $"không được sau {at.NameOf(term).Vi} ({last.Print()}).",
-                    $"must not be after {at.NameOf(term).En} ({last.Print()})."
+        foreach (var term in input.Field.NotAfter)
+            if (term.Of(input.Values).Day is { } last && day > last)
+                input.RefuseAsSubject(
+                    $"không được sau {input.NameOf(term).Vi} ({last.Print()}).",
+                    $"must not be after {input.NameOf(term).En} ({last.Print()})."
                 );
     }
 
@@ -48,6 +48,6 @@ internal sealed class DateFieldKind : FieldKind
         var first = field.NotBefore.Select(term => term.Of(sources.Values).Day).Max();
         var last = field.NotAfter.Select(term => term.Of(sources.Values).Day).Min();
         var day = first > sources.Today ? first.Value : sources.Today;
-        return (last < day ? last.Value : day).ToString(Stored, CultureInfo.InvariantCulture);
+        return (last < day ? last.Value : day).ToString(StoredFormat, CultureInfo.InvariantCulture);
     }
 }

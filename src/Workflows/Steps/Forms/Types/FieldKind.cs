@@ -24,7 +24,7 @@ public abstract class FieldKind
     internal abstract JsonNode? Convert(SentValue sent);
 
     /// <summary>Checks a converted value against the field's limits and the other values.</summary>
-    internal virtual void Check(JsonNode value, CheckedField at) { }
+    internal virtual void Check(JsonNode value, CheckedField input) { }
 
     /// <summary>The error of a required field without a value.</summary>
     internal virtual Text Missing(Text label) => new($"Đề nghị nhập: {label.Vi}.", $"Please fill in: {label.En}.");
@@ -32,7 +32,7 @@ public abstract class FieldKind
     /// <summary>Invents a value for a field that has no example of its own; null if it cannot.</summary>
     internal abstract JsonNode? Invent(Field field, ExampleSources sources);
 
-    /// <summary>Converts the value of a drawn example or prefill to what this type stores.</summary>
+    /// <summary>Converts the value of a configured example or prefill to what this type stores.</summary>
     internal virtual JsonNode? Fit(Value value, IFormDirectory directory) => value.ToJson();
 
     private protected static Text NotChosen(Text label) =>

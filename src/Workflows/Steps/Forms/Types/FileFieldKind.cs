@@ -13,11 +13,11 @@ internal sealed class FileFieldKind : FieldKind
 
     internal override JsonNode? Convert(SentValue sent) => sent.AsList();
 
-    internal override void Check(JsonNode value, CheckedField at)
+    internal override void Check(JsonNode value, CheckedField input)
     {
-        if (!value.AsArray().GetValues<string>().All(at.Form.Directory.IsFile))
-            at.Refuse("không có tệp này; đề nghị tải lại.", "there is no such file; please upload it again.");
-        at.CheckCount(value.AsArray().Count, new("tệp", "files"));
+        if (!value.AsArray().GetValues<string>().All(input.Form.Directory.IsFile))
+            input.Refuse("không có tệp này; đề nghị tải lại.", "there is no such file; please upload it again.");
+        input.CheckCount(value.AsArray().Count, new("tệp", "files"));
     }
 
     internal override Text Missing(Text label) => new($"Đề nghị đính kèm: {label.Vi}.", $"Please attach: {label.En}.");

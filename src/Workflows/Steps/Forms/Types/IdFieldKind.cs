@@ -3,9 +3,9 @@ using Procedures.Definitions;
 namespace Procedures.Steps;
 
 /// <summary>A field that stores the id of a member or an organisation.</summary>
-/// <param name="everything">the source of options for a field that names none</param>
-/// <param name="needed">the error for a value that is no id</param>
-internal abstract class IdFieldKind(string everything, Text needed) : FieldKind
+/// <param name="defaultSource">the source of options for a field that names none</param>
+/// <param name="invalidIdError">the error for a value that is no id</param>
+internal abstract class IdFieldKind(string defaultSource, Text invalidIdError) : FieldKind
 {
     internal static JsonValue? FirstId(ImmutableArray<FieldOption> options) =>
         options.IsEmpty || !int.TryParse(options[0].Id, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
@@ -15,20 +15,20 @@ internal abstract class IdFieldKind(string everything, Text needed) : FieldKind
     internal override JsonNode? Convert(SentValue sent) =>
         FieldConversion.NumberOf(sent.Json) is { } id and > 0 and <= int.MaxValue && id == decimal.Truncate(id)
             ? (int)id
-            : sent.Refuse(needed.Vi, needed.En);
+            : sent.Refuse(invalidIdError.Vi, invalidIdError.En);
 
     internal override Text Missing(Text label) => NotChosen(label);
 
     internal override JsonNode? Invent(Field field, ExampleSources sources) =>
-        FirstId(field.OptionsFrom is null ? sources.Directory.Options(everything) : sources.OptionsOf(field));
+        FirstId(field.OptionsFrom is null ? sources.Directory.Options(defaultSource) : sources.OptionsOf(field));
 
     /// <summary>A literal such as "cell-officials" names a source of options, not a person.</summary>
     internal override JsonNode? Fit(Value value, IFormDirectory directory) =>
         value.Number is { } id ? (int)id : FirstId(directory.Options(value.Print()));
 
-    protected static bool IsOffered(int id, CheckedField at) =>
-        at.Field.OptionsFrom is null
-        || at.Options.Any(option => option.Id == id.ToString(CultureInfo.InvariantCulture));
+    protected static bool IsOffered(int id, CheckedField input) =>
+        input.Field.OptionsFrom is null
+        || input.Options.Any(option => option.Id == id.ToString(CultureInfo.InvariantCulture));
 }
 
 internal sealed class MemberFieldKind() : IdFieldKind("members", new("cần chọn một đảng viên.", "a member is needed."))
@@ -38,13 +38,13 @@ internal sealed class MemberFieldKind() : IdFieldKind("members", new("cần ch�
     public override string Print(Field field, JsonElement value, IFieldNames names) =>
         Value.From(value).Number is { } id ? names.Member(new PersonId((int)id)) : Plain(value);
 
-    internal override void Check(JsonNode value, CheckedField at)
+    internal override void Check(JsonNode value, CheckedField input)
     {
         var id = value.GetValue<int>();
-        if (!at.Form.Directory.IsMember(new PersonId(id)))
-            at.Refuse("không có đảng viên này.", "there is no such member.");
-        else if (!IsOffered(id, at))
-            at.Refuse("không thuộc danh sách được chọn.", "is not among those who may be chosen.");
+        if (!input.Form.Directory.IsMember(new PersonId(id)))
+            input.Refuse("không có đảng viên này.", "there is no such member.");
+        else if (!IsOffered(id, input))
+            input.Refuse("không thuộc danh sách được chọn.", "is not among those who may be chosen.");
     }
 }
 
@@ -56,12 +56,12 @@ internal sealed class OrganisationFieldKind()
     public override string Print(Field field, JsonElement value, IFieldNames names) =>
         Value.From(value).Number is { } id ? names.Organisation(new OrganisationId((int)id)) : Plain(value);
 
-    internal override void Check(JsonNode value, CheckedField at)
+    internal override void Check(JsonNode value, CheckedField input)
     {
         var id = value.GetValue<int>();
-        if (!at.Form.Directory.IsOrganisation(new OrganisationId(id)))
-            at.Refuse("không có tổ chức đảng này.", "there is no such organisation.");
-        else if (!IsOffered(id, at))
-            at.Refuse("không thuộc danh sách được chọn.", "is not among those that may be chosen.");
+        if (!input.Form.Directory.IsOrganisation(new OrganisationId(id)))
+            input.Refuse("không có tổ chức đảng này.", "there is no such organisation.");
+        else if (!IsOffered(id, input))
+            input.Refuse("không thuộc danh sách được chọn.", "is not among those that may be chosen.");
     }
 }

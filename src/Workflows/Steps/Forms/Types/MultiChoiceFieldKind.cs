@@ -13,10 +13,10 @@ internal sealed class MultiChoiceFieldKind : FieldKind
 
     internal override JsonNode? Convert(SentValue sent) => sent.AsList();
 
-    internal override void Check(JsonNode value, CheckedField at)
+    internal override void Check(JsonNode value, CheckedField input)
     {
-        at.CheckOptions(value.AsArray().GetValues<string>());
-        at.CheckCount(value.AsArray().Count, new("mục", "options"));
+        input.CheckOptions(value.AsArray().GetValues<string>());
+        input.CheckCount(value.AsArray().Count, new("mục", "options"));
     }
 
     internal override Text Missing(Text label) => NotChosen(label);

@@ -26,24 +26,24 @@ internal sealed class NumberFieldKind : FieldKind
             : sent.Refuse("cần một số nguyên, ví dụ 14.", "a whole number is needed, e.g. 14.");
     }
 
-    internal override void Check(JsonNode value, CheckedField at)
+    internal override void Check(JsonNode value, CheckedField input)
     {
         var number = value.GetValue<decimal>();
-        if (at.Field.Min is { } min && number < min)
-            at.Refuse($"không được nhỏ hơn {Print(min)}.", $"must not be less than {Print(min)}.");
-        if (at.Field.Max is { } max && number > max)
-            at.Refuse($"không được lớn hơn {Print(max)}.", $"must not be more than {Print(max)}.");
-        foreach (var term in at.Field.NotBefore)
-            if (term.Of(at.Values).Number is { } least && number < least)
-                at.RefuseAsSubject(
-                    $"({Print(number)}) không được ít hơn {at.NameOf(term).Vi} ({Print(least)}).",
-                    $"({Print(number)}) must not be less than {at.NameOf(term).En} ({Print(least)})."
+        if (input.Field.Min is { } min && number < min)
+            input.Refuse($"không được nhỏ hơn {Print(min)}.", $"must not be less than {Print(min)}.");
+        if (input.Field.Max is { } max && number > max)
+            input.Refuse($"không được lớn hơn {Print(max)}.", $"must not be more than {Print(max)}.");
+        foreach (var term in input.Field.NotBefore)
+            if (term.Of(input.Values).Number is { } least && number < least)
+                input.RefuseAsSubject(
+                    $"({Print(number)}) không được ít hơn {input.NameOf(term).Vi} ({Print(least)}).",
+                    $"({Print(number)}) must not be less than {input.NameOf(term).En} ({Print(least)})."
                 );
-        foreach (var term in at.Field.NotAfter)
-            if (term.Of(at.Values).Number is { } most && number > most)
-                at.RefuseAsSubject(
-                    $"({Print(number)}) không được nhiều hơn {at.NameOf(term).Vi} ({Print(most)}).",
-                    $"({Print(number)}) must not be more than {at.NameOf(term).En} ({Print(most)})."
+        foreach (var term in input.Field.NotAfter)
+            if (term.Of(input.Values).Number is { } most && number > most)
+                input.RefuseAsSubject(
+                    $"({Print(number)}) không được nhiều hơn {input.NameOf(term).Vi} ({Print(most)}).",
+                    $"({Print(number)}) must not be more than {input.NameOf(term).En} ({Print(most)})."
                 );
     }
 

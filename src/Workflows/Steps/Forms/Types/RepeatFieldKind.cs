@@ -27,14 +27,14 @@ internal sealed class RepeatFieldKind : FieldKind
         return rows.Count == 0 ? null : new JsonArray([.. rows]);
     }
 
-    internal override void Check(JsonNode value, CheckedField at)
+    internal override void Check(JsonNode value, CheckedField input)
     {
         var rows = value.AsArray();
         foreach (var (index, row) in rows.Index())
-            at.Form.Row(at.Field.Fields, row!.AsObject(), at.Values, $"{at.Path}[{index}].");
-        foreach (var column in at.Field.Fields.Where(column => column.Unique))
-            CheckUnique(column, rows, at);
-        at.CheckCount(rows.Count, new("dòng", "rows"));
+            input.Form.Row(input.Field.Fields, row!.AsObject(), input.Values, $"{input.Path}[{index}].");
+        foreach (var column in input.Field.Fields.Where(column => column.Unique))
+            CheckUnique(column, rows, input);
+        input.CheckCount(rows.Count, new("dòng", "rows"));
     }
 
     internal override Text Missing(Text label) =>
@@ -46,7 +46,7 @@ internal sealed class RepeatFieldKind : FieldKind
 
     private static bool IsRow(JsonElement row) => row.ValueKind is JsonValueKind.Object or JsonValueKind.Null;
 
-    private static void CheckUnique(Field column, JsonArray rows, CheckedField at)
+    private static void CheckUnique(Field column, JsonArray rows, CheckedField input)
     {
         var firstRows = new Dictionary<string, int>();
         foreach (var (index, row) in rows.Index())
@@ -54,7 +54,7 @@ internal sealed class RepeatFieldKind : FieldKind
             var key = RowKeys.Of(row![column.Id]?.ToString());
             if (key.Length == 0 || firstRows.TryAdd(key, index + 1))
                 continue;
-            var cell = at with { Field = column, Path = $"{at.Path}[{index}].{column.Id}" };
+            var cell = input with { Field = column, Path = $"{input.Path}[{index}].{column.Id}" };
             cell.Refuse($"trùng với dòng {firstRows[key]}.", $"the same as in row {firstRows[key]}.");
         }
     }
