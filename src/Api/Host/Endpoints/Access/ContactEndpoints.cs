@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Access;
 
@@ -32,10 +31,7 @@ internal static class ContactEndpoints
         int person,
         Asking caller,
         ContactQueries contacts
-    ) =>
-        await contacts.OfAsync(caller.Viewer, new(person), caller.Language) is { } contact
-            ? TypedResults.Ok(contact)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await contacts.OfAsync(caller.Viewer, new(person), caller.Language));
 
     /// <summary>
     /// A missing field keeps its value, and an empty string removes it. The owner, the member's organisation
@@ -68,8 +64,6 @@ internal static class ContactEndpoints
             row?.Email,
             row?.Phone
         ));
-        return await commands.SetAsync(caller.Viewer, [.. changes]) is { } refusal
-            ? caller.Refuse(refusal)
-            : TypedResults.NoContent();
+        return caller.NoContentOrRefuse(await commands.SetAsync(caller.Viewer, [.. changes]));
     }
 }

@@ -5,7 +5,6 @@ using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Access;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Access;
 
@@ -219,10 +218,7 @@ internal static class UserEndpoints
         int person,
         Asking caller,
         UserQueries queries
-    ) =>
-        await queries.OneAsync(caller.Viewer, new PersonId(person), caller.Language) is { } found
-            ? TypedResults.Ok(found)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await queries.OneAsync(caller.Viewer, new PersonId(person), caller.Language));
 
     private static NoteAbsence Absence(PersonId person, AbsenceRequest request) =>
         new(

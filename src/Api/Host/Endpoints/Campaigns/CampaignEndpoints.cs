@@ -253,7 +253,7 @@ internal static class CampaignEndpoints
             request.Reason,
             caller.Aborted
         );
-        return refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
+        return caller.NoContentOrRefuse(refusal);
     }
 
     private static async Task<Results<Ok<BoardView>, ProblemHttpResult>> SetStopped(

@@ -76,16 +76,7 @@ internal static class CorrectionEndpoints
         StepCorrectionRequest body,
         Asking caller,
         CorrectionCommands corrections
-    )
-    {
-        var (preview, refusal) = await corrections.PreviewAsync(
-            caller.Viewer,
-            IdOf(id),
-            body.At(step),
-            caller.Language
-        );
-        return refusal is null ? TypedResults.Ok(preview!) : caller.Refuse(refusal);
-    }
+    ) => caller.OkOrRefuse(await corrections.PreviewAsync(caller.Viewer, IdOf(id), body.At(step), caller.Language));
 
     /// <summary>
     /// The answer is <c>corrected</c>, or <c>proposed</c> if the officer above must agree. A change that decides

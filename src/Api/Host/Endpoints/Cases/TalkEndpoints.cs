@@ -74,7 +74,7 @@ internal static class TalkEndpoints
     {
         var colleague = await people.FindAsync(body.To);
         var refusal = await commands.AskAsync(caller.Viewer, IdOf(id), colleague, body.Text, caller.Idempotency());
-        return ResultOf(refusal, caller);
+        return caller.NoContentOrRefuse(refusal);
     }
 
     /// <summary>
@@ -89,15 +89,12 @@ internal static class TalkEndpoints
     )
     {
         var refusal = await commands.AnswerAsync(caller.Viewer, IdOf(id), question, body.Text, caller.Idempotency());
-        return ResultOf(refusal, caller);
+        return caller.NoContentOrRefuse(refusal);
     }
 
     /// <summary>A late withdrawal is refused with 409 <c>question-answered</c> or <c>question-withdrawn</c>.</summary>
     private static async Task<Reply> Withdraw(string id, string question, Asking caller, TalkCommands commands) =>
-        ResultOf(await commands.WithdrawAsync(caller.Viewer, IdOf(id), question, caller.Idempotency()), caller);
-
-    private static Reply ResultOf(Refusal? refusal, Asking caller) =>
-        refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
+        caller.NoContentOrRefuse(await commands.WithdrawAsync(caller.Viewer, IdOf(id), question, caller.Idempotency()));
 
     /// <summary>An invalid id matches no case.</summary>
     private static CaseId IdOf(string id) => CaseEndpoints.Id(id) ?? default;

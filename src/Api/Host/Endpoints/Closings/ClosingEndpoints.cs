@@ -4,7 +4,6 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Endpoints.Cases;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Storage.Running;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Closings;
@@ -47,7 +46,7 @@ internal static class ClosingEndpoints
     )
     {
         var filter = new ClosingFilter(reason, procedure, organisation, idleDays);
-        return Answer(await closings.PreviewAsync(caller.Viewer, filter, caller.Language), caller);
+        return caller.OkOrRefuse(await closings.PreviewAsync(caller.Viewer, filter, caller.Language));
     }
 
     /// <summary>
@@ -62,7 +61,7 @@ internal static class ClosingEndpoints
         ClosingRequest body,
         Asking caller,
         ClosingCommands closings
-    ) => Answer(await closings.CloseAsync(caller.Viewer, body, caller.Language, caller.Idempotency()), caller);
+    ) => caller.OkOrRefuse(await closings.CloseAsync(caller.Viewer, body, caller.Language, caller.Idempotency()));
 
     /// <summary>The latest 20 within the caller's reach.</summary>
     private static async Task<Ok<Page<ClosingView>>> List(Asking caller, ClosingQueries closings) =>
@@ -73,10 +72,7 @@ internal static class ClosingEndpoints
         string? cursor,
         Asking caller,
         ClosingQueries closings
-    ) =>
-        await closings.OneAsync(caller.Viewer, id, cursor, caller.Language) is { } found
-            ? TypedResults.Ok(found)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await closings.OneAsync(caller.Viewer, id, cursor, caller.Language));
 
     /// <param name="case">only this case with its sub-cases</param>
     private static async Task<Results<Ok<ClosingPreview>, ProblemHttpResult>> PreviewUndo(
@@ -84,7 +80,7 @@ internal static class ClosingEndpoints
         string? @case,
         Asking caller,
         ClosingUndo undo
-    ) => Answer(await undo.PreviewAsync(caller.Viewer, id, CaseOf(@case), caller.Language), caller);
+    ) => caller.OkOrRefuse(await undo.PreviewAsync(caller.Viewer, id, CaseOf(@case), caller.Language));
 
     /// <summary>
     /// <c>may.undoClosing</c> of a case has the id of its closing. A request that brings back no case is refused
@@ -96,14 +92,10 @@ internal static class ClosingEndpoints
         Asking caller,
         ClosingUndo undo
     ) =>
-        Answer(
-            await undo.UndoAsync(caller.Viewer, id, CaseOf(body.Case), caller.Language, caller.Idempotency()),
-            caller
+        caller.OkOrRefuse(
+            await undo.UndoAsync(caller.Viewer, id, CaseOf(body.Case), caller.Language, caller.Idempotency())
         );
 
     /// <summary>An id that cannot be read names no case, so that it never undoes the whole closing.</summary>
     private static CaseId? CaseOf(string? id) => id is null ? null : CaseEndpoints.Id(id) ?? new CaseId(Guid.Empty);
-
-    private static Results<Ok<T>, ProblemHttpResult> Answer<T>((T? View, Refusal? Refusal) answer, Asking caller)
-        where T : class => answer.Refusal is { } refusal ? caller.Refuse(refusal) : TypedResults.Ok(answer.View!);
 }

@@ -33,13 +33,13 @@ internal static class DesignerEndpoints
             .Describe("ListPatterns", "Patterns to begin a procedure from");
         designer
             .MapPost("procedures/{id}/stop", async (string id, StopRequest request, Asking caller, Retiring retiring) =>
-                ResultOf(await retiring.StopAsync(id, request.Reason, ActingUser.Of(caller.Viewer)), caller.Http)
+                caller.NoContentOrRefuse(await retiring.StopAsync(id, request.Reason, ActingUser.Of(caller.Viewer)))
             )
             .Describe("RetireProcedure", "Stop using a procedure")
             .WithTags("Publishing");
         designer
             .MapPost("procedures/{id}/use-again", async (string id, Asking caller, Retiring retiring) =>
-                ResultOf(await retiring.UseAgainAsync(id, ActingUser.Of(caller.Viewer)), caller.Http)
+                caller.NoContentOrRefuse(await retiring.UseAgainAsync(id, ActingUser.Of(caller.Viewer)))
             )
             .Describe("UseProcedureAgain", "Take a procedure back into use")
             .WithTags("Publishing");
@@ -47,9 +47,6 @@ internal static class DesignerEndpoints
         designer.MapPublishing();
         designer.MapBundles();
     }
-
-    private static Results<NoContent, ProblemHttpResult> ResultOf(Refusal? refusal, HttpContext http) =>
-        refusal is null ? TypedResults.NoContent() : Problems.Of(refusal, http);
 
     private static IResult GetVocabulary(
         ReferenceDataCache referenceData,

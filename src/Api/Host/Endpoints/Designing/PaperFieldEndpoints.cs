@@ -44,7 +44,7 @@ internal static class PaperFieldEndpoints
         if (SentDrawing.Read(request.Definition, out var document) is { } refusal)
             return caller.Refuse(refusal);
         var paper = await papers.OfAsync(document!, request.Step, request.Index, caller.Language, caller.Aborted);
-        return paper is null ? caller.Refuse(Refusals.NotFound) : TypedResults.Ok(paper);
+        return caller.OkOrNotFound(paper);
     }
 
     private static Results<Ok<DraftPaperField[]>, ProblemHttpResult> FieldsOf(

@@ -64,10 +64,7 @@ internal static class ProcedureEndpoints
         Asking caller,
         ProcedureQueries queries,
         int? organisation
-    ) =>
-        await queries.OneAsync(caller.Viewer, id, caller.Language, organisation) is { } found
-            ? TypedResults.Ok(found)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await queries.OneAsync(caller.Viewer, id, caller.Language, organisation));
 
     private static Results<Ok<FlowchartView>, ProblemHttpResult> GetFlowchart(
         string id,

@@ -96,18 +96,17 @@ internal static class PublishingEndpoints
         RehearsalRequest request,
         Asking caller,
         PublishingWork publishing
-    )
-    {
-        var (view, refusal) = await publishing.RehearseAsync(
-            id,
-            request.Place ?? 0,
-            request.Move,
-            Sorted(request.Mapping),
-            caller.Viewer,
-            caller.Aborted
+    ) =>
+        caller.OkOrRefuse(
+            await publishing.RehearseAsync(
+                id,
+                request.Place ?? 0,
+                request.Move,
+                Sorted(request.Mapping),
+                caller.Viewer,
+                caller.Aborted
+            )
         );
-        return refusal is null ? TypedResults.Ok(view!) : caller.Refuse(refusal);
-    }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> UpdateScenarios(
         string id,
@@ -123,7 +122,7 @@ internal static class PublishingEndpoints
             caller.Viewer,
             caller.Aborted
         );
-        return refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
+        return caller.NoContentOrRefuse(refusal);
     }
 
     private static async Task<Results<Ok<Page<ChangeView>>, ProblemHttpResult>> Changes(
@@ -148,19 +147,18 @@ internal static class PublishingEndpoints
         PublishRequest request,
         Asking caller,
         PublishingWork publishing
-    )
-    {
-        var (view, refusal) = await publishing.PublishAsync(
-            id,
-            request.Revision,
-            request.Reason,
-            [.. request.Move ?? []],
-            Sorted(request.Mapping),
-            caller.Viewer,
-            caller.Language
+    ) =>
+        caller.OkOrRefuse(
+            await publishing.PublishAsync(
+                id,
+                request.Revision,
+                request.Reason,
+                [.. request.Move ?? []],
+                Sorted(request.Mapping),
+                caller.Viewer,
+                caller.Language
+            )
         );
-        return refusal is null ? TypedResults.Ok(view!) : caller.Refuse(refusal);
-    }
 
     /// <summary>Returns no content for a procedure that was never published here: a draft, or a shipped procedure.</summary>
     private static async Task<Results<Ok<PublicationView>, NoContent>> Latest(string id, PublishingWork publishing) =>
@@ -170,11 +168,7 @@ internal static class PublishingEndpoints
         string id,
         Asking caller,
         PublishingWork publishing
-    )
-    {
-        var (view, refusal) = await publishing.UndoAsync(id, caller.Viewer, caller.Language);
-        return refusal is null ? TypedResults.Ok(view!) : caller.Refuse(refusal);
-    }
+    ) => caller.OkOrRefuse(await publishing.UndoAsync(id, caller.Viewer, caller.Language));
 
     private static async Task<Results<Ok<Page<VersionView>>, ProblemHttpResult>> Versions(
         string id,

@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
@@ -38,6 +37,6 @@ internal static class ReminderPreviewEndpoints
             return caller.Refuse(refusal);
         var reminder = new DraftReminder(request.Of ?? "", request.Row, request.Outcomes);
         var preview = await reminders.OfAsync(document!, reminder, caller.Language, caller.Aborted);
-        return preview is null ? caller.Refuse(Refusals.NotFound) : TypedResults.Ok(preview);
+        return caller.OkOrNotFound(preview);
     }
 }

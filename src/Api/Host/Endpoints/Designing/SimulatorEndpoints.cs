@@ -198,10 +198,7 @@ internal static class SimulatorEndpoints
         SaveRequest request,
         ScenarioShelf scenarios,
         Asking caller
-    ) =>
-        await scenarios.SaveAsync(caller.Viewer, id, name, request.Scenario, caller.Aborted) is { } refusal
-            ? caller.Refuse(refusal)
-            : TypedResults.NoContent();
+    ) => caller.NoContentOrRefuse(await scenarios.SaveAsync(caller.Viewer, id, name, request.Scenario, caller.Aborted));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Delete(
         string id,

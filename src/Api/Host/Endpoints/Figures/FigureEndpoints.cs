@@ -47,10 +47,9 @@ internal static class FigureEndpoints
         Asking caller,
         FigureQueries figures
     ) =>
-        await figures.BoardAsync(caller.Viewer, new FigureQuery(unit, period, by), caller.Language, caller.Aborted)
-            is { } board
-            ? TypedResults.Ok(board)
-            : caller.Refuse(Refusals.NotFound);
+        caller.OkOrNotFound(
+            await figures.BoardAsync(caller.Viewer, new FigureQuery(unit, period, by), caller.Language, caller.Aborted)
+        );
 
     /// <param name="period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
     /// <param name="figure">the id of a figure on the board</param>
@@ -64,24 +63,21 @@ internal static class FigureEndpoints
         Asking caller,
         FigureLists lists
     ) =>
-        await lists.OfAsync(
-            caller.Viewer,
-            figure,
-            unit,
-            period,
-            missing == true,
-            cursor,
-            caller.Language,
-            cancel: caller.Aborted
-        )
-            is { } list
-            ? TypedResults.Ok(list)
-            : caller.Refuse(Refusals.NotFound);
+        caller.OkOrNotFound(
+            await lists.OfAsync(
+                caller.Viewer,
+                figure,
+                unit,
+                period,
+                missing == true,
+                cursor,
+                caller.Language,
+                cancel: caller.Aborted
+            )
+        );
 
     private static async Task<Results<Ok<HomeView>, ProblemHttpResult>> Home(Asking caller, HomeQueries home) =>
-        await home.OfAsync(caller.Viewer, caller.Language, caller.Aborted) is { } view
-            ? TypedResults.Ok(view)
-            : caller.Refuse(Refusals.NotFound);
+        caller.OkOrNotFound(await home.OfAsync(caller.Viewer, caller.Language, caller.Aborted));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Write(
         FigureEntryRequest request,
@@ -95,7 +91,7 @@ internal static class FigureEndpoints
             || request.Figure is not { Length: > 0 and <= 60 }
         )
             return caller.Refuse(Refusals.BadRequest);
-        return
+        return caller.NoContentOrRefuse(
             await entries.AddAsync(
                 caller.Viewer,
                 new(request.Unit),
@@ -106,8 +102,6 @@ internal static class FigureEndpoints
                 request.Source ?? "",
                 caller.Aborted
             )
-                is { } refusal
-            ? caller.Refuse(refusal)
-            : TypedResults.NoContent();
+        );
     }
 }

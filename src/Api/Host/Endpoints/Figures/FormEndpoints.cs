@@ -143,7 +143,7 @@ internal static class FormEndpoints
             request.Reason,
             caller.Idempotency()
         );
-        return refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
+        return caller.NoContentOrRefuse(refusal);
     }
 
     /// <summary>Resolves the requested organisation and period. Returns null if there are no such forms.</summary>

@@ -3,7 +3,6 @@ using Procedures.Api.Application.Figures.Statistics;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Figures;
 
@@ -38,13 +37,12 @@ internal static class StatisticsEndpoints
         Asking caller,
         StepStatistics queries
     ) =>
-        await queries.OfAsync(
-            caller.Viewer,
-            new(procedure, version, organisation, period),
-            caller.Language,
-            caller.Aborted
-        )
-            is { } found
-            ? TypedResults.Ok(found)
-            : caller.Refuse(Refusals.NotFound);
+        caller.OkOrNotFound(
+            await queries.OfAsync(
+                caller.Viewer,
+                new(procedure, version, organisation, period),
+                caller.Language,
+                caller.Aborted
+            )
+        );
 }

@@ -167,10 +167,7 @@ internal static class ImportEndpoints
         string? cursor,
         Asking caller,
         ImportQueries queries
-    ) =>
-        await queries.RowsAsync(caller.Viewer, number, state, cursor, caller.Language) is { } page
-            ? TypedResults.Ok(page)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await queries.RowsAsync(caller.Viewer, number, state, cursor, caller.Language));
 
     /// <summary>A workbook to correct and upload again. It is there until the import is confirmed.</summary>
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Errors(
@@ -196,7 +193,7 @@ internal static class ImportEndpoints
         if (refusal is not null)
             return caller.Refuse(refusal);
         var import = await queries.OneAsync(caller.Viewer, number, caller.Language);
-        return import is null ? caller.Refuse(Refusals.NotFound) : TypedResults.Ok(import);
+        return caller.OkOrNotFound(import);
     }
 
     private static ListKind? KindOf(string? kind) =>

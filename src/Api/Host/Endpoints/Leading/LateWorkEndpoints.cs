@@ -104,7 +104,7 @@ internal static class LateWorkEndpoints
         AnswerUrgingRequest body,
         Asking caller,
         UrgingCommands commands
-    ) => ResultOf(await commands.AnswerAsync(caller.Viewer, day, body.Answer, body.PromisedDay), caller);
+    ) => caller.NoContentOrRefuse(await commands.AnswerAsync(caller.Viewer, day, body.Answer, body.PromisedDay));
 
     private static async Task<Results<Ok<LateHandOverView>, ProblemHttpResult>> PreviewHandOver(
         [AsParameters] LateWorkQuery query,
@@ -130,7 +130,7 @@ internal static class LateWorkEndpoints
         if (FilterOf(query, caller, overdue) is not { } filter)
             return caller.Refuse(Refusals.NotFound);
         var receiver = await people.FindAsync(body.To);
-        return ResultOf(await handOver.DoAsync(caller.Viewer, filter, receiver, body.Reason), caller);
+        return caller.NoContentOrRefuse(await handOver.DoAsync(caller.Viewer, filter, receiver, body.Reason));
     }
 
     private static LateFilter? FilterOf(LateWorkQuery query, Asking caller, LateQueries overdue) =>
@@ -143,7 +143,4 @@ internal static class LateWorkEndpoints
                 ToHolders = query.Holders == true,
             }
             : null;
-
-    private static Reply ResultOf(Refusal? refusal, Asking caller) =>
-        refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
 }

@@ -34,10 +34,7 @@ internal static class LeadingEndpoints
         int id,
         Asking caller,
         UnitQueries units
-    ) =>
-        await units.PageAsync(caller.Viewer, id, caller.Language) is { } view
-            ? TypedResults.Ok(view)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await units.PageAsync(caller.Viewer, id, caller.Language));
 
     /// <param name="figure"><c>board</c> or <c>records/{kind}</c> adds those figures</param>
     /// <param name="period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
@@ -47,10 +44,7 @@ internal static class LeadingEndpoints
         string? period,
         Asking caller,
         FigureUrging followUps
-    ) =>
-        await followUps.PreviewAsync(caller.Viewer, new(id, figure, period), caller.Language) is { } preview
-            ? TypedResults.Ok(preview)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await followUps.PreviewAsync(caller.Viewer, new(id, figure, period), caller.Language));
 
     /// <param name="figure"><c>board</c> or <c>records/{kind}</c> adds those figures</param>
     /// <param name="period"><c>2026</c>, <c>2026-H1</c> or <c>2026-01-01..2026-11-20</c></param>
@@ -61,10 +55,7 @@ internal static class LeadingEndpoints
         FigureUrgingRequest body,
         Asking caller,
         FigureUrging followUps
-    ) =>
-        await followUps.SendAsync(caller.Viewer, new(id, figure, period), body) is { } refusal
-            ? caller.Refuse(refusal)
-            : TypedResults.NoContent();
+    ) => caller.NoContentOrRefuse(await followUps.SendAsync(caller.Viewer, new(id, figure, period), body));
 
     private static async Task<Results<Ok<LateListView>, ProblemHttpResult>> ListOverdue(
         int? organisation,

@@ -25,11 +25,7 @@ internal static class OutboxEndpoints
         SendAgainRequest request,
         Asking caller,
         OutboxCommands outbox
-    )
-    {
-        var (view, refusal) = await outbox.SendAgainAsync(caller.Viewer, request);
-        return refusal is null ? TypedResults.Ok(view) : caller.Refuse(refusal);
-    }
+    ) => caller.OkOrRefuse(await outbox.SendAgainAsync(caller.Viewer, request));
 
     /// <param name="state"><c>queued</c>, <c>accepted</c>, <c>bounced</c>, <c>given-up</c> or <c>no-address</c></param>
     private static async Task<Ok<Page<EnvelopeView>>> List(

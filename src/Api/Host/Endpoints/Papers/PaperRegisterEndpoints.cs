@@ -62,54 +62,51 @@ internal static class PaperRegisterEndpoints
         papers.MapGet("", Page).Describe("ListPapers", "A page of a book of papers");
         papers.MapGet("books", Books).Describe("ListPaperBooks", "The books of papers of an issuer");
         papers
-            .MapPost("note", (NoteRequest request, Asking caller, PaperCommands commands) =>
-                RespondAsync(
-                    commands.NoteAsync(
+            .MapPost("note", async (NoteRequest body, Asking caller, PaperCommands commands) =>
+                caller.OkOrRefuse(
+                    await commands.NoteAsync(
                         caller.Viewer,
-                        Place(request.Organisation, request.Series, request.Book),
+                        Place(body.Organisation, body.Series, body.Book),
                         new(
-                            request.Numbers ?? "",
-                            request.State ?? "",
-                            request.Date,
-                            request.Kind,
-                            request.About,
-                            request.Signer,
-                            request.Recipients,
-                            request.KeptAt,
-                            request.Remark,
-                            request.Sure
+                            body.Numbers ?? "",
+                            body.State ?? "",
+                            body.Date,
+                            body.Kind,
+                            body.About,
+                            body.Signer,
+                            body.Recipients,
+                            body.KeptAt,
+                            body.Remark,
+                            body.Sure
                         ),
                         caller.Idempotency()
-                    ),
-                    caller.Http
+                    )
                 )
             )
             .Describe("NotePaper", "Note what became of numbers")
             .Idempotent();
         papers
-            .MapPost("hold", (HoldRequest request, Asking caller, PaperCommands commands) =>
-                RespondAsync(
-                    commands.HoldAsync(
+            .MapPost("hold", async (HoldRequest body, Asking caller, PaperCommands commands) =>
+                caller.OkOrRefuse(
+                    await commands.HoldAsync(
                         caller.Viewer,
-                        Place(request.Organisation, request.Series, null),
-                        request.Reason,
+                        Place(body.Organisation, body.Series, null),
+                        body.Reason,
                         caller.Idempotency()
-                    ),
-                    caller.Http
+                    )
                 )
             )
             .Describe("HoldPaperNumber", "Hold the next number")
             .WithDescription("The rule `papers.hold` says how long the number is held.")
             .Idempotent();
         papers
-            .MapPost("close", (CloseRequest request, Asking caller, PaperCommands commands) =>
-                RespondAsync(
-                    commands.CloseAsync(
+            .MapPost("close", async (CloseRequest body, Asking caller, PaperCommands commands) =>
+                caller.OkOrRefuse(
+                    await commands.CloseAsync(
                         caller.Viewer,
-                        Place(request.Organisation, request.Series, request.Book),
+                        Place(body.Organisation, body.Series, body.Book),
                         caller.Idempotency()
-                    ),
-                    caller.Http
+                    )
                 )
             )
             .Describe("ClosePaperBook", "Close a book of papers")
@@ -121,77 +118,72 @@ internal static class PaperRegisterEndpoints
     private static void MapLineCommands(RouteGroupBuilder papers)
     {
         papers
-            .MapPost("cancel", (NumberRequest request, Asking caller, PaperCommands commands) =>
-                RespondAsync(
-                    commands.CancelAsync(
+            .MapPost("cancel", async (NumberRequest body, Asking caller, PaperCommands commands) =>
+                caller.OkOrRefuse(
+                    await commands.CancelAsync(
                         caller.Viewer,
-                        Place(request),
-                        request.Number ?? "",
-                        request.Reason,
+                        Place(body),
+                        body.Number ?? "",
+                        body.Reason,
                         caller.Idempotency()
-                    ),
-                    caller.Http
+                    )
                 )
             )
             .Describe("CancelPaper", "Cancel a paper that has not gone out")
             .Idempotent();
         papers
-            .MapPost("correct", (NumberRequest request, Asking caller, PaperCommands commands) =>
-                RespondAsync(
-                    commands.CorrectAsync(
+            .MapPost("correct", async (NumberRequest body, Asking caller, PaperCommands commands) =>
+                caller.OkOrRefuse(
+                    await commands.CorrectAsync(
                         caller.Viewer,
-                        Place(request),
-                        request.Number ?? "",
-                        new(request.About, request.Recipients, request.KeptAt, request.Reason),
-                        request.Version,
+                        Place(body),
+                        body.Number ?? "",
+                        new(body.About, body.Recipients, body.KeptAt, body.Reason),
+                        body.Version,
                         caller.Idempotency()
-                    ),
-                    caller.Http
+                    )
                 )
             )
             .Describe("CorrectPaperLine", "Correct a line of a book")
             .Idempotent();
         papers
-            .MapPost("revoke", (NumberRequest request, Asking caller, PaperCommands commands) =>
-                RespondAsync(
-                    commands.RevokeAsync(
+            .MapPost("revoke", async (NumberRequest body, Asking caller, PaperCommands commands) =>
+                caller.OkOrRefuse(
+                    await commands.RevokeAsync(
                         caller.Viewer,
-                        Place(request),
-                        request.Number ?? "",
-                        request.By,
+                        Place(body),
+                        body.Number ?? "",
+                        body.By,
                         caller.Idempotency()
-                    ),
-                    caller.Http
+                    )
                 )
             )
             .Describe("RevokePaper", "Note that another paper revokes one")
             .Idempotent();
         papers
-            .MapPost("drop", (NumberRequest request, Asking caller, PaperCommands commands) =>
-                RespondAsync(
-                    commands.DropAsync(
+            .MapPost("drop", async (NumberRequest body, Asking caller, PaperCommands commands) =>
+                caller.OkOrRefuse(
+                    await commands.DropAsync(
                         caller.Viewer,
-                        Place(request),
-                        request.Number ?? "",
-                        request.Reason,
+                        Place(body),
+                        body.Number ?? "",
+                        body.Reason,
                         caller.Idempotency()
-                    ),
-                    caller.Http
+                    )
                 )
             )
             .Describe("DropPaperLine", "Drop a line that was written by mistake")
             .Idempotent();
         papers
-            .MapPost("scan", (NumberRequest request, Asking caller, PaperCommands commands) =>
-                RespondAsync(
-                    commands.AttachAsync(
+            .MapPost("scan", async (NumberRequest body, Asking caller, PaperCommands commands) =>
+                caller.OkOrRefuse(
+                    await commands.AttachAsync(
                         caller.Viewer,
-                        Place(request),
-                        request.Number ?? "",
-                        request.File,
+                        Place(body),
+                        body.Number ?? "",
+                        body.File,
                         caller.Idempotency()
-                    ),
-                    caller.Http
+                    )
                 )
             )
             .Describe("AttachPaperScan", "Attach the scan of a paper from elsewhere")
@@ -220,17 +212,16 @@ internal static class PaperRegisterEndpoints
         Asking caller,
         PaperRegisterQueries queries
     ) =>
-        await queries.PageAsync(
-            caller.Viewer,
-            new(organisation, series, book, state, q, from, to),
-            cursor,
-            size ?? 50,
-            caller.Language,
-            caller.Aborted
-        )
-            is { } found
-            ? TypedResults.Ok(found)
-            : caller.Refuse(Refusals.NotFound);
+        caller.OkOrNotFound(
+            await queries.PageAsync(
+                caller.Viewer,
+                new(organisation, series, book, state, q, from, to),
+                cursor,
+                size ?? 50,
+                caller.Language,
+                caller.Aborted
+            )
+        );
 
     private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Scan(
         int? organisation,
@@ -305,16 +296,7 @@ internal static class PaperRegisterEndpoints
             ? TypedResults.Ok(await queries.BooksAsync(chosen.Issuer, caller.Language, caller.Aborted))
             : caller.Refuse(Refusals.NotFound);
 
-    private static async Task<Results<Ok<PaperActAnswer>, ProblemHttpResult>> RespondAsync(
-        Task<(PaperActAnswer? Answer, Refusal? Refusal)> act,
-        HttpContext http
-    )
-    {
-        var (answer, refusal) = await act;
-        return refusal is null ? TypedResults.Ok(answer!) : Problems.Of(refusal, http);
-    }
-
-    private static PaperPlace Place(NumberRequest request) => Place(request.Organisation, request.Series, request.Book);
+    private static PaperPlace Place(NumberRequest body) => Place(body.Organisation, body.Series, body.Book);
 
     private static PaperPlace Place(int organisation, string? series, int? book) =>
         new(new(organisation), series?.Trim() ?? "", book);

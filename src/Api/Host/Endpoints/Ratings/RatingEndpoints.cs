@@ -3,7 +3,6 @@ using Procedures.Api.Application.Ratings;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Ratings;
 
@@ -30,16 +29,15 @@ internal static class RatingEndpoints
         Asking caller,
         RatingFigures figures
     ) =>
-        await figures.OfAsync(
-            caller.Viewer,
-            QueryOf(caller, year, @object, unit, only),
-            by ?? RatingFigures.ByUnit,
-            caller.Language,
-            caller.Aborted
-        )
-            is { } view
-            ? TypedResults.Ok(view)
-            : caller.Refuse(Refusals.NotFound);
+        caller.OkOrNotFound(
+            await figures.OfAsync(
+                caller.Viewer,
+                QueryOf(caller, year, @object, unit, only),
+                by ?? RatingFigures.ByUnit,
+                caller.Language,
+                caller.Aborted
+            )
+        );
 
     /// <param name="object"><c>member</c>, <c>leader</c>, <c>collective</c> or <c>organisation</c></param>
     /// <param name="only">one group, such as <c>kind:commune</c></param>
@@ -54,18 +52,17 @@ internal static class RatingEndpoints
         Asking caller,
         RatingLists lists
     ) =>
-        await lists.OfAsync(
-            caller.Viewer,
-            QueryOf(caller, year, @object, unit, only),
-            grade,
-            underReview ?? false,
-            cursor,
-            caller.Language,
-            caller.Aborted
-        )
-            is { } page
-            ? TypedResults.Ok(page)
-            : caller.Refuse(Refusals.NotFound);
+        caller.OkOrNotFound(
+            await lists.OfAsync(
+                caller.Viewer,
+                QueryOf(caller, year, @object, unit, only),
+                grade,
+                underReview ?? false,
+                cursor,
+                caller.Language,
+                caller.Aborted
+            )
+        );
 
     /// <summary>The rule <c>award.run</c> gives the number of excellent years.</summary>
     private static async Task<Results<Ok<Page<DueAwardView>>, ProblemHttpResult>> Due(
@@ -75,16 +72,15 @@ internal static class RatingEndpoints
         Asking caller,
         RatingLists lists
     ) =>
-        await lists.DueAsync(
-            caller.Viewer,
-            QueryOf(caller, year, null, unit, null),
-            cursor,
-            caller.Language,
-            caller.Aborted
-        )
-            is { } page
-            ? TypedResults.Ok(page)
-            : caller.Refuse(Refusals.NotFound);
+        caller.OkOrNotFound(
+            await lists.DueAsync(
+                caller.Viewer,
+                QueryOf(caller, year, null, unit, null),
+                cursor,
+                caller.Language,
+                caller.Aborted
+            )
+        );
 
     /// <summary>Without a year: that of the case clock.</summary>
     private static RatingQuery QueryOf(Asking caller, int? year, string? @object, int? unit, string? only) =>

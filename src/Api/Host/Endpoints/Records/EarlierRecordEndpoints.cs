@@ -40,7 +40,7 @@ internal static class EarlierRecordEndpoints
         var found = records.Find(kind) is { } known
             ? await records.ListAsync(caller.Viewer, known, subject ?? 0, caller.Language)
             : null;
-        return found is null ? caller.Refuse(Refusals.NotFound) : TypedResults.Ok(found);
+        return caller.OkOrNotFound(found);
     }
 
     private static Task<Results<NoContent, ProblemHttpResult>> Enter(
@@ -70,6 +70,6 @@ internal static class EarlierRecordEndpoints
     )
     {
         var refusal = kind is null ? Refusals.NotFound : await write(kind);
-        return refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
+        return caller.NoContentOrRefuse(refusal);
     }
 }

@@ -2,7 +2,6 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Records;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Records;
 
@@ -28,10 +27,7 @@ internal static class RecordEndpoints
         string? period,
         Asking caller,
         RecordQueries records
-    ) =>
-        await records.BooksAsync(caller.Viewer, id, period, caller.Language, caller.Aborted) is { } kinds
-            ? TypedResults.Ok(kinds)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await records.BooksAsync(caller.Viewer, id, period, caller.Language, caller.Aborted));
 
     private static async Task<Results<Ok<RecordListView>, ProblemHttpResult>> List(
         int id,
@@ -42,8 +38,12 @@ internal static class RecordEndpoints
         Asking caller,
         RecordQueries records
     ) =>
-        await records.ListAsync(caller.Viewer, new(id, record, period, figure, cursor), caller.Language, caller.Aborted)
-            is { } list
-            ? TypedResults.Ok(list)
-            : caller.Refuse(Refusals.NotFound);
+        caller.OkOrNotFound(
+            await records.ListAsync(
+                caller.Viewer,
+                new(id, record, period, figure, cursor),
+                caller.Language,
+                caller.Aborted
+            )
+        );
 }

@@ -58,10 +58,7 @@ internal static class OrganisationEndpoints
         int id,
         Asking caller,
         OrganisationQueries queries
-    ) =>
-        await queries.CountedAsync(caller.Viewer, new OrganisationId(id), caller.Language) is { } found
-            ? TypedResults.Ok(found)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await queries.CountedAsync(caller.Viewer, new OrganisationId(id), caller.Language));
 
     private static async Task<Results<Ok<MemberPageView>, ProblemHttpResult>> Member(
         int id,

@@ -75,10 +75,7 @@ internal static class ProposalEndpoints
                     DeclineRequest request,
                     Asking caller,
                     ProposalCommands commands
-                ) =>
-                    await commands.DeclineAsync(caller.Viewer, id, request.Reason) is { } refusal
-                        ? caller.Refuse(refusal)
-                        : TypedResults.NoContent()
+                ) => caller.NoContentOrRefuse(await commands.DeclineAsync(caller.Viewer, id, request.Reason))
             )
             .Describe("DeclineProposal", "Decline a proposed correction");
     }

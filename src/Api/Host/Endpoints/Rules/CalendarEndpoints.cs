@@ -43,9 +43,9 @@ internal static class CalendarEndpoints
         int? year,
         int? organisation
     ) =>
-        await calendars.YearAsync(caller.Viewer, year ?? clock.Today.Year, organisation, caller.Language) is { } view
-            ? TypedResults.Ok(view)
-            : caller.Refuse(Refusals.NotFound);
+        caller.OkOrNotFound(
+            await calendars.YearAsync(caller.Viewer, year ?? clock.Today.Year, organisation, caller.Language)
+        );
 
     private static async Task<Results<Ok<CalendarPreview>, ProblemHttpResult>> Preview(
         CalendarRequest request,
@@ -81,10 +81,7 @@ internal static class CalendarEndpoints
         string id,
         Asking caller,
         CalendarCommands calendars
-    ) =>
-        await calendars.ChangeAsync(id, caller.Language) is { } change
-            ? TypedResults.Ok(change)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await calendars.ChangeAsync(id, caller.Language));
 
     private static Results<Accepted<CalendarChangeView>, ProblemHttpResult> ResultOf(
         (CalendarChangeView? Change, Procedures.Running.Refusal? Refusal) answer,

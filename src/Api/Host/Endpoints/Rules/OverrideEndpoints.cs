@@ -116,10 +116,7 @@ internal static class OverrideEndpoints
         string key,
         Asking caller,
         OverrideQueries queries
-    ) =>
-        await queries.FindAsync(caller.Viewer, kind, key, caller.Language) is { } rule
-            ? TypedResults.Ok(rule)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await queries.FindAsync(caller.Viewer, kind, key, caller.Language));
 
     private static Results<Ok<OverrideFormView>, ProblemHttpResult> Form(
         string kind,
@@ -192,10 +189,7 @@ internal static class OverrideEndpoints
         int entry,
         Asking caller,
         OverrideCommands commands
-    ) =>
-        await commands.KeepAsync(caller.Viewer, kind, key, entry) is { } refusal
-            ? caller.Refuse(refusal)
-            : TypedResults.NoContent();
+    ) => caller.NoContentOrRefuse(await commands.KeepAsync(caller.Viewer, kind, key, entry));
 
     /// <summary>Send the values that still hold.</summary>
     private static async Task<Results<Ok<ValuesConfirmed>, ProblemHttpResult>> Confirm(

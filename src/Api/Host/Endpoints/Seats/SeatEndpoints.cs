@@ -58,9 +58,7 @@ internal static class SeatEndpoints
     )
     {
         var change = new SeatChange(EntriesOf(request.Seats), EntriesOf(request.Replaces), request.Reason);
-        return await commands.SaveAsync(caller.Viewer, change, caller.Idempotency()) is { } refusal
-            ? caller.Refuse(refusal)
-            : TypedResults.NoContent();
+        return caller.NoContentOrRefuse(await commands.SaveAsync(caller.Viewer, change, caller.Idempotency()));
     }
 
     private static ImmutableArray<SeatEntry> EntriesOf(SeatRequest?[]? seats) =>

@@ -24,11 +24,7 @@ internal static class RolloutEndpoints
         RolloutChange change,
         Asking caller,
         RolloutPreviews previews
-    )
-    {
-        var (preview, refusal) = await previews.OfAsync(change, caller.Language);
-        return refusal is null ? TypedResults.Ok(preview!) : caller.Refuse(refusal);
-    }
+    ) => caller.OkOrRefuse(await previews.OfAsync(change, caller.Language));
 
     private static async Task<Results<Ok<RolloutView>, ProblemHttpResult>> Change(
         RolloutChange change,

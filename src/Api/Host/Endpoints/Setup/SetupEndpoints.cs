@@ -5,7 +5,6 @@ using Procedures.Api.Application.Setup;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Setup;
 
@@ -62,20 +61,13 @@ internal static class SetupEndpoints
         TrialRequest request,
         Asking caller,
         MailTrial trial
-    )
-    {
-        var (answer, refusal) = await trial.SendAsync(caller.Viewer, request.Address, caller.Language);
-        return refusal is null ? TypedResults.Ok(answer!) : caller.Refuse(refusal);
-    }
+    ) => caller.OkOrRefuse(await trial.SendAsync(caller.Viewer, request.Address, caller.Language));
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> Books(
         int organisation,
         Asking caller,
         PaperBookCommands commands
-    ) =>
-        await commands.ListAsync(new(organisation), caller.Language) is { } found
-            ? TypedResults.Ok(found)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await commands.ListAsync(new(organisation), caller.Language));
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> SetBooks(
         int organisation,
@@ -119,9 +111,7 @@ internal static class SetupEndpoints
     {
         var isChosen = fromNextPeriod is not null || pilots is { Length: > 0 };
         var choice = isChosen ? new FirstDayChoice(fromNextPeriod ?? false, pilots ?? []) : null;
-        return await queries.PreviewAsync(procedure, day, caller.Language, choice) is { } found
-            ? TypedResults.Ok(found)
-            : caller.Refuse(Refusals.NotFound);
+        return caller.OkOrNotFound(await queries.PreviewAsync(procedure, day, caller.Language, choice));
     }
 
     /// <summary>

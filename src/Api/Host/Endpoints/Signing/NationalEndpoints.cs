@@ -46,10 +46,7 @@ internal static class NationalEndpoints
         string id,
         Asking caller,
         NationalQueries queries
-    ) =>
-        await queries.ReadAsync(caller.Viewer, id, caller.Language) is { } view
-            ? TypedResults.Ok(view)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await queries.ReadAsync(caller.Viewer, id, caller.Language));
 
     /// <summary>Stores the draft from the step's saved form.</summary>
     private static async Task<Results<Ok<NationalPaperView>, ProblemHttpResult>> StoreDraft(

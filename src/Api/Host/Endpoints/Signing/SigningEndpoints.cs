@@ -42,10 +42,7 @@ internal static class SigningEndpoints
         int id,
         Asking caller,
         SigningSwitch signing
-    ) =>
-        await signing.ReadAsync(caller.Viewer, new(id), caller.Language) is { } view
-            ? TypedResults.Ok(view)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await signing.ReadAsync(caller.Viewer, new(id), caller.Language));
 
     /// <summary>
     /// With <c>on</c> and <c>national</c>, the organisation issues its papers in the national system. Completing
@@ -57,11 +54,10 @@ internal static class SigningEndpoints
         Asking caller,
         SigningSwitch signing
     ) =>
-        ResultOf(
+        caller.NoContentOrRefuse(
             request.On is { } on
                 ? await signing.SetAsync(caller.Viewer, new(id), on, request.National)
-                : Refusals.BadRequest,
-            caller.Http
+                : Refusals.BadRequest
         );
 
     private static async Task<Ok<PapersToApproveView>> Waiting(Asking caller, ApprovalQueries queries) =>
@@ -71,32 +67,26 @@ internal static class SigningEndpoints
         string id,
         Asking caller,
         ApprovalQueries queries
-    ) =>
-        await queries.ReadAsync(caller.Viewer, id, caller.Language) is { } view
-            ? TypedResults.Ok(view)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await queries.ReadAsync(caller.Viewer, id, caller.Language));
 
     /// <summary><c>items</c> are ids of work items. Each step's draft is used, so save its form first.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Submit(
         SubmitPapersRequest request,
         Asking caller,
         SubmitCommands commands
-    ) => ResultOf(await commands.SubmitAsync(caller.Viewer, request.Items ?? []), caller.Http);
+    ) => caller.NoContentOrRefuse(await commands.SubmitAsync(caller.Viewer, request.Items ?? []));
 
     /// <summary><c>items</c> are the ids that <c>GET /api/signing</c> lists.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Approve(
         ApprovePapersRequest request,
         Asking caller,
         ApprovalCommands commands
-    ) => ResultOf(await commands.ApproveAsync(caller.Viewer, request.Items ?? [], request.Reason), caller.Http);
+    ) => caller.NoContentOrRefuse(await commands.ApproveAsync(caller.Viewer, request.Items ?? [], request.Reason));
 
     /// <summary><c>items</c> are the ids that <c>GET /api/signing</c> lists.</summary>
     private static async Task<Results<NoContent, ProblemHttpResult>> Return(
         ReturnPapersRequest request,
         Asking caller,
         ApprovalCommands commands
-    ) => ResultOf(await commands.ReturnAsync(caller.Viewer, request.Items ?? [], request.Reason), caller.Http);
-
-    private static Results<NoContent, ProblemHttpResult> ResultOf(Refusal? refusal, HttpContext http) =>
-        refusal is null ? TypedResults.NoContent() : Problems.Of(refusal, http);
+    ) => caller.NoContentOrRefuse(await commands.ReturnAsync(caller.Viewer, request.Items ?? [], request.Reason));
 }

@@ -50,19 +50,13 @@ internal static class SittingEndpoints
         Guid id,
         Asking caller,
         SittingQueries sittings
-    ) =>
-        await sittings.AgendaAsync(caller.Viewer, new(id), caller.Language) is { } agenda
-            ? TypedResults.Ok(agenda)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await sittings.AgendaAsync(caller.Viewer, new(id), caller.Language));
 
     private static async Task<Results<Ok<WaitingVotesView>, ProblemHttpResult>> Waiting(
         Guid id,
         Asking caller,
         SittingQueries sittings
-    ) =>
-        await sittings.WaitingAsync(caller.Viewer, new(id), caller.Language) is { } waiting
-            ? TypedResults.Ok(waiting)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await sittings.WaitingAsync(caller.Viewer, new(id), caller.Language));
 
     private static async Task<Results<Ok<SittingAgendaView>, ProblemHttpResult>> Add(
         Guid id,

@@ -6,7 +6,6 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.Viewing;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.TwoPeople;
 
@@ -59,10 +58,7 @@ internal static class ApprovalEndpoints
         string? cursor,
         Asking caller,
         UserQueries users
-    ) =>
-        await users.ConcerningAsync(caller.Viewer, act, cursor, caller.Language) is { } entries
-            ? TypedResults.Ok(entries)
-            : caller.Refuse(Refusals.NotFound);
+    ) => caller.OkOrNotFound(await users.ConcerningAsync(caller.Viewer, act, cursor, caller.Language));
 
     /// <summary>The answer has any one-time passwords in <c>accounts</c>.</summary>
     private static async Task<Results<Ok<ApprovalAnswer>, ProblemHttpResult>> Approve(
@@ -97,26 +93,20 @@ internal static class ApprovalEndpoints
         DeclineApprovalRequest request,
         Asking caller,
         RequestCommands requests
-    ) =>
-        await requests.DeclineAsync(caller.Viewer, number, request.Reason) is { } refusal
-            ? caller.Refuse(refusal)
-            : TypedResults.NoContent();
+    ) => caller.NoContentOrRefuse(await requests.DeclineAsync(caller.Viewer, number, request.Reason));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Withdraw(
         int number,
         Asking caller,
         RequestCommands requests
-    ) =>
-        await requests.WithdrawAsync(caller.Viewer, number) is { } refusal
-            ? caller.Refuse(refusal)
-            : TypedResults.NoContent();
+    ) => caller.NoContentOrRefuse(await requests.WithdrawAsync(caller.Viewer, number));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ConfirmAccount(
         ConfirmAccountRequest request,
         Asking caller,
         Confirmations confirmations
     ) =>
-        await confirmations.ConfirmAsync(ActingUser.Of(caller.Viewer), request.UserName, request.Code) is { } refusal
-            ? caller.Refuse(refusal)
-            : TypedResults.NoContent();
+        caller.NoContentOrRefuse(
+            await confirmations.ConfirmAsync(ActingUser.Of(caller.Viewer), request.UserName, request.Code)
+        );
 }

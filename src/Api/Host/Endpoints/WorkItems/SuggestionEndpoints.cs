@@ -37,9 +37,9 @@ internal static class SuggestionEndpoints
                     Asking caller,
                     SuggestedWork commands
                 ) =>
-                    await commands.DismissAsync(caller.Viewer, id, request.Reason, caller.Aborted) is { } refusal
-                        ? caller.Refuse(refusal)
-                        : TypedResults.NoContent()
+                    caller.NoContentOrRefuse(
+                        await commands.DismissAsync(caller.Viewer, id, request.Reason, caller.Aborted)
+                    )
             )
             .Describe("DismissSuggestion", "Dismiss a suggestion with a reason");
     }

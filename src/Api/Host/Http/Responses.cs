@@ -1,0 +1,22 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Storage.Running;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Http;
+
+/// <summary>Turns the result of a query or a command into a response.</summary>
+internal static class Responses
+{
+    public static Results<Ok<T>, ProblemHttpResult> OkOrNotFound<T>(this Asking caller, T? view)
+        where T : class => view is null ? caller.Refuse(Refusals.NotFound) : TypedResults.Ok(view);
+
+    public static Results<Ok<T>, ProblemHttpResult> OkOrRefuse<T>(
+        this Asking caller,
+        (T? View, Refusal? Refusal) result
+    )
+        where T : class => result.Refusal is { } refusal ? caller.Refuse(refusal) : TypedResults.Ok(result.View!);
+
+    public static Results<NoContent, ProblemHttpResult> NoContentOrRefuse(this Asking caller, Refusal? refusal) =>
+        refusal is null ? TypedResults.NoContent() : caller.Refuse(refusal);
+}
