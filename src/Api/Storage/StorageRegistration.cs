@@ -117,7 +117,6 @@ public static class StorageRegistration
         services.AddSingleton<InboxStore>();
         services.AddSingleton<SheetStore>();
         services.AddSingleton<InstanceStore>();
-        services.AddSingleton<OrganisationStore>();
         services.AddSingleton<BulkRegister>();
         services.AddSingleton<CaseStore>();
         services.AddSingleton<CircleStore>();

@@ -14,7 +14,7 @@ public sealed record AccessChange(
     ImmutableArray<PersonId> Concerned
 )
 {
-    /// <summary>A hash of content that the lines only sum up, such as a drawing.</summary>
+    /// <summary>A hash of content that the lines only sum up, such as a workflow.</summary>
     public string? Fingerprint { get; init; }
 
     /// <summary>Where each person concerned will work. Null if their present posts say so.</summary>
@@ -77,9 +77,11 @@ public sealed class AccessRequestStore(IDatabase database)
     public Task<string> ActAsync(int number) => database.SingleAsync(ReadAct.With(number), row => row.Text(0));
 
     /// <summary>Returns the number of an identical request that is already waiting, if any.</summary>
-    public static async Task<int?> FindSameAsync(ITransaction session, AccessRequest request, string act) =>
+    public static async Task<int?> FindSameAsync(ITransaction transaction, AccessRequest request, string act) =>
         (
-            await session.ListAsync(ReadSame.With(request.By, act, request.Change.ToJson()), row => row.IntOrNull(0))
+            await transaction.ListAsync(ReadSame.With(request.By, act, request.Change.ToJson()), row =>
+                row.IntOrNull(0)
+            )
         ).FirstOrDefault();
 
     public static Call Adding(AccessRequest request, string act) =>

@@ -26,7 +26,7 @@ public sealed record Account(
 
     public SecondFactor? SecondFactor { get; init; }
 
-    /// <summary>The e-mail address or phone number that gets the code for a forgotten password. The owner has confirmed it.</summary>
+    /// <summary>The email address or phone number that gets the code for a forgotten password. The owner has confirmed it.</summary>
     public string? RecoveryAddress { get; init; }
 
     /// <summary>While this is set, the account opens no restricted content.</summary>
@@ -81,7 +81,7 @@ public sealed class AccountStore(IDatabase database)
     private static readonly Statement ReadVersion = new(
         "select (select coalesce(max(number), 0) from administration_acts), (select count(*) from accounts where one_time)"
     );
-    private static readonly Statement InOrder = new(
+    private static readonly Statement DemoAccounts = new(
         $"select {Columns} where a.place > 0 order by a.place limit $1:int"
     );
     private static readonly Statement Put = new(
@@ -116,9 +116,9 @@ public sealed class AccountStore(IDatabase database)
     public async Task<Account?> FindAsync(string issuer, string sub, CancellationToken cancel = default) =>
         await OneAsync(BySubject.With(issuer, sub), cancel);
 
-    /// <summary>The e-mail address of everybody who has an account.</summary>
-    public static async Task<List<AccountAddress>> AddressesAsync(ITransaction session) =>
-        await session.ListAsync(ReadAddresses.With(), row => new AccountAddress(
+    /// <summary>The email address of everybody who has an account.</summary>
+    public static async Task<List<AccountAddress>> AddressesAsync(ITransaction transaction) =>
+        await transaction.ListAsync(ReadAddresses.With(), row => new AccountAddress(
             row.Person(0),
             row.Text(1),
             row.Organisation(2),
@@ -167,7 +167,7 @@ public sealed class AccountStore(IDatabase database)
 
     /// <summary>The accounts of the demo, in the order in which a visitor wants them.</summary>
     public async Task<ImmutableArray<Account>> DemoAsync(int limit = 200, CancellationToken cancel = default) =>
-        [.. await database.ListAsync(InOrder.With(limit), Read, cancel)];
+        [.. await database.ListAsync(DemoAccounts.With(limit), Read, cancel)];
 
     /// <summary>Returns the sign-in names of these persons. A person without one is left out.</summary>
     public async Task<IReadOnlyDictionary<PersonId, string>> UserNamesAsync(
@@ -220,21 +220,21 @@ public sealed class AccountStore(IDatabase database)
         );
 
     /// <summary>Builds a query that reads a person's accounts inside a transaction.</summary>
-    internal static Query Reading(PersonId person, Action<Account> each) =>
-        new(ByPerson.With(person), row => each(Read(row)));
+    internal static Query Reading(PersonId person, Action<Account> onAccount) =>
+        new(ByPerson.With(person), row => onAccount(Read(row)));
 
-    public static Query Reading(string userName, Action<Account> each) =>
-        new(ByName.With(Key(userName)), row => each(Read(row)));
+    public static Query Reading(string userName, Action<Account> onAccount) =>
+        new(ByName.With(Key(userName)), row => onAccount(Read(row)));
 
-    internal static Query Reading(string issuer, string sub, Action<Account> each) =>
-        new(BySubject.With(issuer, sub), row => each(Read(row)));
+    internal static Query Reading(string issuer, string sub, Action<Account> onAccount) =>
+        new(BySubject.With(issuer, sub), row => onAccount(Read(row)));
 
-    /// <summary>For reads that know only the person: calls back if his account opens no restricted content.</summary>
+    /// <summary>For reads that know only the person: calls back if their account opens no restricted content.</summary>
     internal static Query IfUnconfirmed(PersonId person, Action then) => new(ReadUnconfirmed.With(person), _ => then());
 
-    internal static Query ReadingAll(Action<Account> each) => new(All.With(), row => each(Read(row)));
+    internal static Query ReadingAll(Action<Account> onAccount) => new(All.With(), row => onAccount(Read(row)));
 
-    /// <summary>Normalizes a user name for storing and comparing, however the keyboard encodes its letters.</summary>
+    /// <summary>Normalises a user name for storing and comparing, however the keyboard encodes its letters.</summary>
     public static string Key(string userName) =>
         Credentials
             .Normalized(string.Concat(userName.Where(letter => !char.IsControl(letter) && !char.IsSurrogate(letter))))

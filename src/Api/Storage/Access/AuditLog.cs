@@ -68,13 +68,13 @@ public static class AuditLog
 
     /// <summary>Makes other acts wait until this transaction ends. Call it before reading what the act depends on.</summary>
     /// <returns>the number that the next entry will get</returns>
-    public static Task<int> LockAsync(ITransaction session) => Chain.TakeNumbersAsync(session, 0);
+    public static Task<int> LockAsync(ITransaction transaction) => Chain.TakeNumbersAsync(transaction, 0);
 
     /// <summary>Takes the lock, numbers the entries and returns their rows for the commit. The transaction must run alone.</summary>
     /// <param name="by">null: the server itself</param>
     /// <param name="idempotency">is stored with the first entry</param>
     public static async Task<Call[]> AddingAsync(
-        ITransaction session,
+        ITransaction transaction,
         Instant at,
         PersonId? by,
         string byName,
@@ -82,7 +82,7 @@ public static class AuditLog
         Idempotency? idempotency = null
     )
     {
-        var first = await Chain.TakeNumbersAsync(session, entries.Count);
+        var first = await Chain.TakeNumbersAsync(transaction, entries.Count);
         return
         [
             .. entries.Select(
@@ -93,24 +93,24 @@ public static class AuditLog
     }
 
     public static async Task<Call> AddingAsync(
-        ITransaction session,
+        ITransaction transaction,
         Instant at,
         PersonId? by,
         string byName,
         IAuditAct act,
         AuditLogEntry entry,
         Idempotency? idempotency = null
-    ) => (await AddingAsync(session, at, by, byName, [(act, entry)], idempotency))[0];
+    ) => (await AddingAsync(transaction, at, by, byName, [(act, entry)], idempotency))[0];
 
     /// <summary>Writes one entry before the transaction commits. The entry is committed or rolled back with it.</summary>
     public static async Task WriteAsync(
-        ITransaction session,
+        ITransaction transaction,
         Instant at,
         PersonId? by,
         string byName,
         IAuditAct act,
         AuditLogEntry entry
-    ) => await session.WriteAsync([await AddingAsync(session, at, by, byName, act, entry)]);
+    ) => await transaction.WriteAsync([await AddingAsync(transaction, at, by, byName, act, entry)]);
 
     /// <summary>Commits the entry of an act that changes nothing else, such as an export.</summary>
     public static Task CommitAsync(
@@ -123,9 +123,9 @@ public static class AuditLog
         CancellationToken cancel = default
     ) =>
         database.RunAsync(
-            async session =>
+            async transaction =>
             {
-                await session.CommitAsync([await AddingAsync(session, at, by, byName, act, entry)]);
+                await transaction.CommitAsync([await AddingAsync(transaction, at, by, byName, act, entry)]);
                 return true;
             },
             alone: true,
@@ -164,8 +164,8 @@ public static class AuditLog
         );
 
     /// <summary>Reads the entry that an earlier identical request wrote: the hash of its content, and whom it was about.</summary>
-    public static Query Answered(Idempotency idempotency, Action<string?, PersonId, OrganisationId?> each) =>
+    public static Query Answered(Idempotency idempotency, Action<string?, PersonId, OrganisationId?> onEntry) =>
         new(ReadKey.With(idempotency.User, idempotency.Route, idempotency.Key), row =>
-            each(row.TextOrNull(0), row.Person(1), row.OrganisationOrNull(2))
+            onEntry(row.TextOrNull(0), row.Person(1), row.OrganisationOrNull(2))
         );
 }

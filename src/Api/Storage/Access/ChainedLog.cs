@@ -11,7 +11,7 @@ namespace Procedures.Api.Storage.Access;
 /// </summary>
 internal sealed class ChainedLog
 {
-    private const int Block = 2_000;
+    private const int BlockSize = 2_000;
 
     private static readonly Statement ReadCounter = new(
         "select last from case_numbers where prefix = $1:text and year = 0"
@@ -45,7 +45,7 @@ internal sealed class ChainedLog
             $"insert into {table} ({names}, hash) values ({values}, sha256({previous} || ${columns.Length + 2}))",
             [.. types, Bytes, Bytes]
         );
-        readBlock = new($"select {names}, hash from {table} where number > $1:int order by number limit {Block}");
+        readBlock = new($"select {names}, hash from {table} where number > $1:int order by number limit {BlockSize}");
         readHash = new($"select hash from {table} where number = $1:int");
         setHash = new($"update {table} set hash = $2:bytes where number = $1:int");
     }
@@ -54,7 +54,8 @@ internal sealed class ChainedLog
     public string[] Encrypted { get; init; } = [];
 
     /// <summary>Returns the first of the numbers. Other writers wait until this transaction ends.</summary>
-    public Task<int> TakeNumbersAsync(ITransaction session, int count) => session.TakeNumbersAsync(counter, 0, count);
+    public Task<int> TakeNumbersAsync(ITransaction transaction, int count) =>
+        transaction.TakeNumbersAsync(counter, 0, count);
 
     /// <summary>Rows must be written in the order of their numbers.</summary>
     public Call Adding(params object?[] values)
@@ -92,12 +93,12 @@ internal sealed class ChainedLog
         if (await settings.GetAsync(unchainedSetting, cancel) is null)
             return;
         await database.RunAsync(
-            async session =>
+            async transaction =>
             {
-                await TakeNumbersAsync(session, 0);
-                await foreach (var block in LinksAsync(session.ReadAsync))
-                    await session.WriteAsync([.. block.Select(link => setHash.With(link.Number, link.Computed))]);
-                await session.CommitAsync([DropSetting.With(unchainedSetting)]);
+                await TakeNumbersAsync(transaction, 0);
+                await foreach (var block in LinksAsync(transaction.ReadAsync))
+                    await transaction.WriteAsync([.. block.Select(link => setHash.With(link.Number, link.Computed))]);
+                await transaction.CommitAsync([DropSetting.With(unchainedSetting)]);
                 return true;
             },
             alone: true,

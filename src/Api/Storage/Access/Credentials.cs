@@ -7,7 +7,7 @@ public static class Credentials
     /// <summary>Returns a new stamp. Sessions with any other stamp are signed out.</summary>
     public static string NewStamp() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
 
-    /// <summary>Normalizes Unicode text. One keyboard types ế as one character, another as a letter with one or two combining marks.</summary>
+    /// <summary>Normalises Unicode text. One keyboard types ế as one character, another as a letter with one or two combining marks.</summary>
     public static string Normalized(string typed)
     {
         try
@@ -17,6 +17,6 @@ public static class Credentials
         catch (ArgumentException)
         {
             return typed;
-        } // half a letter
+        } // the text has an unpaired surrogate
     }
 }

@@ -51,14 +51,14 @@ public sealed class SessionStore(IDatabase database)
 
     /// <summary>
     /// Updates the session's last request. A failed or slow write does not throw, so people can keep reading while the disk is full or the
-    /// standby is away.
+    /// standby is unavailable.
     /// </summary>
     public async Task<bool> TryTouchAsync(string id, Instant now)
     {
-        using var patience = new CancellationTokenSource(LongestTouch);
+        using var timeout = new CancellationTokenSource(LongestTouch);
         try
         {
-            await database.WriteAsync([PutSeen.With(id, now)], patience.Token);
+            await database.WriteAsync([PutSeen.With(id, now)], timeout.Token);
             return true;
         }
         catch (Exception failure) when (failure is DbException or OperationCanceledException)

@@ -3,7 +3,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Access;
 
 /// <summary>
-/// Somebody other than the owner may control the account: he has seen its password, or could read the code that replaced it.
+/// Somebody other than the owner may control the account: they have seen its password, or could read the code that replaced it.
 /// It is stored as JSON, so its names never change.
 /// </summary>
 /// <param name="SeenBy">who was shown the password; null if nobody with an account was</param>

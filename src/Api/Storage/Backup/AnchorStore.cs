@@ -49,7 +49,7 @@ public sealed class AnchorStore(IDatabase database)
     private static readonly Statement ReadPage = new(
         "select until, entries, cases, hash, audit_log_end, access_log_end from anchors where until < $1:long order by until desc limit $2:int"
     );
-    private static readonly Statement ReadStretch = new(
+    private static readonly Statement ReadPeriod = new(
         "select case_id, number, hash from case_events where at >= $1:long and at < $2:long order by case_id, number"
     )
     {
@@ -81,7 +81,7 @@ public sealed class AnchorStore(IDatabase database)
         var since = last?.Until ?? Beginning;
         await database.ReadAsync(
             cancel,
-            new Query(ReadStretch.With(since, until), row => seal.Add(row.Case(0), row.Int(1), row.Bytes(2))),
+            new Query(ReadPeriod.With(since, until), row => seal.Add(row.Case(0), row.Int(1), row.Bytes(2))),
             new Query(ReadPapers.With(since, until), row => seal.AddHash(row.Bytes(0)))
         );
         var auditEnd = await AuditLog.Chain.LastNumberAsync(database, cancel);
@@ -134,19 +134,19 @@ public sealed class AnchorStore(IDatabase database)
         );
         foreach (var (seal, anchor) in seals.Zip(anchors))
             await AddLogsAsync(seal, anchor.LogEnds, cancel);
-        var again = seals.Select(seal => seal.Close()).ToArray();
+        var recomputed = seals.Select(seal => seal.Close()).ToArray();
         foreach (var seal in seals)
             seal.Dispose();
         return new(
             anchors.Count,
-            again.Sum(anchor => anchor.Entries),
-            [.. anchors.Where((anchor, index) => !anchor.Hash.AsSpan().SequenceEqual(again[index].Hash.AsSpan()))]
+            recomputed.Sum(anchor => anchor.Entries),
+            [.. anchors.Where((anchor, index) => !anchor.Hash.AsSpan().SequenceEqual(recomputed[index].Hash.AsSpan()))]
         );
 
         Seal SealOf(long at)
         {
-            var place = Array.BinarySearch(ends, at);
-            return seals[place >= 0 ? place + 1 : ~place];
+            var position = Array.BinarySearch(ends, at);
+            return seals[position >= 0 ? position + 1 : ~position];
         }
     }
 

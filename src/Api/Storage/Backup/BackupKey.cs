@@ -8,14 +8,14 @@ namespace Procedures.Api.Storage.Backup;
 public sealed class BackupKey(IConfiguration configuration)
 {
     private const string Setting = "Backup:Key";
-    private const int Least = 24;
+    private const int LeastLength = 24;
 
     public string? Value { get; } =
         configuration[Setting] is not { Length: > 0 } key ? null
-        : key.Length >= Least ? key
+        : key.Length >= LeastLength ? key
         : throw new ConfigurationFaultException(
-            $"{Setting}: khóa cần ít nhất {Least} ký tự; một khóa tốt: openssl rand -base64 32.",
-            $"{Setting}: a key has {Least} characters at least; a good one: openssl rand -base64 32."
+            $"{Setting}: khóa cần ít nhất {LeastLength} ký tự; một khóa tốt: openssl rand -base64 32.",
+            $"{Setting}: a key has {LeastLength} characters at least; a good one: openssl rand -base64 32."
         );
 
     public bool IsSet => Value is not null;

@@ -21,10 +21,10 @@ internal sealed record BackupTable(string Name, string[] Columns, Column[] Types
         );
     }
 
-    public IEnumerable<object?[]> Rows(DbConnection connection, DbTransaction moment)
+    public IEnumerable<object?[]> Rows(DbConnection connection, DbTransaction snapshot)
     {
         using var command = connection.CreateCommand();
-        command.Transaction = moment;
+        command.Transaction = snapshot;
         command.CommandText = $"select {string.Join(", ", Columns)} from {Name}";
         command.CommandTimeout = 0;
         using var reader = command.ExecuteReader();
@@ -39,10 +39,10 @@ internal sealed record BackupTable(string Name, string[] Columns, Column[] Types
 
     private static Column ColumnOf(IProperty column)
     {
-        var own = Nullable.GetUnderlyingType(column.ClrType) ?? column.ClrType;
-        if (own == typeof(CaseId))
+        var declared = Nullable.GetUnderlyingType(column.ClrType) ?? column.ClrType;
+        if (declared == typeof(CaseId))
             return Column.Case;
-        var stored = column.GetTypeMapping().Converter?.ProviderClrType ?? own;
+        var stored = column.GetTypeMapping().Converter?.ProviderClrType ?? declared;
         return Type.GetTypeCode(Nullable.GetUnderlyingType(stored) ?? stored) switch
         {
             TypeCode.Int32 => Column.Int,

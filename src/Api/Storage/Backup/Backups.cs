@@ -11,11 +11,11 @@ namespace Procedures.Api.Storage.Backup;
 /// <summary>
 /// Writes and restores backups. A backup is a SQLite file for either kind of database. It needs no tools on the server, can be verified in
 /// place, and can be restored into either kind. It is a snapshot, and writing it blocks nobody. It is encrypted if the settings have a key.
-/// A database with need-to-know cases cannot be backed up without a key.
+/// A database with restricted cases cannot be backed up without a key.
 /// </summary>
 public sealed class Backups
 {
-    private const string Log = "-wal";
+    private const string LogSuffix = "-wal";
 
     private readonly IStore store;
     private readonly BackupKey key;
@@ -38,7 +38,7 @@ public sealed class Backups
     );
 
     /// <summary>Writes the file completely or not at all. Never overwrites another file.</summary>
-    /// <param name="forTests">makes a copy for trying the program out, without need-to-know cases, keys and passwords</param>
+    /// <param name="forTests">makes a copy for trying the program out, without restricted cases, keys and passwords</param>
     /// <returns>advice about the key, for whoever keeps the file</returns>
     public async Task<Text> WriteAsync(string file, bool forTests = false, CancellationToken cancel = default)
     {
@@ -61,18 +61,20 @@ public sealed class Backups
         {
             Directory.CreateDirectory(Path.GetDirectoryName(file)!);
             if (key.IsSet || forTests)
-                await WorkFolders.WithFileAsync(store, clear => WriteThroughAsync(clear, part, forTests, cancel));
+                await WorkFolders.WithFileAsync(store, plainFile =>
+                    WriteThroughAsync(plainFile, part, forTests, cancel)
+                );
             else
                 await WriteThroughAsync(part, part, forTests, cancel);
             DurableFile.Move(part, file);
             return AdviceAboutKey(file);
         }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             throw new ConfigurationFaultException(
-                $"Không ghi được {file}: {refused.Message}",
-                $"{file} cannot be written: {refused.Message}",
-                refused
+                $"Không ghi được {file}: {failure.Message}",
+                $"{file} cannot be written: {failure.Message}",
+                failure
             );
         }
         finally
@@ -81,27 +83,27 @@ public sealed class Backups
         }
     }
 
-    /// <param name="clear">takes the unencrypted copy</param>
-    private async Task WriteThroughAsync(string clear, string part, bool forTests, CancellationToken cancel)
+    /// <param name="plainFile">takes the unencrypted copy</param>
+    private async Task WriteThroughAsync(string plainFile, string part, bool forTests, CancellationToken cancel)
     {
         // only its owner may read the file: it holds all the office's data and the keys of its sessions
-        await using (File.Open(clear, Private(FileMode.Create))) { }
+        await using (File.Open(plainFile, Private(FileMode.Create))) { }
         progress.Begin("Đang chép cơ sở dữ liệu", "Copying the database");
         if (store is SqliteStore sqlite)
-            await sqlite.SaveAsync(clear, cancel);
+            await sqlite.SaveAsync(plainFile, cancel);
         else
-            await SaveAsync(clear, cancel);
+            await SaveAsync(plainFile, cancel);
         progress.Begin("Đang ghi tệp", "Writing the file");
         if (forTests)
-            await TestCopy.MakeAsync(clear, databaseKey, cancel);
+            await TestCopy.MakeAsync(plainFile, databaseKey, cancel);
         if (key.Value is { } secret)
         {
-            await using var from = File.OpenRead(clear);
+            await using var from = File.OpenRead(plainFile);
             await using var to = File.Open(part, Private(FileMode.Create));
             EncryptedFile.Write(from, to, secret);
         }
-        else if (clear != part)
-            await CopyFileAsync(clear, part, cancel);
+        else if (plainFile != part)
+            await CopyFileAsync(plainFile, part, cancel);
     }
 
     /// <summary>Even to read, SQLite needs a small file beside the database. While no host runs, a full disk has no room for it.</summary>
@@ -131,8 +133,8 @@ public sealed class Backups
         await WorkFolders.WithFileAsync(database, async copy =>
         {
             await CopyFileAsync(database.File, copy, cancel);
-            if (File.Exists(database.File + Log))
-                await CopyFileAsync(database.File + Log, copy + Log, cancel);
+            if (File.Exists(database.File + LogSuffix))
+                await CopyFileAsync(database.File + LogSuffix, copy + LogSuffix, cancel);
             await using var copied = new SqliteStore(copy);
             advice = await new Backups(copied, key, databaseKey, progress).WriteAsync(file, forTests, cancel);
         });
@@ -155,7 +157,7 @@ public sealed class Backups
             );
         var others = Directory
             .EnumerateFiles(Path.GetDirectoryName(file)!, "*" + Path.GetExtension(file))
-            .Count(other => NeedsAnother(other, secret));
+            .Count(other => NeedsAnotherKey(other, secret));
         var vi =
             "Đã mã hóa bằng Backup:Key. Mất khóa thì không ai khôi phục được: đề nghị cất khóa ở nơi khác máy chủ này.";
         var en =
@@ -168,13 +170,13 @@ public sealed class Backups
             );
     }
 
-    private static bool NeedsAnother(string file, string secret)
+    private static bool NeedsAnotherKey(string file, string secret)
     {
         try
         {
             return EncryptedFile.Is(file) && !EncryptedFile.Opens(file, secret);
         }
-        catch (Exception unread) when (unread is IOException or UnauthorizedAccessException)
+        catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
         {
             return false;
         }
@@ -192,7 +194,7 @@ public sealed class Backups
                 "There is a database already. Stop the host and move its file away (SQLite), or create a new database (PostgreSQL)."
             );
         // the backup stays as it is: an earlier format is brought up to date in a copy
-        var copy = store is SqliteStore own ? own.File + ".part" : Path.GetTempFileName();
+        var copy = store is SqliteStore sqliteStore ? sqliteStore.File + ".part" : Path.GetTempFileName();
         try
         {
             progress.Begin("Đang đọc tệp", "Reading the file");
@@ -201,11 +203,11 @@ public sealed class Backups
             else
                 await CopyFileAsync(file, copy, cancel);
             // a database file that was put aside after a power cut has its last steps in the log file beside it
-            if (File.Exists(file + Log))
-                await CopyFileAsync(file + Log, copy + Log, cancel);
+            if (File.Exists(file + LogSuffix))
+                await CopyFileAsync(file + LogSuffix, copy + LogSuffix, cancel);
             await using (var backup = new SqliteStore(copy))
             {
-                if (!await IsOneAsync(backup, cancel))
+                if (!await IsBackupAsync(backup, cancel))
                     throw new ConfigurationFaultException(
                         $"{file} không phải bản sao lưu của chương trình này.",
                         $"{file} is no backup of this program."
@@ -221,12 +223,12 @@ public sealed class Backups
             Remove(target.File, owned: true);
             DurableFile.Move(copy, target.File);
         }
-        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             throw new ConfigurationFaultException(
-                $"Không khôi phục được từ {file}: {refused.Message}",
-                $"{file} cannot be restored: {refused.Message}",
-                refused
+                $"Không khôi phục được từ {file}: {failure.Message}",
+                $"{file} cannot be restored: {failure.Message}",
+                failure
             );
         }
         finally
@@ -235,7 +237,7 @@ public sealed class Backups
         }
     }
 
-    /// <summary>A database that was restored without its key could not be opened, and would stand in the way of the next try.</summary>
+    /// <summary>A database that was restored without its key could not be opened, and would block the next attempt.</summary>
     private async Task RequireDatabaseKeyAsync(SqliteStore backup, string file, CancellationToken cancel)
     {
         try
@@ -265,12 +267,12 @@ public sealed class Backups
         {
             EncryptedFile.Read(from, to, secret);
         }
-        catch (InvalidDataException unread)
+        catch (InvalidDataException unreadable)
         {
             throw new ConfigurationFaultException(
                 $"Không đọc được {file} bằng Backup:Key trong cấu hình: khóa của ngày sao lưu là khóa khác, hoặc tệp không còn nguyên vẹn.",
                 $"{file} cannot be read with the Backup:Key of the settings: the key of the day on which it was made is another one, or the file is not whole.",
-                unread
+                unreadable
             );
         }
     }
@@ -331,7 +333,7 @@ public sealed class Backups
         await to.WriteAsync([.. tables.Select(table => new Statement($"delete from {table.Name}").With())], cancel);
         await db.Database.OpenConnectionAsync(cancel);
         var connection = db.Database.GetDbConnection();
-        await using var moment = await connection.BeginTransactionAsync(IsolationLevel.RepeatableRead, cancel);
+        await using var snapshot = await connection.BeginTransactionAsync(IsolationLevel.RepeatableRead, cancel);
         progress.Begin("Số dòng đã chép", "Rows copied");
         await to.ImportAsync(
             [
@@ -339,13 +341,13 @@ public sealed class Backups
                     table.Name,
                     table.Columns,
                     table.Types,
-                    table.Rows(connection, moment).Select(Counted)
+                    table.Rows(connection, snapshot).Select(CountRow)
                 )),
             ],
             cancel
         );
 
-        object?[] Counted(object?[] row)
+        object?[] CountRow(object?[] row)
         {
             cancel.ThrowIfCancellationRequested();
             progress.Advance();
@@ -353,13 +355,13 @@ public sealed class Backups
         }
     }
 
-    private static async Task<bool> IsOneAsync(SqliteStore backup, CancellationToken cancel)
+    private static async Task<bool> IsBackupAsync(SqliteStore backup, CancellationToken cancel)
     {
         try
         {
             return await backup.ExistsAsync(cancel);
         }
-        catch (SqliteException unread) when (unread.SqliteErrorCode is 11 or 26)
+        catch (SqliteException unreadable) when (unreadable.SqliteErrorCode is 11 or 26)
         {
             return false;
         }
@@ -367,8 +369,8 @@ public sealed class Backups
 
     private async Task<bool> IsUsedAsync(CancellationToken cancel)
     {
-        if (store is SqliteStore own)
-            return own.IsThere;
+        if (store is SqliteStore sqliteStore)
+            return sqliteStore.IsThere;
         if (!await store.ExistsAsync(cancel))
             return false;
         return await store.AnyAsync(AnySetting.With(), cancel);
@@ -391,7 +393,7 @@ public sealed class Backups
     }
 
     /// <summary>The names of a SQLite file and of its companion files.</summary>
-    internal static string[] FilesOf(string file) => [file, file + Log, file + "-shm", file + "-journal"];
+    internal static string[] FilesOf(string file) => [file, file + LogSuffix, file + "-shm", file + "-journal"];
 
     /// <summary>Deletes a SQLite file and its companion files.</summary>
     /// <param name="owned">we hold its lock, so the lock file stays</param>

@@ -16,7 +16,7 @@ internal sealed class CaseTables
 
     private readonly Dictionary<(int, OrganisationId, string), MeetingRow> meetings = [];
 
-    /// <summary>A mail of the outbox, without what became of it.</summary>
+    /// <summary>An email of the outbox, without what became of it.</summary>
     public sealed record Envelope(string Kind, Confidentiality Class, PersonId Person, string Name, int? Entry);
 
     public Dictionary<string, Envelope> Mails { get; } = [];
@@ -62,8 +62,8 @@ internal sealed class CaseTables
             Put(row);
         foreach (var row in rows.Meetings)
             Put(row);
-        foreach (var taken in meetings.Keys.Where(key => key.Item1 >= rows.VoidMeetingsFrom).ToArray())
-            meetings.Remove(taken);
+        foreach (var voided in meetings.Keys.Where(key => key.Item1 >= rows.VoidMeetingsFrom).ToArray())
+            meetings.Remove(voided);
         foreach (var code in rows.LapsedPapers)
         foreach (var row in papers.Values.Where(row => row.Code == code).ToArray())
             Put(row with { Lapsed = true });
@@ -76,24 +76,24 @@ internal sealed class CaseTables
                 papers.Remove(key);
     }
 
-    public void Compare(CaseTables replayed, CaseId id, VerifyTally count)
+    public void Compare(CaseTables replayed, CaseId id, VerifyTally tally)
     {
-        count.WorkItems += items.Count;
-        count.Deadlines += deadlines.Count;
-        count.Mails += Mails.Count;
-        count.Papers += papers.Count;
-        count.Meetings += meetings.Count;
-        Compare(items, replayed.items, "work item", id, count);
-        Compare(assignees, replayed.assignees, "assignee", id, count);
-        Compare(knowers, replayed.knowers, "row of the circle", id, count);
-        Compare(deadlines, replayed.deadlines, "deadline", id, count);
-        // Mails from earlier releases name no entry.
+        tally.WorkItems += items.Count;
+        tally.Deadlines += deadlines.Count;
+        tally.Mails += Mails.Count;
+        tally.Papers += papers.Count;
+        tally.Meetings += meetings.Count;
+        Compare(items, replayed.items, "work item", id, tally);
+        Compare(assignees, replayed.assignees, "assignee", id, tally);
+        Compare(knowers, replayed.knowers, "row of the circle", id, tally);
+        Compare(deadlines, replayed.deadlines, "deadline", id, tally);
+        // Emails from earlier releases name no entry.
         Compare(
             Mails,
             replayed.Mails.ToDictionary(
                 pair => pair.Key,
                 pair =>
-                    Mails.TryGetValue(pair.Key, out var there) && there.Entry is null
+                    Mails.TryGetValue(pair.Key, out var storedRow) && storedRow.Entry is null
                         ? pair.Value with
                         {
                             Entry = null,
@@ -102,28 +102,28 @@ internal sealed class CaseTables
             ),
             "mail",
             id,
-            count
+            tally
         );
-        Compare(papers, replayed.papers, "paper", id, count);
-        Compare(meetings, replayed.meetings, "meeting", id, count);
+        Compare(papers, replayed.papers, "paper", id, tally);
+        Compare(meetings, replayed.meetings, "meeting", id, tally);
     }
 
     private static void Compare<TKey, TRow>(
         Dictionary<TKey, TRow> stored,
         Dictionary<TKey, TRow> replayed,
-        string what,
+        string rowKind,
         CaseId id,
-        VerifyTally count
+        VerifyTally tally
     )
         where TKey : notnull
     {
         foreach (var (key, row) in replayed)
-            if (!stored.TryGetValue(key, out var there))
-                count.Add(id, $"{what} {key} is missing");
-            else if (!EqualityComparer<TRow>.Default.Equals(there, row))
-                count.Add(id, $"{what} {key} is not what the entries give");
+            if (!stored.TryGetValue(key, out var storedRow))
+                tally.Add(id, $"{rowKind} {key} is missing");
+            else if (!EqualityComparer<TRow>.Default.Equals(storedRow, row))
+                tally.Add(id, $"{rowKind} {key} is not what the entries give");
         foreach (var key in stored.Keys)
             if (!replayed.ContainsKey(key))
-                count.Add(id, $"{what} {key} is in no entry");
+                tally.Add(id, $"{rowKind} {key} is in no entry");
     }
 }

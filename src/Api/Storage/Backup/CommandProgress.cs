@@ -1,9 +1,9 @@
 namespace Procedures.Api.Storage.Backup;
 
-/// <summary>How far a long command has come. The command notes it, and whoever started the command reads it now and then.</summary>
+/// <summary>The progress of a long command. The command records it, and whoever started the command reads it periodically.</summary>
 public sealed class CommandProgress
 {
-    /// <summary>Counts are rounded down to a multiple of this, so that they reveal nothing about need-to-know cases.</summary>
+    /// <summary>Counts are rounded down to a multiple of this, so that they reveal nothing about restricted cases.</summary>
     private const int Unit = 1_000;
 
     private long done;

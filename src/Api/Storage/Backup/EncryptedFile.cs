@@ -9,10 +9,10 @@ namespace Procedures.Api.Storage.Backup;
 /// </summary>
 internal static class EncryptedFile
 {
-    private const int Block = 1 << 16;
+    private const int BlockSize = 1 << 16;
 
-    /// <summary>How often the key is hashed, as RFC 4880 writes it: four million octets.</summary>
-    private const int Hashed = 0xC0;
+    /// <summary>How often the key is hashed, in the encoding of RFC 4880: over four million bytes.</summary>
+    private const int HashCountCode = 0xC0;
 
     /// <summary>Checks whether the file begins like an OpenPGP message. A database file begins with letters.</summary>
     public static bool Is(string file)
@@ -22,19 +22,19 @@ internal static class EncryptedFile
         return stream.ReadByte() is 0x8C or 0xC3;
     }
 
-    public static void Write(Stream clear, Stream target, string key)
+    public static void Write(Stream plain, Stream target, string key)
     {
         var message = new PgpEncryptedDataGenerator(SymmetricKeyAlgorithmTag.Aes256, true, new SecureRandom());
-        message.AddMethodUtf8(key.ToCharArray(), HashAlgorithmTag.Sha256, Hashed);
-        using var encrypted = message.Open(target, new byte[Block]);
+        message.AddMethodUtf8(key.ToCharArray(), HashAlgorithmTag.Sha256, HashCountCode);
+        using var encrypted = message.Open(target, new byte[BlockSize]);
         using var content = new PgpLiteralDataGenerator().Open(
             encrypted,
             PgpLiteralData.Binary,
             "procedures.db",
             DateTime.UnixEpoch,
-            new byte[Block]
+            new byte[BlockSize]
         );
-        clear.CopyTo(content, Block);
+        plain.CopyTo(content, BlockSize);
     }
 
     /// <summary>Checks whether the key fits the file, without reading the rest of it.</summary>
@@ -45,7 +45,7 @@ internal static class EncryptedFile
     }
 
     /// <exception cref="InvalidDataException">The key is wrong, or the file is damaged.</exception>
-    public static void Read(Stream file, Stream clear, string key)
+    public static void Read(Stream file, Stream plain, string key)
     {
         try
         {
@@ -54,14 +54,14 @@ internal static class EncryptedFile
                 && new PgpObjectFactory(content).NextPgpObject() is PgpLiteralData data
             )
             {
-                data.GetInputStream().CopyTo(clear, Block);
+                data.GetInputStream().CopyTo(plain, BlockSize);
                 if (message.Verify())
                     return;
             }
         }
-        catch (Exception unread) when (unread is PgpException or EndOfStreamException)
+        catch (Exception unreadable) when (unreadable is PgpException or EndOfStreamException)
         {
-            throw new InvalidDataException("It cannot be read with this key.", unread);
+            throw new InvalidDataException("It cannot be read with this key.", unreadable);
         }
         throw new InvalidDataException("It cannot be read with this key.");
     }

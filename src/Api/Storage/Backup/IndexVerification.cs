@@ -10,7 +10,7 @@ internal sealed class IndexVerification(IDatabase database)
 {
     public const string Advice = "the command \"reindex\" mends it";
 
-    private const int Block = 5_000;
+    private const int BlockSize = 5_000;
 
     private static readonly Statement ReadPersons = new(
         $"select {IndexedText.PersonColumns} from persons where id > $1:int order by id limit $2:int"
@@ -47,8 +47,8 @@ internal sealed class IndexVerification(IDatabase database)
         var faults = new List<string>();
         if (waiting is null)
             return faults;
-        var people = await ReadPeopleAsync(after: int.MinValue, Block, cancel);
-        for (; people.Count > 0; people = await ReadPeopleAsync(people[^1].Id.Value, Block, cancel))
+        var people = await ReadPeopleAsync(after: int.MinValue, BlockSize, cancel);
+        for (; people.Count > 0; people = await ReadPeopleAsync(people[^1].Id.Value, BlockSize, cancel))
         {
             foreach (var (id, _) in people.Where(person => !person.Agrees))
             {

@@ -14,9 +14,9 @@ namespace Procedures.Api.Storage.Backup;
 internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
 {
     /// <summary>Increase it when <see cref="Folded"/>, <see cref="NameOrder"/> or <c>SubjectKey</c> changes.</summary>
-    private const string Rules = "5";
+    private const string RulesVersion = "5";
     private const string Setting = "spelling";
-    private const int Block = 2000;
+    private const int BlockSize = 2000;
 
     private static readonly Statement Persons = new(
         "select id, name, search, sorted from persons where id > $1:int order by id limit $2:int"
@@ -54,7 +54,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
 
     public async Task RenewAsync(CancellationToken cancel)
     {
-        if (await settings.GetAsync(Setting, cancel) == Rules)
+        if (await settings.GetAsync(Setting, cancel) == RulesVersion)
             return;
         await InBlocksAsync(
             new PersonId(int.MinValue),
@@ -77,7 +77,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
             await database.WriteAsync(organisations, cancel);
         await InBlocksAsync(default(CaseId), Cases, row => row.Case(0), OfCase, cancel);
         await database.WriteAsync([RefoldPapers.With()], cancel);
-        await settings.SetAsync(Setting, Rules, cancel);
+        await settings.SetAsync(Setting, RulesVersion, cancel);
     }
 
     private IEnumerable<Call> OfCase(Row row)
@@ -114,12 +114,12 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
     )
         where TId : struct
     {
-        for (var found = Block; found == Block; )
+        for (var found = BlockSize; found == BlockSize; )
         {
             found = 0;
             var calls = new List<Call>();
             var next = last;
-            await database.ReadAsync(cancel, new Query(read.With(last, Block), row =>
+            await database.ReadAsync(cancel, new Query(read.With(last, BlockSize), row =>
                 {
                     found++;
                     next = id(row);
@@ -133,7 +133,7 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
             }
             catch (LostRaceException)
             {
-                found = Block; // another host was there first: the same rows again
+                found = BlockSize; // another host was there first: the same rows again
             }
         }
     }

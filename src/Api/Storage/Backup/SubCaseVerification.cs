@@ -18,7 +18,7 @@ internal static class SubCaseVerification
     );
 
     /// <summary>Describes each row that is missing or differs from its case.</summary>
-    /// <param name="cases">neighbours, in the order of their ids</param>
+    /// <param name="cases">consecutive cases, in the order of their ids</param>
     public static async Task<List<(CaseId Case, string Fault)>> RowsAsync(
         IDatabase database,
         List<CaseState> cases,

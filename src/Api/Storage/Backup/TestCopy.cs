@@ -12,24 +12,25 @@ using Procedures.Organisations;
 namespace Procedures.Api.Storage.Backup;
 
 /// <summary>
-/// Turns a backup into a copy for trying the program out. It removes need-to-know cases with their register rows, files, mails and numbers.
+/// Turns a backup into a copy for trying the program out. It removes restricted cases with their register rows, files, emails and numbers.
 /// Nothing in the copy gives access to the real installation. The file is rewritten, so that no page keeps deleted data.
 /// </summary>
 internal static class TestCopy
 {
-    private static readonly string These = $"(select id from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
+    private static readonly string RestrictedCases =
+        $"(select id from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
 
     // a row of the register names the entry that caused it: "0193f0c1-…/12"
     private const string CaseOfCause = "substr(replace(cause, '-', ''), 1, 32)";
 
-    private static readonly string OfThese =
+    private static readonly string IsOfRestrictedCase =
         $"{CaseOfCause} in (select lower(hex(id)) from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
 
-    // an uploaded file that no step has linked yet may belong to a need-to-know case
+    // an uploaded file that no step has linked yet may belong to a restricted case
     private static readonly string Files =
-        $"(select id from files where case_id in {These} or (case_id is null and id not in (select file from imports where file is not null) and id not in (select file from papers where file is not null)))";
+        $"(select id from files where case_id in {RestrictedCases} or (case_id is null and id not in (select file from imports where file is not null) and id not in (select file from papers where file is not null)))";
 
-    private static readonly string[] Credentials =
+    private static readonly string[] CredentialResets =
     [
         "update accounts set password_hash = null, one_time = true, one_time_until = null, issuer = null, sub = null",
         "update accounts set totp_secret = null, totp_step = null, recovery_hashes = null",
@@ -42,8 +43,8 @@ internal static class TestCopy
         "update import_rows set personal_key = null, card_key = null",
     ];
 
-    // These need the plain rows. By then the need-to-know cases are gone.
-    private static readonly string[] Histories =
+    // These need the plain rows. By then the restricted cases are gone.
+    private static readonly string[] HistoryRedactions =
     [
         // an expelled person becomes "out", which is the state that everybody may see
         $"update persons set state = '{MemberStates.Out}' where state = '{MemberStates.Expelled}'",
@@ -57,18 +58,18 @@ internal static class TestCopy
 
     public static async Task MakeAsync(string file, DatabaseKey key, CancellationToken cancel)
     {
-        var whole = $"{file}.{Path.GetRandomFileName()}";
-        File.Move(file, whole);
+        var workFile = $"{file}.{Path.GetRandomFileName()}";
+        File.Move(file, workFile);
         try
         {
-            await using var copy = new SqliteStore(whole);
+            await using var copy = new SqliteStore(workFile);
             await copy.WriteAsync(
-                [.. Leaving(copy).Concat(Credentials).Select(sql => new Statement(sql).With())],
+                [.. Deletions(copy).Concat(CredentialResets).Select(sql => new Statement(sql).With())],
                 cancel
             );
             await SignInKeys.ReplaceAsync(copy, cancel);
             await new DatabaseEncryption(copy, key).DecryptAsync(cancel);
-            await copy.WriteAsync([.. Histories.Select(sql => new Statement(sql).With())], cancel);
+            await copy.WriteAsync([.. HistoryRedactions.Select(sql => new Statement(sql).With())], cancel);
             // the index may lag behind a case that has become restricted
             await copy.WriteAsync(SearchQueue.Clearing(copy), cancel);
             await using (File.Open(file, Backups.Private(FileMode.Create))) { }
@@ -76,16 +77,16 @@ internal static class TestCopy
         }
         finally
         {
-            Backups.Remove(whole);
+            Backups.Remove(workFile);
         }
     }
 
-    private static IEnumerable<string> Leaving(SqliteStore copy)
+    private static IEnumerable<string> Deletions(SqliteStore copy)
     {
         yield return $"delete from file_parts where file_id in {Files}";
         yield return $"delete from files where id in {Files}";
         // a sanction that was entered by hand or imported is as confidential as one that a case has written
-        yield return $"delete from records where kind = '{RecordKinds.Sanction}' or {OfThese}";
+        yield return $"delete from records where kind = '{RecordKinds.Sanction}' or {IsOfRestrictedCase}";
         yield return $"delete from settings where name like '{RestrictedFaultStore.Key}%'";
         yield return $"""
             delete from case_numbers where exists (select 1 from {CaseRows.ForSystem} c where c.{ByClass.NeedToKnow} and c.number like case_numbers.prefix || '%')
@@ -99,7 +100,7 @@ internal static class TestCopy
                 .GetProperties()
                 .Where(column => (Nullable.GetUnderlyingType(column.ClrType) ?? column.ClrType) == typeof(CaseId))
         )
-            yield return $"delete from {table.GetTableName()} where \"{column.GetColumnName()}\" in {These}";
+            yield return $"delete from {table.GetTableName()} where \"{column.GetColumnName()}\" in {RestrictedCases}";
         // nobody has a password in the copy, so it begins with one administrator again
         yield return "delete from access_requests";
         yield return "delete from looks";

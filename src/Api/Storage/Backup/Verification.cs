@@ -31,9 +31,9 @@ public sealed record VerifyReport(
 }
 
 /// <summary>
-/// Replays every case and compares the result with the tables: chain, daily anchors, state, work items, assignees, deadlines, mails,
+/// Replays every case and compares the result with the tables: chain, daily anchors, state, tasks, assignees, deadlines, emails,
 /// papers, register rows, search index. The tables are a pure function of the entries, so a difference means that somebody changed the database directly.
-/// The operator is outside the circle of a need-to-know case. Such a case is checked but not counted, and a faulty one is reported only by
+/// The operator is outside the circle of a restricted case. Such a case is checked but not counted, and a faulty one is reported only by
 /// a mark.
 /// </summary>
 public sealed class Verification(
@@ -44,16 +44,16 @@ public sealed class Verification(
     CommandProgress progress
 )
 {
-    /// <summary>So many cases are read together.</summary>
-    private const int Batch = 100;
+    /// <summary>The number of cases that are read together.</summary>
+    private const int BatchSize = 100;
 
-    /// <summary>So many ids are listed at a time.</summary>
-    private const int Block = 50 * Batch;
+    /// <summary>The number of ids that are listed at a time.</summary>
+    private const int BlockSize = 50 * BatchSize;
 
     /// <summary>Each batch takes a connection, and hosts may be serving from the same database.</summary>
-    private static readonly int AtOnce = Math.Min(Environment.ProcessorCount + 1, 16);
+    private static readonly int ParallelBatches = Math.Min(Environment.ProcessorCount + 1, 16);
 
-    private sealed record Checked(CaseId Id, bool IsRestricted, VerifyTally Found);
+    private sealed record CheckedCase(CaseId Id, bool IsRestricted, VerifyTally Found);
 
     private static readonly Statement ReadIds = new(
         $"select id from {CaseRows.ForSystem} where id > $1:case order by id limit $2:int"
@@ -97,10 +97,10 @@ public sealed class Verification(
         progress.Begin("Số hồ sơ đã kiểm tra", "Cases verified");
         while (true)
         {
-            var ids = await database.ListAsync(ReadIds.With(last, Block), row => row.Case(0), cancel);
-            var batches = ids.Chunk(Batch).ToArray();
-            var found = new Checked[batches.Length][];
-            var parallel = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel };
+            var ids = await database.ListAsync(ReadIds.With(last, BlockSize), row => row.Case(0), cancel);
+            var batches = ids.Chunk(BatchSize).ToArray();
+            var found = new CheckedCase[batches.Length][];
+            var parallel = new ParallelOptions { MaxDegreeOfParallelism = ParallelBatches, CancellationToken = cancel };
             await Parallel.ForAsync(0, batches.Length, parallel, async (at, _) =>
             {
                 found[at] = await CheckBatchAsync(batches[at], cancel);
@@ -109,7 +109,7 @@ public sealed class Verification(
             });
             foreach (var @case in found.SelectMany(batch => batch))
                 count.Add(@case.Found, @case.IsRestricted ? new CaseMarks(settings).Of(@case.Id) : null);
-            if (ids.Count < Block)
+            if (ids.Count < BlockSize)
                 break;
             last = ids[^1];
         }
@@ -152,17 +152,17 @@ public sealed class Verification(
     }
 
     /// <summary>A concurrent change can make a case look wrong, so such a case is checked again: a real fault shows every time.</summary>
-    private async Task<Checked[]> CheckBatchAsync(CaseId[] ids, CancellationToken cancel)
+    private async Task<CheckedCase[]> CheckBatchAsync(CaseId[] ids, CancellationToken cancel)
     {
         var found = await CheckAsync(ids, cancel);
         for (var at = 0; at < found.Length; at++)
-        for (var again = 0; found[at].Found.IsWrong && again < 2; again++)
+        for (var retry = 0; found[at].Found.IsWrong && retry < 2; retry++)
             found[at] = (await CheckAsync([found[at].Id], cancel)).Single();
         return found;
     }
 
     /// <summary>A damaged case stops the reading of its batch, so the batch is halved until that case is found.</summary>
-    private async Task<Checked[]> CheckAsync(CaseId[] ids, CancellationToken cancel)
+    private async Task<CheckedCase[]> CheckAsync(CaseId[] ids, CancellationToken cancel)
     {
         try
         {
@@ -182,9 +182,9 @@ public sealed class Verification(
         }
     }
 
-    private async Task<Checked[]> CheckRangeAsync(CaseId first, CaseId last, CancellationToken cancel)
+    private async Task<CheckedCase[]> CheckRangeAsync(CaseId first, CaseId last, CancellationToken cancel)
     {
-        var found = new OrderedDictionary<CaseId, Checked>();
+        var found = new OrderedDictionary<CaseId, CheckedCase>();
         var subCases = new List<CaseState>();
         foreach (var stored in await CaseBatch.ReadAsync(database, first, last, cancel))
         {
@@ -211,7 +211,7 @@ public sealed class Verification(
             count.Add(stored.Id, "the chain does not end where the case says");
     }
 
-    /// <summary>Compares the rows with what the entries give, and returns the state that they give.</summary>
+    /// <summary>Compares the rows with a replay of the entries, and returns the replayed state.</summary>
     private async Task<CaseState> ReplayAsync(CaseAsStored stored, VerifyTally count, CancellationToken cancel)
     {
         var id = stored.Id;
@@ -277,7 +277,7 @@ public sealed class Verification(
             return;
         await database.ReadAsync(
             cancel,
-            new Query(CountMemberRows.With(Concealed.Cause(StepRows.CauseOf(id, entry.Number))), row =>
+            new Query(CountMemberRows.With(Concealed.Cause(MemberRow.CauseOf(id, entry.Number))), row =>
                 found = row.Int(0)
             )
         );
@@ -292,30 +292,33 @@ public sealed class Verification(
     private async Task VerifyRecordsAsync(
         CaseId id,
         CaseEntry entry,
-        RecordEffect[] noted,
+        RecordEffect[] records,
         VerifyTally count,
         CancellationToken cancel
     )
     {
         foreach (
-            var of in noted.GroupBy(effect =>
+            var ofSubject in records.GroupBy(effect =>
                 (effect.Organisation, Person: effect.Organisation is null ? effect.Of : null)
             )
         )
         {
             var found = 0;
-            var cause = StepRows.CauseOf(id, entry.Number);
+            var cause = MemberRow.CauseOf(id, entry.Number);
             await database.ReadAsync(
                 cancel,
                 new Query(
-                    of.Key.Organisation is { } at
+                    ofSubject.Key.Organisation is { } at
                         ? CountRecordsAt.With(at, cause)
-                        : CountRecordsOf.With(of.Key.Person, cause, Concealed.Alias(of.Key.Person)),
+                        : CountRecordsOf.With(ofSubject.Key.Person, cause, Concealed.Alias(ofSubject.Key.Person)),
                     row => found = row.Int(0)
                 )
             );
-            if (found != of.Count())
-                count.Add(id, $"entry {entry.Number} noted {of.Count()} things, the register has {found} of them");
+            if (found != ofSubject.Count())
+                count.Add(
+                    id,
+                    $"entry {entry.Number} noted {ofSubject.Count()} things, the register has {found} of them"
+                );
         }
     }
 }

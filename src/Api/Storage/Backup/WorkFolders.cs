@@ -12,14 +12,14 @@ internal static class WorkFolders
     private const string Memory = "/dev/shm";
 
     /// <summary>A copy must not take the last room from a host that is still working.</summary>
-    private const long Spare = 16 * 1024 * 1024;
+    private const long SpareBytes = 16 * 1024 * 1024;
 
     private const int SqliteFull = 13;
 
     /// <summary>Runs the work with the name of a temporary file. If that file's disk runs full, it runs again in the next place.</summary>
     public static async Task WithFileAsync(IStore store, Func<string, Task> work)
     {
-        var (folders, size) = store is SqliteStore own ? PlacesFor(own.File) : ([Path.GetTempPath(), Memory], 0);
+        var (folders, size) = store is SqliteStore sqlite ? PlacesFor(sqlite.File) : ([Path.GetTempPath(), Memory], 0);
         foreach (var folder in folders.Where(folder => HasRoom(folder, size)))
         {
             var file = Path.Combine(folder, $"procedures-copy-{Path.GetRandomFileName()}");
@@ -46,11 +46,11 @@ internal static class WorkFolders
 
     private static (string[] Folders, long Size) PlacesFor(string database)
     {
-        var beside = Path.GetDirectoryName(Path.GetFullPath(database))!;
+        var databaseFolder = Path.GetDirectoryName(Path.GetFullPath(database))!;
         var size = Backups.FilesOf(database).Where(File.Exists).Sum(file => new FileInfo(file).Length);
-        return ([beside, Path.GetTempPath(), Memory], size);
+        return ([databaseFolder, Path.GetTempPath(), Memory], size);
     }
 
     private static bool HasRoom(string folder, long size) =>
-        Directory.Exists(folder) && new DriveInfo(folder).AvailableFreeSpace > size + Spare;
+        Directory.Exists(folder) && new DriveInfo(folder).AvailableFreeSpace > size + SpareBytes;
 }

@@ -57,10 +57,10 @@ public sealed class CampaignStore(IDatabase database)
     private static readonly Statement ReadWork = new(
         "select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.case_id = $1:case and w.step = $2:text and w.state = 'open' and a.person = $3:int and a.box in ('mine', 'queue') limit 1"
     );
-    private static readonly ManyStatement ReadOwn = new(
+    private static readonly ManyStatement ReadWithRowsInUnit = new(
         "select distinct c.case_id from campaigns c where c.case_id in ($keys:case) and exists (select 1 from sub_cases s where s.parent = c.case_id and s.unit_path >= $1:text and s.unit_path < $2:text)"
     );
-    private static readonly Statement ReadKeepers = new(
+    private static readonly Statement ReadAssignees = new(
         """
         select distinct a.person, p.name from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item join persons p on p.id = a.person
         where w.case_id = $1:case and w.step = $2:text and w.state = 'open' and a.box in ('mine', 'queue') order by a.person
@@ -128,13 +128,13 @@ public sealed class CampaignStore(IDatabase database)
     private static readonly Statement DropCounts = new(
         "delete from sub_case_counts where parent = $1:case and step = $2:text"
     );
-    private static readonly Statement Laid = new(
+    private static readonly Statement MarkScopeComplete = new(
         "update campaigns set state = 'opening', total = (select count(*) from sub_cases where parent = $1:case and step = $2:text and state = 'planned') where case_id = $1 and step = $2 and state = 'preparing'"
     );
     private static readonly Statement Move = new(
         "update campaigns set state = $4:text where case_id = $1:case and step = $2:text and state = $3:text"
     );
-    private static readonly Statement Opened = new(
+    private static readonly Statement MarkRunning = new(
         """
         update campaigns set state = 'running' where case_id = $1:case and step = $2:text and state = 'opening' and not exists (select 1 from sub_cases where parent = $1 and step = $2 and state = 'planned')
         """
@@ -171,7 +171,7 @@ public sealed class CampaignStore(IDatabase database)
             )),
     ];
 
-    private static readonly Statement Lay = new(
+    private static readonly Statement InsertScopeRow = new(
         "insert into sub_cases (parent, step, \"row\", organisation, person, unit_path, grassroots, state, added, late, reason) values ($1:case, $2:text, $3:long, $4:int, $5:int, $6:text, $7:int, $8:text, $9:flag, $10:flag, $11:text)"
     )
     {
@@ -219,7 +219,7 @@ public sealed class CampaignStore(IDatabase database)
         ListAsync(ReadOne.With(@case), cancel);
 
     /// <summary>
-    /// Returns the campaigns that the reader may open or that count somebody in the reader's units, the latest first. Need-to-know
+    /// Returns the campaigns that the reader may open or that count somebody in the reader's units, the latest first. Restricted
     /// campaigns are included, so the caller must check who may know each.
     /// </summary>
     public async Task<List<CampaignHead>> BeforeAsync(
@@ -230,19 +230,21 @@ public sealed class CampaignStore(IDatabase database)
     )
     {
         await using var db = database.Open();
-        var standing = db.CasesVisibleTo(ReadScope.ForSystem).NotMistaken();
+        var validCases = db.CasesVisibleTo(ReadScope.ForSystem).NotMistaken();
         var rows = db.Set<CampaignRow>()
             .Where(row => row.LaunchedAt < launched || (row.LaunchedAt == launched && row.CaseId.CompareTo(after) < 0))
-            .Where(row => standing.Any(@case => @case.Id == row.CaseId));
+            .Where(row => validCases.Any(@case => @case.Id == row.CaseId));
         if (!scope.SeesEverywhere)
         {
             var visible = db.CasesVisibleTo(scope);
-            var own = db.Set<SubCaseRow>().Where(Gate.WithinAny<SubCaseRow>(scope.UnitPaths, row => row.UnitPath));
+            var subCasesInUnits = db.Set<SubCaseRow>()
+                .Where(Gate.WithinAny<SubCaseRow>(scope.UnitPaths, row => row.UnitPath));
             rows = rows.Where(row =>
-                visible.Any(@case => @case.Id == row.CaseId) || own.Any(subCase => subCase.Parent == row.CaseId)
+                visible.Any(@case => @case.Id == row.CaseId)
+                || subCasesInUnits.Any(subCase => subCase.Parent == row.CaseId)
             );
         }
-        var worked = Gate.Circle(db, scope);
+        var casesWithAccess = Gate.Circle(db, scope);
         return await rows.OrderByDescending(row => row.LaunchedAt)
             .ThenByDescending(row => row.CaseId)
             .Select(row => new CampaignHead(
@@ -251,7 +253,7 @@ public sealed class CampaignStore(IDatabase database)
                 row.DefinitionVersion,
                 row.Organisation,
                 row.LaunchedAt,
-                worked.Contains(row.CaseId)
+                casesWithAccess.Contains(row.CaseId)
             ))
             .ToListAsync(cancel);
     }
@@ -287,7 +289,7 @@ public sealed class CampaignStore(IDatabase database)
         var places = new Dictionary<OrganisationId, (string Path, OrganisationId Grassroots)>();
         var calls = JoinedCalls.Of(
             block.Select(subject =>
-                Lay.With(
+                InsertScopeRow.With(
                     campaign.Id,
                     campaign.Step,
                     subject.Key.Row,
@@ -304,9 +306,9 @@ public sealed class CampaignStore(IDatabase database)
         );
         // an incomplete scope is stored again from the start
         return database.RunRepeatableAsync(
-            async session =>
+            async transaction =>
             {
-                await session.CommitAsync(calls);
+                await transaction.CommitAsync(calls);
                 ValueList.GiveBack(calls);
                 return true;
             },
@@ -328,25 +330,26 @@ public sealed class CampaignStore(IDatabase database)
             [
                 SubCaseStatements.HoldCampaign.With(campaign.Id, campaign.Step),
                 SubCaseStatements.CountLaid.With(campaign.Id, campaign.Step),
-                .. NotesOf(campaign),
-                Laid.With(campaign.Id, campaign.Step),
+                .. ExclusionRecordsOf(campaign),
+                MarkScopeComplete.With(campaign.Id, campaign.Step),
             ],
             cancel
         );
 
     /// <summary>Writes a record with the reason for each subject in the scope who gets no case. This happens once, with the scope.</summary>
-    private static IEnumerable<Call> NotesOf(StoredCampaign campaign)
+    private static IEnumerable<Call> ExclusionRecordsOf(StoredCampaign campaign)
     {
-        if (campaign.Launch.Noted is not { } noted)
+        if (campaign.Launch.Noted is not { } exclusionRecord)
             return [];
-        var values = noted.Values.GetRawText();
-        var head = $"{values[..^1]}{(values.Length > 2 ? "," : "")}{JsonSerializer.Serialize(noted.Reason)}:\"";
+        var values = exclusionRecord.Values.GetRawText();
+        var head =
+            $"{values[..^1]}{(values.Length > 2 ? "," : "")}{JsonSerializer.Serialize(exclusionRecord.Reason)}:\"";
         return
         [
             SubCaseStatements.NoteExcluded.With(
                 campaign.Id,
                 campaign.Step,
-                noted.Record,
+                exclusionRecord.Record,
                 campaign.LaunchedAt.Day,
                 campaign.LaunchedAt,
                 $"{campaign.Id}/{campaign.Step}",
@@ -358,7 +361,7 @@ public sealed class CampaignStore(IDatabase database)
 
     /// <summary>Marks all cases as opened. Returns false if somebody entered the scope in the meantime.</summary>
     public async Task<bool> OpenedAsync(StoredCampaign campaign, CancellationToken cancel) =>
-        (await database.WriteAsync([Opened.With(campaign.Id, campaign.Step)], cancel))[0] == 1;
+        (await database.WriteAsync([MarkRunning.With(campaign.Id, campaign.Step)], cancel))[0] == 1;
 
     /// <returns>false when it is in another state by now</returns>
     public async Task<bool> MoveAsync(
@@ -383,7 +386,7 @@ public sealed class CampaignStore(IDatabase database)
     )
     {
         var rows = new List<PlannedRow>(count);
-        var asked = (hold ? holdPlanned : ReadPlanned).With(
+        var query = (hold ? holdPlanned : ReadPlanned).With(
             campaign.Id,
             campaign.Step,
             Math.Max(after, new ScopeKey(opens, 0).Row - 1),
@@ -391,7 +394,7 @@ public sealed class CampaignStore(IDatabase database)
             count
         );
         await read([
-            new Query(asked, row =>
+            new Query(query, row =>
                 rows.Add(
                     new(
                         row.Long(0),
@@ -538,12 +541,12 @@ public sealed class CampaignStore(IDatabase database)
                     row.Step,
                     row.Counted,
                 })
-                .Select(alike => new SubCaseCountRow
+                .Select(sameKey => new SubCaseCountRow
                 {
-                    Parent = alike.Key.Parent,
-                    Step = alike.Key.Step,
-                    Counted = alike.Key.Counted,
-                    N = alike.Sum(row => row.N),
+                    Parent = sameKey.Key.Parent,
+                    Step = sameKey.Key.Step,
+                    Counted = sameKey.Key.Counted,
+                    N = sameKey.Sum(row => row.N),
                 });
         foreach (var row in await rows.ToListAsync(cancel))
         {
@@ -585,7 +588,7 @@ public sealed class CampaignStore(IDatabase database)
         return tallies;
     }
 
-    /// <summary>Counts the sub-cases that have not reached a milestone yet, by due day and organisation.</summary>
+    /// <summary>Counts the sub-cases that have not reached a milestone yet, by due date and organisation.</summary>
     public async Task<List<(DateOnly Due, OrganisationId Organisation, int Count)>> WaitingAsync(
         StoredCampaign campaign,
         int milestone,
@@ -649,7 +652,7 @@ public sealed class CampaignStore(IDatabase database)
 
     /// <summary>Returns everybody who is assigned to the launching step.</summary>
     public Task<List<(PersonId Person, string Name)>> KeepersAsync(StoredCampaign campaign, CancellationToken cancel) =>
-        database.ListAsync(ReadKeepers.With(campaign.Id, campaign.Step), row => (row.Person(0), row.Text(1)), cancel);
+        database.ListAsync(ReadAssignees.With(campaign.Id, campaign.Step), row => (row.Person(0), row.Text(1)), cancel);
 
     /// <summary>Returns the launching cases whose campaigns count somebody in one of these units.</summary>
     public async Task<HashSet<CaseId>> WithRowsInAsync(
@@ -662,7 +665,9 @@ public sealed class CampaignStore(IDatabase database)
         CaseId[] ids = [.. launching];
         Query[] queries =
         [
-            .. paths.SelectMany(path => ReadOwn.Of(ids, row => found.Add(row.Case(0)), path, UnitPaths.EndOf(path))),
+            .. paths.SelectMany(path =>
+                ReadWithRowsInUnit.Of(ids, row => found.Add(row.Case(0)), path, UnitPaths.EndOf(path))
+            ),
         ];
         if (queries.Length > 0)
             await database.ReadAsync(cancel, queries);

@@ -17,7 +17,7 @@ public sealed class OrganisationSnapshot
         "select cell, state, count(*) from persons where state in ('official', 'probationary') and unit_path >= $1:text and unit_path < $2:text group by cell, state"
     );
 
-    private readonly Dictionary<(OrganisationId, string), Value> noted = [];
+    private readonly Dictionary<(OrganisationId, string), Value> recordValues = [];
     private readonly Dictionary<OrganisationId, (int Officials, int Members)> counts = [];
 
     /// <param name="path">the unit's path, such as "/1/12/"</param>
@@ -28,28 +28,28 @@ public sealed class OrganisationSnapshot
         string path = OrganisationDirectory.Everywhere
     )
     {
-        var facts = new OrganisationSnapshot();
+        var snapshot = new OrganisationSnapshot();
         await database.ReadAsync(cancel, new Query(ReadRecords.With(on, path, UnitPaths.EndOf(path)), row =>
             {
                 using var data = JsonDocument.Parse(row.Text(1));
                 // the latest one counts
                 foreach (var property in data.RootElement.EnumerateObject())
-                    facts.noted[(row.Organisation(0), property.Name)] = Value.From(property.Value.Clone());
+                    snapshot.recordValues[(row.Organisation(0), property.Name)] = Value.From(property.Value.Clone());
             }), new Query(ReadMembers.With(path, UnitPaths.EndOf(path)), row =>
             {
-                var (officials, members) = facts.counts.GetValueOrDefault(row.Organisation(0));
-                var n = (int)row.Long(2);
-                facts.counts[row.Organisation(0)] = (
-                    officials + (row.Text(1) == MemberStates.Official ? n : 0),
-                    members + n
+                var (officials, members) = snapshot.counts.GetValueOrDefault(row.Organisation(0));
+                var count = (int)row.Long(2);
+                snapshot.counts[row.Organisation(0)] = (
+                    officials + (row.Text(1) == MemberStates.Official ? count : 0),
+                    members + count
                 );
             }));
-        return facts;
+        return snapshot;
     }
 
     public Value Noted(OrganisationId organisation, string name) =>
-        noted.GetValueOrDefault((organisation, name), Value.Empty);
+        recordValues.GetValueOrDefault((organisation, name), Value.Empty);
 
     public int CountOf(OrganisationId organisation, bool officials) =>
-        counts.GetValueOrDefault(organisation) is var (official, members) && officials ? official : members;
+        officials ? counts.GetValueOrDefault(organisation).Officials : counts.GetValueOrDefault(organisation).Members;
 }

@@ -64,7 +64,7 @@ internal static class RelatedCases
                 )
             ),
         ]);
-        CaseId[] looked =
+        CaseId[] idsWithState =
         [
             .. facts
                 .Zip(found)
@@ -74,7 +74,7 @@ internal static class RelatedCases
                 .OfType<CaseId>()
                 .Distinct(),
         ];
-        var states = looked.Length == 0 ? [] : await StoredCases.ReadAsync(read, looked);
+        var states = idsWithState.Length == 0 ? [] : await StoredCases.ReadAsync(read, idsWithState);
         return
         [
             .. facts.Zip(found, (fact, rows) =>

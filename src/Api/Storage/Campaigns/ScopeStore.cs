@@ -7,7 +7,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Storage.Campaigns;
 
 /// <summary>A subject in the scope of a launch.</summary>
-/// <param name="Excluded">why the subject gets no case: an id from the drawing</param>
+/// <param name="Excluded">why the subject gets no case: an id from the workflow</param>
 public sealed record InScope(
     ScopeKey Key,
     OrganisationId Organisation,
@@ -20,13 +20,13 @@ public sealed record InScope(
 public sealed class ScopeStore(IDatabase database)
 {
     // with more people per page, the data would survive the next garbage collection
-    private const int Page = 1_000;
+    private const int PageSize = 1_000;
 
     private static readonly Statement ReadPeople = new(
         "select id from persons where unit_path >= $1:text and unit_path < $2:text"
     );
-    private static readonly Statement ReadMembers = Reading(Said("record")),
-        ReadStates = Reading($"p.name, {Said("state")}, {Said("organisation")}");
+    private static readonly Statement ReadMembers = Reading(HistoryColumn("record")),
+        ReadStates = Reading($"p.name, {HistoryColumn("state")}, {HistoryColumn("organisation")}");
 
     // The SQL prevents a join and the use of the path index: with them PostgreSQL reads the whole province for each page. If several rows
     // of a person cover the day, the one written last counts.
@@ -38,7 +38,8 @@ public sealed class ScopeStore(IDatabase database)
             """
         );
 
-    private static string Said(string column) => $"(select r.{column} from member_rows r where r.id = p.answers)";
+    private static string HistoryColumn(string column) =>
+        $"(select r.{column} from member_rows r where r.id = p.answers)";
 
     public Task<OrganisationSnapshot> OrganisationsAsync(
         DateOnly on,
@@ -58,8 +59,8 @@ public sealed class ScopeStore(IDatabase database)
         var end = UnitPaths.EndOf(path);
         var people = await database.ListAsync(ReadPeople.With(path, end), row => row.Int(0), cancel);
         people.Sort();
-        var page = new List<MemberRecord>(Page);
-        foreach (var ids in people.Chunk(Page))
+        var page = new List<MemberRecord>(PageSize);
+        foreach (var ids in people.Chunk(PageSize))
         {
             page.Clear();
             await database.ReadAsync(
@@ -67,12 +68,20 @@ public sealed class ScopeStore(IDatabase database)
                 new Query((plain ? ReadStates : ReadMembers).With(ids[0], ids[^1], on, path, end), row =>
                 {
                     // some people have no record on that day
-                    if (row.TextOrNull(plain ? 2 : 1) is not { } known)
+                    if (row.TextOrNull(plain ? 2 : 1) is not { } stateOrRecord)
                         return;
                     page.Add(
                         plain
-                            ? new MemberRecord(row.Person(0), row.Text(1), null, "", "", known, row.Organisation(3))
-                            : MemberJson.Read(database.Cipher.Decrypt(known))
+                            ? new MemberRecord(
+                                row.Person(0),
+                                row.Text(1),
+                                null,
+                                "",
+                                "",
+                                stateOrRecord,
+                                row.Organisation(3)
+                            )
+                            : MemberJson.Read(database.Cipher.Decrypt(stateOrRecord))
                     );
                 })
             );

@@ -25,11 +25,7 @@ internal static class SubCaseCalls
                 Person = @case.Subject.Person,
                 UnitPath = unitPath,
                 Grassroots = grassroots,
-                State =
-                    @case.Outcome is ScopeChange.OutOfScope or CaseEnds.Discarded ? SubCaseRow.Removed
-                    : parent.Progress?.Done is not null ? SubCaseRow.Done
-                    : @case.IsClosed ? SubCaseRow.Ended
-                    : SubCaseRow.Open,
+                State = StateOf(@case),
                 Result = parent.Progress?.Result,
                 DoneOn = parent.Progress?.Done,
                 UndoneBy = parent.Progress?.UndoneBy,
@@ -39,6 +35,15 @@ internal static class SubCaseCalls
                 NextDue = parent.Progress?.NextDue,
                 Milestones = parent.Progress?.Milestones ?? [],
             };
+
+    private static string StateOf(CaseState @case) =>
+        @case switch
+        {
+            { Outcome: ScopeChange.OutOfScope or CaseEnds.Discarded } => SubCaseRow.Removed,
+            { Parent.Progress.Done: not null } => SubCaseRow.Done,
+            { IsClosed: true } => SubCaseRow.Ended,
+            _ => SubCaseRow.Open,
+        };
 
     /// <summary>
     /// Returns the calls that store and recount a sub-case. For a new one it writes only the row, because the opener counts the whole
@@ -71,7 +76,7 @@ internal static class SubCaseCalls
             ];
     }
 
-    /// <summary>Whether it is one of the calls by which <see cref="OfSubCase"/> counts a case anew.</summary>
+    /// <summary>Whether it is one of the calls by which <see cref="OfSubCase"/> counts a case again.</summary>
     public static bool IsRecount(Call call) =>
         call.Statement == SubCaseStatements.HoldCase
         || call.Statement == SubCaseStatements.UncountCase
@@ -141,25 +146,8 @@ internal static class SubCaseCalls
                             yield return SubCaseStatements.Resume.With(after.Id, step);
                     break;
                 case ScopeAdjusted adjusted:
-                    foreach (var change in adjusted.Changes)
-                    {
-                        object?[] row = [after.Id, adjusted.Step, change.Row, change.Row];
-                        yield return SubCaseStatements.HoldRows.With(row);
-                        yield return SubCaseStatements.UncountRows.With(row);
-                        yield return change.Added
-                            ? SubCaseStatements.Plan.With(
-                                after.Id,
-                                adjusted.Step,
-                                change.Row,
-                                change.Organisation,
-                                change.Person,
-                                PathOf(change.Organisation, referenceData.Directory, today),
-                                GrassrootsOf(change.Organisation, referenceData.Directory, today)
-                            )
-                            : SubCaseStatements.Remove.With(after.Id, adjusted.Step, change.Row, change.Ground);
-                        yield return SubCaseStatements.CountRows.With(row);
-                    }
-                    yield return SubCaseStatements.Reopen.With(after.Id, adjusted.Step);
+                    foreach (var call in OfScopeChanges(after, adjusted, referenceData, today))
+                        yield return call;
                     break;
             }
         if (before is null)
@@ -177,6 +165,34 @@ internal static class SubCaseCalls
                 && after.WorkItems.Values.All(item => item.Step != step)
             )
                 yield return SubCaseStatements.End.With(after.Id, step);
+    }
+
+    private static IEnumerable<Call> OfScopeChanges(
+        CaseState after,
+        ScopeAdjusted adjusted,
+        ReferenceData referenceData,
+        DateOnly today
+    )
+    {
+        foreach (var change in adjusted.Changes)
+        {
+            object?[] row = [after.Id, adjusted.Step, change.Row, change.Row];
+            yield return SubCaseStatements.HoldRows.With(row);
+            yield return SubCaseStatements.UncountRows.With(row);
+            yield return change.Added
+                ? SubCaseStatements.Plan.With(
+                    after.Id,
+                    adjusted.Step,
+                    change.Row,
+                    change.Organisation,
+                    change.Person,
+                    PathOf(change.Organisation, referenceData.Directory, today),
+                    GrassrootsOf(change.Organisation, referenceData.Directory, today)
+                )
+                : SubCaseStatements.Remove.With(after.Id, adjusted.Step, change.Row, change.Ground);
+            yield return SubCaseStatements.CountRows.With(row);
+        }
+        yield return SubCaseStatements.Reopen.With(after.Id, adjusted.Step);
     }
 
     /// <summary>

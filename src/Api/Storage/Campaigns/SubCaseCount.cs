@@ -38,7 +38,7 @@ internal sealed class SubCaseCount(CaseId parent, string step)
     private static IEnumerable<((OrganisationId Organisation, string Counted) Key, int By)> Changes(
         SubCaseRow row,
         int by
-    ) => Of(row).Prepend("").Select(counted => ((row.Grassroots, counted), by));
+    ) => Of(row).Prepend("").Select(countKey => ((row.Grassroots, countKey), by));
 
     /// <summary>Checks whether two rows are equal in everything that <see cref="Of"/> reads.</summary>
     private static bool AreAlike(SubCaseRow row, SubCaseRow other) =>
@@ -73,11 +73,11 @@ internal sealed class SubCaseCount(CaseId parent, string step)
     {
         var opens = ScopeKey.Of(row.Row).Opens;
         return opens == 0
-            ? CountedOf(row)
-            : CountedOf(row).Select(counted => string.Create(CultureInfo.InvariantCulture, $"{opens}:{counted}"));
+            ? CountKeysOf(row)
+            : CountKeysOf(row).Select(countKey => string.Create(CultureInfo.InvariantCulture, $"{opens}:{countKey}"));
     }
 
-    private static IEnumerable<string> CountedOf(SubCaseRow row)
+    private static IEnumerable<string> CountKeysOf(SubCaseRow row)
     {
         yield return row.State;
         if (row.State == SubCaseRow.Excluded)

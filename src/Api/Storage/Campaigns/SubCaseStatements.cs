@@ -20,30 +20,30 @@ internal static class SubCaseStatements
     /// <summary>The columns of all milestones.</summary>
     public static readonly string Days = string.Join(", ", Milestones.Select(n => $"due_{n}, reached_{n}"));
 
-    private const string Begun = "('open', 'done', 'ended')";
-    private const int Single = 6;
+    private const string StatesWithCase = "('open', 'done', 'ended')";
+    private const int MilestoneOffset = 6;
 
-    private static readonly string Counted = $"""
+    private static readonly string CountKey = $"""
         case k.i when 0 then '' when 1 then s.state
         when 2 then case when s.added and s.state <> 'excluded' then 'added' end
-        when 3 then case when s.result is not null and s.state in {Begun} then 'r.' || s.result end
+        when 3 then case when s.result is not null and s.state in {StatesWithCase} then 'r.' || s.result end
         when 4 then case when s.state = 'excluded' then 'x.' || coalesce(s.reason, '') end
-        when 5 then case when s.state not in {Begun} then null when s.late then 'late' when s.next_due is not null then 'next.' || cast(s.next_due as varchar(10)) end
+        when 5 then case when s.state not in {StatesWithCase} then null when s.late then 'late' when s.next_due is not null then 'next.' || cast(s.next_due as varchar(10)) end
         when 6 then case when s.state = 'done' and s.structure is not null then 's.' || cast(s.structure as varchar(10)) end
         when 7 then case when s.state in ('open', 'ended') and s.undone_by is not null then 'u.' || s.undone_by end
         {string.Join('\n', Milestones.Select(n =>
             $"""
-            when {Single + n * 2} then case when s.state not in {Begun} then null when s.reached_{n} is not null then 'm.{n}' when s.due_{n} is not null then 'w.{n}.' || cast(s.due_{n} as varchar(10)) end
-            when {Single + n * 2 + 1} then case when s.state in {Begun} and s.reached_{n} > s.due_{n} then 'l.{n}' end
+            when {MilestoneOffset + n * 2} then case when s.state not in {StatesWithCase} then null when s.reached_{n} is not null then 'm.{n}' when s.due_{n} is not null then 'w.{n}.' || cast(s.due_{n} as varchar(10)) end
+            when {MilestoneOffset + n * 2 + 1} then case when s.state in {StatesWithCase} and s.reached_{n} > s.due_{n} then 'l.{n}' end
             """))}
         end
         """;
 
     // the empty key is shared by all procedures
-    private const string Key =
+    private const string PrefixedKey =
         "case when opens = 0 or counted = '' then counted else cast(opens as varchar(10)) || ':' || counted end as counted";
 
-    private static readonly string Numbers = NumbersTo(Single + Campaign.MostMilestones * 2 + 1);
+    private static readonly string Numbers = NumbersTo(MilestoneOffset + Campaign.MostMilestones * 2 + 1);
 
     // a list of values, because PostgreSQL plans each branch of a union by itself
     private static string NumbersTo(int last)
@@ -53,12 +53,12 @@ internal static class SubCaseStatements
     }
 
     // a planned row has only a state and perhaps "added", so the other keys are skipped; at a launch most rows are planned
-    private static Statement Count(int sign, string which, params Column[] columns) =>
+    private static Statement Count(int sign, string condition, params Column[] columns) =>
         new(
             $"""
             insert into sub_case_counts (parent, step, organisation, counted, n)
             select parent, step, grassroots, counted, cast({sign} * count(*) as integer) from
-            (select parent, step, grassroots, {Key} from (select s.parent, s.step, s.grassroots, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where {which} and (k.i <= 2 or s.state <> 'planned')) two where counted is not null) one
+            (select parent, step, grassroots, {PrefixedKey} from (select s.parent, s.step, s.grassroots, s."row" >> 32 as opens, {CountKey} as counted from sub_cases s cross join ({Numbers}) k where {condition} and (k.i <= 2 or s.state <> 'planned')) two where counted is not null) one
             where counted is not null group by parent, step, grassroots, counted order by parent, step, grassroots, counted
             on conflict (parent, step, organisation, counted) do update set n = sub_case_counts.n + excluded.n
             """,
@@ -104,7 +104,7 @@ internal static class SubCaseStatements
     public static readonly Statement CountLaid = new(
         $"""
         insert into sub_case_counts (parent, step, organisation, counted, n)
-        select $1:case, $2:text, grassroots, counted, cast(sum(n) as integer) from (select grassroots, n, {Key} from
+        select $1:case, $2:text, grassroots, counted, cast(sum(n) as integer) from (select grassroots, n, {PrefixedKey} from
         (select grassroots, opens, n, case k.i when 0 then '' when 1 then state when 2 then case when state = 'excluded' then 'x.' || coalesce(reason, '') end end as counted from
         (select grassroots, "row" >> 32 as opens, state, reason, count(*) as n from sub_cases s where {OfAll} group by 1, 2, 3, 4) alike cross join ({NumbersTo(
             2
@@ -119,7 +119,7 @@ internal static class SubCaseStatements
     /// </summary>
     public static readonly Statement Within = new(
         $"""
-        select counted, count(*) from (select {Key} from (select s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where s.parent = $1:case and s.step = $2:text and s.unit_path >= $3:text and s.unit_path < $4:text) two) one
+        select counted, count(*) from (select {PrefixedKey} from (select s."row" >> 32 as opens, {CountKey} as counted from sub_cases s cross join ({Numbers}) k where s.parent = $1:case and s.step = $2:text and s.unit_path >= $3:text and s.unit_path < $4:text) two) one
         where counted is not null group by counted
         """
     );
@@ -127,12 +127,12 @@ internal static class SubCaseStatements
     /// <summary>Reads the counts of one unit for several campaigns.</summary>
     public static readonly ManyStatement WithinMany = new(
         $"""
-        select parent, step, counted, count(*) from (select parent, step, {Key} from (select s.parent, s.step, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where s.parent in ($keys:case) and s.unit_path >= $1:text and s.unit_path < $2:text) two) one
+        select parent, step, counted, count(*) from (select parent, step, {PrefixedKey} from (select s.parent, s.step, s."row" >> 32 as opens, {CountKey} as counted from sub_cases s cross join ({Numbers}) k where s.parent in ($keys:case) and s.unit_path >= $1:text and s.unit_path < $2:text) two) one
         where counted is not null group by parent, step, counted
         """
     );
 
-    /// <summary>Returns the condition that a sub-case has a milestone: it has a due day for it, or has reached it.</summary>
+    /// <summary>Returns the condition that a sub-case has a milestone: it has a due date for it, or has reached it.</summary>
     public static string Has(int milestone) =>
         $"(s.due_{milestone + 1} is not null or s.reached_{milestone + 1} is not null)";
 
@@ -143,7 +143,7 @@ internal static class SubCaseStatements
             .Range(0, Campaign.MostMilestones)
             .Select(milestone => new Statement(
                 $"""
-                select grassroots, counted, count(*) from (select grassroots, {Key} from (select s.grassroots, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where {OfAll} and s.unit_path >= $3 and s.unit_path < $4 and {Has(
+                select grassroots, counted, count(*) from (select grassroots, {PrefixedKey} from (select s.grassroots, s."row" >> 32 as opens, {CountKey} as counted from sub_cases s cross join ({Numbers}) k where {OfAll} and s.unit_path >= $3 and s.unit_path < $4 and {Has(
                     milestone
                 )}) two) one
                 where counted is not null group by grassroots, counted
@@ -163,7 +163,7 @@ internal static class SubCaseStatements
     public static readonly Statement ReadWrong = new(
         $"""
         select parent, step, grassroots, counted, cast(sum(n) as integer) from
-        (select parent, step, grassroots, counted, 1 as n from (select parent, step, grassroots, {Key} from (select s.parent, s.step, s.grassroots, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k) two) one where counted is not null
+        (select parent, step, grassroots, counted, 1 as n from (select parent, step, grassroots, {PrefixedKey} from (select s.parent, s.step, s.grassroots, s."row" >> 32 as opens, {CountKey} as counted from sub_cases s cross join ({Numbers}) k) two) one where counted is not null
         union all select parent, step, organisation, counted, -n from sub_case_counts) both_sides
         where not exists (select 1 from campaigns c where c.case_id = both_sides.parent and c.step = both_sides.step and c.state = 'preparing')
         group by parent, step, grassroots, counted having sum(n) <> 0 order by parent, step, grassroots, counted

@@ -37,8 +37,8 @@ public sealed record ListedSubCase(SubCaseRow Row, string? Number, string? Name)
 
 /// <summary>Who has the open work of a case.</summary>
 /// <param name="IsOwn">it waits for the viewer</param>
-/// <param name="Sheet">its place on a shared sheet; need-to-know work has its own page</param>
-/// <param name="IsVeiled">it is somebody else's need-to-know step, so only its neutral name is shown</param>
+/// <param name="Sheet">its place on a shared sheet; restricted work has its own page</param>
+/// <param name="IsVeiled">it is somebody else's restricted step, so only its neutral name is shown</param>
 public sealed record OpenWork(
     WorkItemKey Key,
     string Step,
@@ -83,10 +83,10 @@ public sealed class SubCaseStore(IDatabase database)
     private static readonly Statement ReadRows = new(
         "select \"row\" from sub_cases where parent = $1:case and step = $2:text"
     );
-    private static readonly Statement ReadTogether = new(
+    private static readonly Statement ReadCasesWithin = new(
         "select distinct case_id from sub_cases where parent = $1:case and unit_path >= $2:text and unit_path < $3:text and case_id is not null"
     );
-    private static readonly Statement ReadWithout = new(
+    private static readonly Statement ReadExcluded = new(
         "select distinct coalesce(p.name, o.name), s.reason, s.step from sub_cases s join organisations o on o.id = s.organisation left join persons p on p.id = s.person where s.parent = $1:case and s.unit_path >= $2:text and s.unit_path < $3:text and s.state = 'excluded' order by 1"
     );
     public const int Size = 50;
@@ -119,23 +119,23 @@ public sealed class SubCaseStore(IDatabase database)
         ));
 
     /// <param name="path">the unit's path, such as "/1/12/"</param>
-    /// <param name="knows">the reader belongs to the circle of a need-to-know campaign</param>
+    /// <param name="hasAccess">the reader belongs to the circle of a restricted campaign</param>
     public async Task<(ImmutableArray<ListedSubCase> Items, string? Next)> ReadAsync(
         StoredCampaign campaign,
-        Campaign drawn,
+        Campaign settings,
         string path,
         SubCaseFilter filter,
         bool byDue,
-        bool knows,
+        bool hasAccess,
         DateOnly today,
         CancellationToken cancel
     )
     {
-        if (ConditionOf(filter.Show, drawn) is not { } condition)
+        if (ConditionOf(filter.Show, settings) is not { } condition)
             return ([], null);
-        if (filter.Units?.MilestoneIn(drawn) is { } only)
+        if (filter.Units?.MilestoneIn(settings) is { } only)
             condition += $" and {SubCaseStatements.Has(only)}";
-        var after =
+        var (afterDue, afterPath, afterRow) =
             Cursor.Read(filter.Cursor, 3) is [var due, var unit, var number]
             && DateOnly.TryParseExact(due, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
             && long.TryParse(number, CultureInfo.InvariantCulture, out var last)
@@ -152,11 +152,11 @@ public sealed class SubCaseStore(IDatabase database)
                         path,
                         UnitPaths.EndOf(path),
                         Never,
-                        after.Item1,
-                        after.Item2,
-                        after.Item3,
+                        afterDue,
+                        afterPath,
+                        afterRow,
                         today,
-                        knows,
+                        hasAccess,
                         filter.Units?.Kind,
                         filter.Units?.Area,
                         filter.Units?.Mark,
@@ -278,44 +278,40 @@ public sealed class SubCaseStore(IDatabase database)
             );
     }
 
-    private static string? ConditionOf(string show, Campaign drawn)
+    private static string? ConditionOf(string show, Campaign settings)
     {
         var (kind, id) = show.Split('.', 2) is [var head, var rest] ? (head, rest) : (show, null);
-        var milestone = id is null
-            ? -1
-            : drawn
-                .Milestones.Select((candidate, at) => (candidate, at))
-                .FirstOrDefault(entry => entry.candidate.Id == id, (null!, -1))
-                .Item2;
+        var milestone = id is null ? -1 : settings.Milestones.Select(candidate => candidate.Id).ToList().IndexOf(id);
         var n = milestone + 1;
-        const string begun = "s.state in ('open', 'done', 'ended')";
+        const string hasCase = "s.state in ('open', 'done', 'ended')";
         return (kind, id) switch
         {
             (SubCaseFilter.All, null) => "s.state in ('planned', 'open', 'done', 'ended')",
             (SubCaseFilter.Open, null) => "s.state in ('planned', 'open')",
             (SubCaseFilter.Done, null) => "s.state = 'done'",
-            (SubCaseFilter.Late, null) => $"{begun} and (s.late or s.next_due < $today)",
+            (SubCaseFilter.Late, null) => $"{hasCase} and (s.late or s.next_due < $today)",
             (SubCaseFilter.Added, null) => "s.added and s.state <> 'excluded'",
             (SubCaseFilter.Excluded, null) => "s.state = 'excluded'",
             (SubCaseFilter.Removed, null) => "s.state = 'removed'",
-            (SubCaseFilter.Undone, null) => $"{begun} and s.state <> 'done' and s.undone_by is not null",
-            (SubCaseFilter.Undone, not null) when IsId(id) => $"{begun} and s.state <> 'done' and s.undone_by = '{id}'",
+            (SubCaseFilter.Undone, null) => $"{hasCase} and s.state <> 'done' and s.undone_by is not null",
+            (SubCaseFilter.Undone, not null) when IsId(id) =>
+                $"{hasCase} and s.state <> 'done' and s.undone_by = '{id}'",
             (SubCaseFilter.Structure, not null)
-                when drawn.Structure.Index().FirstOrDefault(indexed => indexed.Item.Id == id)
+                when settings.Structure.Index().FirstOrDefault(indexed => indexed.Item.Id == id)
                     is { Item: not null, Index: var at } => $"s.state = 'done' and (s.structure & {1 << at}) <> 0",
-            (SubCaseFilter.Reached, not null) when milestone >= 0 => $"{begun} and s.reached_{n} is not null",
+            (SubCaseFilter.Reached, not null) when milestone >= 0 => $"{hasCase} and s.reached_{n} is not null",
             (SubCaseFilter.Late, not null) when milestone >= 0 =>
-                $"{begun} and (s.reached_{n} > s.due_{n} or (s.reached_{n} is null and s.due_{n} < $today))",
+                $"{hasCase} and (s.reached_{n} > s.due_{n} or (s.reached_{n} is null and s.due_{n} < $today))",
             (SubCaseFilter.Missed, not null) when milestone >= 0 =>
-                $"{begun} and s.reached_{n} is null and s.due_{n} < $today",
+                $"{hasCase} and s.reached_{n} is null and s.due_{n} < $today",
             (SubCaseFilter.Result, not null) when IsId(id) =>
-                $"{begun} and (s.result = '{id}' or s.result like '{id}{ResultKey.Separator}%')",
-            (SubCaseFilter.Excluded, not null) when drawn.Excluded.Any(named => named.Id == id) && IsId(id) =>
+                $"{hasCase} and (s.result = '{id}' or s.result like '{id}{ResultKey.Separator}%')",
+            (SubCaseFilter.Excluded, not null) when settings.Excluded.Any(named => named.Id == id) && IsId(id) =>
                 $"s.state = 'excluded' and s.reason = '{id}'",
             _ => null,
         };
 
-        // an id in a drawing has only letters, digits and hyphens
+        // an id in a workflow has only letters, digits and hyphens
         static bool IsId(string id) => id.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-');
     }
 
@@ -383,11 +379,11 @@ public sealed class SubCaseStore(IDatabase database)
 
     /// <summary>The ids of a campaign's cases in a unit. The caller reads the cases for its viewer.</summary>
     public Task<List<CaseId>> CasesWithinAsync(CaseId launching, string path) =>
-        database.ListAsync(ReadTogether.With(launching, path, UnitPaths.EndOf(path)), row => row.Case(0));
+        database.ListAsync(ReadCasesWithin.With(launching, path, UnitPaths.EndOf(path)), row => row.Case(0));
 
     /// <summary>Returns the names of a unit's subjects who get no case of a campaign.</summary>
     public Task<List<(string Name, string? Reason, string Step)>> ExcludedWithinAsync(CaseId launching, string path) =>
-        database.ListAsync(ReadWithout.With(launching, path, UnitPaths.EndOf(path)), row =>
+        database.ListAsync(ReadExcluded.With(launching, path, UnitPaths.EndOf(path)), row =>
             (row.Text(0), row.TextOrNull(1), row.Text(2))
         );
 }

@@ -3,7 +3,7 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Storage.Campaigns;
 
-/// <summary>The counts of some sub-cases on a day: sums of what <see cref="SubCaseStatements"/> writes.</summary>
+/// <summary>The counts of some sub-cases on a date: sums of what <see cref="SubCaseStatements"/> writes.</summary>
 /// <param name="opens">the index of one procedure that the step opens, from 0; null for all together</param>
 public sealed class Tally(DateOnly today, int? opens = null)
 {
@@ -49,9 +49,9 @@ public sealed class Tally(DateOnly today, int? opens = null)
     public int[] StructureOf(Campaign campaign)
     {
         var counts = new int[campaign.Structure.Length];
-        foreach (var (mark, n) in Marks)
+        foreach (var (mark, amount) in Marks)
         foreach (var (at, count) in StructureMark.Read(mark, campaign.Structure).Index())
-            counts[at] += count * n;
+            counts[at] += count * amount;
         return counts;
     }
 
@@ -76,53 +76,53 @@ public sealed class Tally(DateOnly today, int? opens = null)
         }
     }
 
-    public void Add(string counted, int n)
+    public void Add(string countKey, int amount)
     {
         if (
-            counted.Length > 1
-            && char.IsAsciiDigit(counted[0])
-            && counted.IndexOf(':', StringComparison.Ordinal) is > 0 and var end
+            countKey.Length > 1
+            && char.IsAsciiDigit(countKey[0])
+            && countKey.IndexOf(':', StringComparison.Ordinal) is > 0 and var end
         )
         {
-            if (opens is null || opens == int.Parse(counted.AsSpan(0, end), CultureInfo.InvariantCulture))
-                AddOverrides(counted[(end + 1)..], n);
+            if (opens is null || opens == int.Parse(countKey.AsSpan(0, end), CultureInfo.InvariantCulture))
+                AddUnprefixed(countKey[(end + 1)..], amount);
         }
         else if (opens is null or 0)
-            AddOverrides(counted, n);
+            AddUnprefixed(countKey, amount);
     }
 
-    private void AddOverrides(string counted, int n)
+    private void AddUnprefixed(string countKey, int amount)
     {
-        switch (counted)
+        switch (countKey)
         {
             case "":
                 break;
             case "planned":
-                Planned += n;
+                Planned += amount;
                 break;
             case "open":
-                Open += n;
+                Open += amount;
                 break;
             case "done":
-                Done += n;
+                Done += amount;
                 break;
             case "ended":
-                Ended += n;
+                Ended += amount;
                 break;
             case "excluded":
-                Excluded += n;
+                Excluded += amount;
                 break;
             case "removed":
-                Removed += n;
+                Removed += amount;
                 break;
             case "added":
-                Added += n;
+                Added += amount;
                 break;
             case "late":
-                Late += n;
+                Late += amount;
                 break;
             default:
-                AddNamed(counted, n);
+                AddNamed(countKey, amount);
                 break;
         }
     }
@@ -138,64 +138,64 @@ public sealed class Tally(DateOnly today, int? opens = null)
         Added += other.Added;
         Late += other.Late;
         for (var i = 0; i < Reached.Length; i++)
-            (Reached[i], LateAt[i], Missed[i]) = (
-                Reached[i] + other.Reached[i],
-                LateAt[i] + other.LateAt[i],
-                Missed[i] + other.Missed[i]
-            );
-        foreach (var (result, n) in other.Results)
-            Results[result] = Results.GetValueOrDefault(result) + n;
-        foreach (var (group, n) in other.Groups)
-            Groups[group] = Groups.GetValueOrDefault(group) + n;
-        foreach (var (result, n) in other.Allowed)
-            Allowed[result] = Allowed.GetValueOrDefault(result) + n;
-        foreach (var (mark, n) in other.Marks)
-            Marks[mark] = Marks.GetValueOrDefault(mark) + n;
-        foreach (var (step, n) in other.Undone)
-            Undone[step] = Undone.GetValueOrDefault(step) + n;
-        foreach (var (reason, n) in other.Reasons)
-            Reasons[reason] = Reasons.GetValueOrDefault(reason) + n;
+        {
+            Reached[i] += other.Reached[i];
+            LateAt[i] += other.LateAt[i];
+            Missed[i] += other.Missed[i];
+        }
+        foreach (var (result, amount) in other.Results)
+            Results[result] = Results.GetValueOrDefault(result) + amount;
+        foreach (var (group, amount) in other.Groups)
+            Groups[group] = Groups.GetValueOrDefault(group) + amount;
+        foreach (var (result, amount) in other.Allowed)
+            Allowed[result] = Allowed.GetValueOrDefault(result) + amount;
+        foreach (var (mark, amount) in other.Marks)
+            Marks[mark] = Marks.GetValueOrDefault(mark) + amount;
+        foreach (var (step, amount) in other.Undone)
+            Undone[step] = Undone.GetValueOrDefault(step) + amount;
+        foreach (var (reason, amount) in other.Reasons)
+            Reasons[reason] = Reasons.GetValueOrDefault(reason) + amount;
     }
 
-    private void AddNamed(string counted, int n)
+    private void AddNamed(string countKey, int amount)
     {
-        var dot = counted.IndexOf('.', StringComparison.Ordinal);
+        var dot = countKey.IndexOf('.', StringComparison.Ordinal);
         if (dot < 0)
             return;
-        var kind = counted[..dot];
-        var rest = counted.AsSpan(dot + 1);
+        var kind = countKey[..dot];
+        var rest = countKey.AsSpan(dot + 1);
         switch (kind)
         {
             case "r":
                 var key = ResultKey.Read(rest.ToString());
-                Results[key.Result] = Results.GetValueOrDefault(key.Result) + n;
-                Groups[key] = Groups.GetValueOrDefault(key) + n;
+                Results[key.Result] = Results.GetValueOrDefault(key.Result) + amount;
+                Groups[key] = Groups.GetValueOrDefault(key) + amount;
                 break;
             case "x":
-                Reasons[rest.ToString()] = Reasons.GetValueOrDefault(rest.ToString()) + n;
+                Reasons[rest.ToString()] = Reasons.GetValueOrDefault(rest.ToString()) + amount;
                 break;
             case "u":
-                Undone[rest.ToString()] = Undone.GetValueOrDefault(rest.ToString()) + n;
+                Undone[rest.ToString()] = Undone.GetValueOrDefault(rest.ToString()) + amount;
                 break;
             case "s":
                 var mark = int.Parse(rest, CultureInfo.InvariantCulture);
-                Marks[mark] = Marks.GetValueOrDefault(mark) + n;
+                Marks[mark] = Marks.GetValueOrDefault(mark) + amount;
                 break;
             case "next":
                 if (IsPast(rest))
-                    Late += n;
+                    Late += amount;
                 break;
             case "m":
-                Reached[Number(rest)] += n;
+                Reached[MilestoneIndex(rest)] += amount;
                 break;
             case "l":
-                LateAt[Number(rest)] += n;
+                LateAt[MilestoneIndex(rest)] += amount;
                 break;
             case "w":
                 if (!IsPast(rest[2..]))
                     break;
-                LateAt[Number(rest[..1])] += n;
-                Missed[Number(rest[..1])] += n;
+                LateAt[MilestoneIndex(rest[..1])] += amount;
+                Missed[MilestoneIndex(rest[..1])] += amount;
                 break;
         }
     }
@@ -203,5 +203,5 @@ public sealed class Tally(DateOnly today, int? opens = null)
     private bool IsPast(ReadOnlySpan<char> day) =>
         DateOnly.ParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture) < today;
 
-    private static int Number(ReadOnlySpan<char> number) => int.Parse(number, CultureInfo.InvariantCulture) - 1;
+    private static int MilestoneIndex(ReadOnlySpan<char> number) => int.Parse(number, CultureInfo.InvariantCulture) - 1;
 }

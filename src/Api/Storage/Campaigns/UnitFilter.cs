@@ -11,22 +11,22 @@ public sealed record UnitFilter(string? Kind = null, string? Area = null, string
 {
     public static readonly UnitFilter None = new();
 
-    public string? Kind { get; init; } = Filled(Kind);
-    public string? Area { get; init; } = Filled(Area);
-    public string? Mark { get; init; } = Filled(Mark);
+    public string? Kind { get; init; } = NullIfEmpty(Kind);
+    public string? Area { get; init; } = NullIfEmpty(Area);
+    public string? Mark { get; init; } = NullIfEmpty(Mark);
 
     /// <summary>The procedure to count if the campaign opens several; null for the first.</summary>
     public string? Procedure
     {
         get;
-        init => field = Filled(value);
+        init => field = NullIfEmpty(value);
     }
 
     /// <summary>Id of a milestone that only some have: "đại hội điểm".</summary>
     public string? Only
     {
         get;
-        init => field = Filled(value);
+        init => field = NullIfEmpty(value);
     }
 
     public bool Holds(OrganisationId id, OrganisationDirectory directory, DateOnly today) =>
@@ -39,11 +39,11 @@ public sealed record UnitFilter(string? Kind = null, string? Area = null, string
     public static bool IsMarked(OrganisationId id, string mark, OrganisationDirectory directory, DateOnly today) =>
         directory.AncestorsAt(id, today).Prepend(id).Any(organisation => directory.HasFlag(organisation, mark, today));
 
-    private static string? Filled(string? word) => string.IsNullOrEmpty(word) ? null : word;
+    private static string? NullIfEmpty(string? word) => string.IsNullOrEmpty(word) ? null : word;
 
-    /// <summary>The milestone's place in the drawing; null: all sub-cases are counted.</summary>
-    public int? MilestoneIn(Campaign drawn) =>
-        drawn
+    /// <summary>The milestone's place in the workflow; null: all sub-cases are counted.</summary>
+    public int? MilestoneIn(Campaign campaign) =>
+        campaign
             .Milestones.Index()
             .Where(indexed => indexed.Item is { When: not null, Due: not null } && indexed.Item.Id == Only)
             .Select(indexed => (int?)indexed.Index)

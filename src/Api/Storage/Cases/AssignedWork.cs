@@ -5,7 +5,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Cases;
 
-/// <summary>A work item that a person has or had, and the post through which it came.</summary>
+/// <summary>A task that a person has or had, and the post through which it came.</summary>
 internal readonly record struct AssignedWork(bool IsSecret, string Role, OrganisationId Organisation, string How)
 {
     /// <summary>Columns: class, role, organisation, how.</summary>

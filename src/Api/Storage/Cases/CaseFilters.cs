@@ -88,9 +88,9 @@ internal static class CaseFilters
         if (words is null)
             return rows;
         // Nearly all cases of a province recur. They are found by their member, unit, procedure or period.
-        var single = db.CasesVisibleTo(ReadScope.ForSystem).Where(row => row.Period == null);
+        var nonRecurring = db.CasesVisibleTo(ReadScope.ForSystem).Where(row => row.Period == null);
         return isOfWholeProvince
-            ? rows.Among(single.WithWords(words, row => row.Search, whole: false))
+            ? rows.Among(nonRecurring.WithWords(words, row => row.Search, whole: false))
             : rows.WithWords(words, row => row.Search, whole: false);
     }
 
@@ -104,9 +104,9 @@ internal static class CaseFilters
     }
 
     /// <summary>As a subquery, so that the database finds the few cases first and sorts them afterwards.</summary>
-    private static IQueryable<CaseRow> Among(this IQueryable<CaseRow> rows, IQueryable<CaseRow> few)
+    private static IQueryable<CaseRow> Among(this IQueryable<CaseRow> rows, IQueryable<CaseRow> subset)
     {
-        var ids = few.Select(row => row.Id);
+        var ids = subset.Select(row => row.Id);
         return rows.Where(row => ids.Contains(row.Id));
     }
 

@@ -19,7 +19,7 @@ public sealed record FoundWorkItem(FoundCase Case, WorkItem Item, Draft? Draft)
     public CaseState State => Case.State;
 }
 
-/// <param name="InTrouble">only those with a parked token</param>
+/// <param name="InTrouble">only cases that a fault has stopped</param>
 public sealed record CaseFilter(
     string? Procedure = null,
     OrganisationId? Organisation = null,
@@ -64,7 +64,7 @@ public sealed record CaseListRow(
 
 public sealed record OpenStep(string Step, DateOnly? Due, bool Statutory)
 {
-    /// <summary>The number of its work item.</summary>
+    /// <summary>The number of its task.</summary>
     public int Item { get; init; }
 
     /// <summary>The earliest limit over it. Null while the case is suspended.</summary>
@@ -103,7 +103,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         if (await CaseForReader.ReadAsync(database, scope, id, cancel) is not { UnitPath: { } unitPath } stored)
             return null;
         var ownWork = stored.OwnWork.FindAll(work => work.IsKeptIn(scope) && !(work.IsSecret && scope.IsOpenOnly));
-        var worked = scope.IsHost || ownWork.Count > 0;
+        var hasWork = scope.IsHost || ownWork.Count > 0;
         var knowsSecret = scope.IsHost || ownWork.Exists(work => work.IsSecret);
         var entries = stored.Entries.ToImmutableArray();
         var state = stored.State
@@ -112,7 +112,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         if (scope.IsOpenOnly && state.Class.IsNeedToKnow())
             return null;
         if (!scope.IsHost)
-            entries = entries.RemoveAll(entry => IsTalkOfOthers(entry, scope.Person));
+            entries = entries.RemoveAll(entry => IsQuestionOfOthers(entry, scope.Person));
         if (state.Circle is not null && !scope.IsHost)
             return await InCircleAsync(
                 scope,
@@ -124,7 +124,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
                 ),
                 cancel
             );
-        if (!worked && (state.Class.IsNeedToKnow() || !scope.Covers(unitPath)))
+        if (!hasWork && (state.Class.IsNeedToKnow() || !scope.Covers(unitPath)))
             return null;
         var found = new FoundCase(
             state,
@@ -147,16 +147,16 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             new Query(ReadPath.With(id), row => unitPath = row.Text(0)),
             new Query(ReadWork.With(id), row =>
             {
-                var holder = row.Person(4);
-                if (AssignedWork.Read(row).IsKeptIn(ReadScope.Of(holder, current.Directory, clock.Today)))
-                    work.Add((holder, (Confidentiality)row.Int(0)));
+                var assignee = row.Person(4);
+                if (AssignedWork.Read(row).IsKeptIn(ReadScope.Of(assignee, current.Directory, clock.Today)))
+                    work.Add((assignee, (Confidentiality)row.Int(0)));
             })
         );
         return new(states[id], unitPath, work, current, clock.Now);
     }
 
     /// <summary>A question and its answer exist only for the asker and the colleague.</summary>
-    private static bool IsTalkOfOthers(CaseEntry entry, PersonId reader) =>
+    private static bool IsQuestionOfOthers(CaseEntry entry, PersonId reader) =>
         entry.Events is [TalkEvent talk] && !talk.Question.IsReadBy(reader);
 
     /// <summary>A whole case as those outside its circle see it; null: they do not know of it.</summary>
@@ -166,14 +166,14 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             : Redaction.Of(
                 whole with
                 {
-                    Entries = whole.Entries.RemoveAll(entry => IsTalkOfOthers(entry, reader: default)),
+                    Entries = whole.Entries.RemoveAll(entry => IsQuestionOfOthers(entry, reader: default)),
                     Drawings = whole.Drawings with { Whole = false },
                 },
                 VersionsOf(whole.State),
                 reader: default
             );
 
-    /// <summary>Returns a case with a drawn circle to a member of that circle. The access is logged before anything is returned.</summary>
+    /// <summary>Returns a case with its own list of people with access to one of those people. The access is logged before anything is returned.</summary>
     private async Task<FoundCase?> InCircleAsync(ReadScope scope, FoundCase found, CancellationToken cancel)
     {
         if (Circles.StepsOf(found.State, scope, referenceData.Current.Definitions) is not { } steps)
@@ -267,25 +267,25 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         if (command.By.Person is not { } person || !command.FitsIn(@case))
             return null;
         ReadScope Scope() => ReadScope.Of(person, current.Directory, now.Day) with { Now = now };
-        // for somebody outside a drawn circle, the engine needs to know only that they are outside
+        // for somebody outside an explicit circle, the engine needs to know only that they are outside
         if (@case.Circle is not null)
             return
                 Circles.VisibleState(@case, Scope(), current.Definitions, whole: true) is { } part
                 && !command.FitsIn(part)
                 ? part
                 : null;
-        var seen = Redaction.Of(@case, Redaction.VersionsOf(@case, current.Definitions), person);
-        if (command.FitsIn(seen))
+        var visibleCase = Redaction.Of(@case, Redaction.VersionsOf(@case, current.Definitions), person);
+        if (command.FitsIn(visibleCase))
             return null;
         var scope = Scope();
-        var knows = false;
+        var hasSecretWork = false;
         await read([
             new Query(CaseForReader.ReadOwnWork.With(@case.Id, person), row =>
-                knows |= AssignedWork.Read(row) is { IsSecret: true } work && work.IsKeptIn(scope)
+                hasSecretWork |= AssignedWork.Read(row) is { IsSecret: true } work && work.IsKeptIn(scope)
             ),
-            AccountStore.IfUnconfirmed(person, () => knows = false),
+            AccountStore.IfUnconfirmed(person, () => hasSecretWork = false),
         ]);
-        return knows ? null : seen;
+        return hasSecretWork ? null : visibleCase;
     }
 
     /// <summary>Reads at once what a page is about to ask <see cref="WorkItemAsync"/> for, item by item.</summary>
@@ -297,7 +297,7 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             )
             : Task.CompletedTask;
 
-    /// <summary>An open work item with what the person has typed into it.</summary>
+    /// <summary>An open task with what the person has typed into it.</summary>
     public async Task<FoundWorkItem?> WorkItemAsync(
         ReadScope scope,
         CaseId id,
@@ -334,26 +334,11 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
     )
     {
         await using var db = database.Open();
-        var rows = db.CasesVisibleTo(scope);
         var isOfWholeProvince =
             scope.SeesEverywhere
             && (filter.Organisation is null || filter.Organisation == referenceData.Current.Directory.Root)
             && !filter.Search.HasFewPlaces;
-        rows = rows.OpenedWithin(filter.From, filter.To).Found(filter.Search, db, isOfWholeProvince);
-        if (filter.Procedure is { } procedure)
-            rows = rows.Where(row => row.Procedure == procedure)
-                .InAnyStatus(db is SqliteDb && isOfWholeProvince && filter.Search.Period is null);
-        if (filter.Status is { } status)
-            rows = rows.Where(row => row.Status == status);
-        // said again as a constant, so that the index without the running cases is used
-        if (isOfWholeProvince && filter.Status is not (null or CaseStatus.Running))
-            rows = rows.Where(row => row.Status != CaseStatus.Running);
-        if (filter.Outcome is { } outcome)
-            rows = rows.Where(row => row.Outcome == outcome);
-        if (filter.InTrouble)
-            rows = rows.Where(row => row.Faults > 0);
-        if (filter.Subject is { } subject)
-            rows = rows.Where(CaseFilters.About(subject, db.Cipher));
+        var rows = ApplyFilter(db.CasesVisibleTo(scope), filter, db, isOfWholeProvince);
         if (filter.Organisation is { } organisation)
         {
             if (PathOf(organisation) is not { } path)
@@ -403,6 +388,32 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
             [.. page.Take(size)],
             page.Count > size ? Cursor.Write(page[size - 1].OpenedAt.Milliseconds, page[size - 1].Number) : null
         );
+    }
+
+    /// <summary>Applies the filter, except for its organisation, words and cursor.</summary>
+    private static IQueryable<CaseRow> ApplyFilter(
+        IQueryable<CaseRow> rows,
+        CaseFilter filter,
+        ProceduresDb db,
+        bool isOfWholeProvince
+    )
+    {
+        rows = rows.OpenedWithin(filter.From, filter.To).Found(filter.Search, db, isOfWholeProvince);
+        if (filter.Procedure is { } procedure)
+            rows = rows.Where(row => row.Procedure == procedure)
+                .InAnyStatus(db is SqliteDb && isOfWholeProvince && filter.Search.Period is null);
+        if (filter.Status is { } status)
+            rows = rows.Where(row => row.Status == status);
+        // said again as a constant, so that the index without the running cases is used
+        if (isOfWholeProvince && filter.Status is not (null or CaseStatus.Running))
+            rows = rows.Where(row => row.Status != CaseStatus.Running);
+        if (filter.Outcome is { } outcome)
+            rows = rows.Where(row => row.Outcome == outcome);
+        if (filter.InTrouble)
+            rows = rows.Where(row => row.Faults > 0);
+        if (filter.Subject is { } subject)
+            rows = rows.Where(CaseFilters.About(subject, db.Cipher));
+        return rows;
     }
 
     /// <summary>Returns the most urgent open step of each listed case. An ordinary step comes before a secret one.</summary>
@@ -459,25 +470,12 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         return (await SearchIndex.CandidatesAsync(database, query))?.Select(key => key.Case).OfType<CaseId>().ToArray();
     }
 
-    /// <summary>Counts the cases of a status that the reader may see.</summary>
-    public async Task<int> CountAsync(
-        ReadScope scope,
-        CaseStatus status,
-        bool inTrouble = false,
-        CancellationToken cancel = default
-    )
-    {
-        await using var db = database.Open();
-        return await db.CasesVisibleTo(scope)
-            .CountAsync(row => row.Status == status && (!inTrouble || row.Faults > 0), cancel);
-    }
-
     /// <summary>
     /// Checks that nobody has changed the history directly in the database. Returns null if the reader cannot see such a case.
     /// </summary>
     public async Task<ChainReport?> VerifyChainAsync(ReadScope scope, CaseId id, CancellationToken cancel = default)
     {
-        if (await FindAsync(scope, id, cancel) is not { } seen)
+        if (await FindAsync(scope, id, cancel) is not { } visibleCase)
             return null;
         var previous = EventChain.Start;
         var count = 0;
@@ -495,8 +493,8 @@ public sealed class CaseStore(IDatabase database, ReferenceDataCache referenceDa
         // a reader who does not see every entry must not learn how many there are
         return new(
             broken is null,
-            seen.Entries.Length,
-            broken is { } at ? seen.Entries.Count(entry => entry.Number < at) + 1 : null
+            visibleCase.Entries.Length,
+            broken is { } at ? visibleCase.Entries.Count(entry => entry.Number < at) + 1 : null
         );
     }
 

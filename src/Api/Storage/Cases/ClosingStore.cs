@@ -9,7 +9,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Cases;
 
 /// <summary>One act of closing in bulk, or of undoing it.</summary>
-/// <param name="Organisation">where the officer holds his post</param>
+/// <param name="Organisation">where the officer holds their post</param>
 public sealed record Closing(
     Guid Id,
     Instant At,

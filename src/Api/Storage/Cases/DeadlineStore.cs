@@ -41,16 +41,9 @@ public sealed record DeadlineListRow(
 
 public sealed record DeadlineListing(ImmutableArray<DeadlineListRow> Items, string? Next);
 
-/// <summary>Reads open deadlines through the gate. Waits and scheduled mails do not count as deadlines.</summary>
-public sealed class DeadlineStore
+/// <summary>Reads open deadlines through the gate. Waits and scheduled emails do not count as deadlines.</summary>
+public sealed class DeadlineStore(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
-    private readonly IDatabase database;
-    private readonly ReferenceDataCache register;
-    private readonly CaseClock clock;
-
-    public DeadlineStore(IDatabase database, ReferenceDataCache register, CaseClock clock) =>
-        (this.database, this.register, this.clock) = (database, register, clock);
-
     /// <summary>Earliest first.</summary>
     public async Task<DeadlineListing> ListAsync(
         ReadScope scope,
@@ -62,7 +55,7 @@ public sealed class DeadlineStore
         var cases = db.CasesVisibleTo(scope);
         if (filter.Organisation is { } organisation)
         {
-            var directory = register.Current.Directory;
+            var directory = referenceData.Current.Directory;
             if (directory.Find(organisation) is null)
                 return new([], null);
             var within = Gate.Within<CaseRow>(directory.ReachAt(organisation, clock.Today), row => row.UnitPath);
@@ -70,32 +63,34 @@ public sealed class DeadlineStore
                 ? cases.Where(row => row.Organisation == organisation).Where(within)
                 : cases.Where(within);
         }
-        var known = Gate.SecretCircle(db, scope);
+        var secretCases = Gate.SecretCircle(db, scope);
         var rows = db
             .Deadlines.Where(row =>
                 !row.IsWait
                 && !row.IsReminder
-                && (row.Class < NeedToKnow.From || scope.IsHost || known.Contains(row.CaseId))
+                && (row.Class < NeedToKnow.From || scope.IsHost || secretCases.Contains(row.CaseId))
             )
             .Join(cases, row => row.CaseId, row => row.Id, (deadline, @case) => new { deadline, @case });
         // the few cases of a unit are found first, not every deadline of the province
         if (
             !scope.SeesEverywhere
-            || filter.Organisation is not null && filter.Organisation != register.Current.Directory.Root
+            || filter.Organisation is not null && filter.Organisation != referenceData.Current.Directory.Root
         )
         {
             var ids = cases.Select(row => row.Id);
             rows = rows.Where(row => ids.Contains(row.deadline.CaseId));
         }
         var today = filter.Today ?? clock.Today;
-        string[] days =
+        string[] automaticSpans =
         [
-            .. register
+            .. referenceData
                 .Current.Definitions.Published.SelectMany(definition => definition.Spans)
                 .Where(span => span.ComesByItself)
                 .Select(span => span.Id),
         ];
-        rows = rows.Where(row => !row.deadline.IsSpan || row.deadline.Due >= today || !days.Contains(row.deadline.Of));
+        rows = rows.Where(row =>
+            !row.deadline.IsSpan || row.deadline.Due >= today || !automaticSpans.Contains(row.deadline.Of)
+        );
         if (filter.Late is true)
             rows = rows.Where(row => row.deadline.Due < today && !row.deadline.Resting);
         if (filter.Late is false)
@@ -167,7 +162,8 @@ public sealed class DueDeadlineStore
 
     public DueDeadlineStore(IDatabase database, TimeProvider time)
     {
-        (this.database, this.time) = (database, time);
+        this.database = database;
+        this.time = time;
         claim = new Statement(
             $"""
             update deadlines set claimed_until = $2:long where (case_id, deadline) in (select case_id, deadline from deadlines
@@ -187,15 +183,15 @@ public sealed class DueDeadlineStore
         CancellationToken cancel = default
     )
     {
-        var real = Instant.From(time.GetUtcNow());
+        var realNow = Instant.From(time.GetUtcNow());
         return await database.RunAsync(
-            async session =>
+            async transaction =>
             {
-                var due = await session.ListAsync(
-                    claim.With(now, real + Lease.Length, real, limit),
+                var due = await transaction.ListAsync(
+                    claim.With(now, realNow + Lease.Length, realNow, limit),
                     row => new DueDeadline(row.Case(0), row.Int(1), row.Instant(2))
                 );
-                await session.CommitAsync([]);
+                await transaction.CommitAsync([]);
                 return due.OrderBy(row => row.At)
                     .ThenBy(row => row.Case.Value)
                     .ThenBy(row => row.Deadline)

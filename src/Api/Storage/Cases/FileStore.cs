@@ -89,17 +89,11 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
             for (var number = 0; read > 0; number++)
             {
                 size += read;
-                if (
-                    (
-                        size > largest ? new FileSaving.TooLarge()
-                        : allowances.TryTake(by, read) ? null
-                        : (FileSaving)new FileSaving.TooMuch()
-                    ) is
-                    { } refused
-                )
+                var isTooLarge = size > largest;
+                if (isTooLarge || !allowances.TryTake(by, read))
                 {
-                    await database.WriteAsync([DropParts.With(id), Drop.With(id)], cancel);
-                    return refused;
+                    await database.WriteAsync(Dropping(id), cancel);
+                    return isTooLarge ? new FileSaving.TooLarge() : new FileSaving.TooMuch();
                 }
                 hash.AppendData(buffer, 0, read);
                 var part = database.Cipher.Encrypt(buffer[..read]);
@@ -197,7 +191,7 @@ public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowan
                 cancel
             );
             foreach (var id in orphans)
-                await database.WriteAsync([DropParts.With(id), Drop.With(id)], cancel);
+                await database.WriteAsync(Dropping(id), cancel);
             dropped += orphans.Count;
             if (orphans.Count < 100)
                 return dropped;

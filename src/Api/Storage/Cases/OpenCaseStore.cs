@@ -49,7 +49,7 @@ public sealed class OpenCaseStore(IDatabase database)
         $"select id from {CaseRows.ForSystem} where organisation = $1:int and procedure = $2:text and status = 'running' order by number"
     );
 
-    /// <summary>Need-to-know cases are not among them.</summary>
+    /// <summary>Restricted cases are not among them.</summary>
     public Task<List<OpenCaseNumber>> OfProcedureAsync(string procedure, CancellationToken cancel) =>
         database.ListAsync(
             OfProcedure.With(procedure),
@@ -61,11 +61,11 @@ public sealed class OpenCaseStore(IDatabase database)
             cancel
         );
 
-    /// <summary>Need-to-know cases are not counted.</summary>
+    /// <summary>Restricted cases are not counted.</summary>
     public Task<(long Open, long OfCampaigns)> CountAtAsync(OrganisationId organisation) =>
         database.SingleAsync(CountAt.With(organisation), row => (row.Long(0), row.Long(1)));
 
-    /// <summary>Need-to-know cases are not counted.</summary>
+    /// <summary>Restricted cases are not counted.</summary>
     public Task<List<OpenCaseCount>> CountByPlaceAsync() =>
         database.ListAsync(CountByPlace.With(), row => new OpenCaseCount(
             row.Text(0),
@@ -73,7 +73,7 @@ public sealed class OpenCaseStore(IDatabase database)
             (int)row.Long(2)
         ));
 
-    /// <summary>Returns the open cases of a unit and below, except need-to-know cases.</summary>
+    /// <summary>Returns the open cases of a unit and below, except restricted cases.</summary>
     public Task<List<CaseId>> WithinAsync(string path) =>
         database.ListAsync(CasesBelow.With(path, UnitPaths.EndOf(path)), row => row.Case(0));
 

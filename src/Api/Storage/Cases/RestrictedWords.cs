@@ -51,7 +51,7 @@ internal static class RestrictedWords
         CaseId[] found =
         [
             .. indexed.Length == 0 ? [] : await MatchingIdsAsync(candidates, db, Matches),
-            .. await MatchingIdsAsync(Known(db, scope), db, Matches),
+            .. await MatchingIdsAsync(AccessibleRestrictedCases(db, scope), db, Matches),
         ];
         return rows.Where(row => found.Contains(row.Id));
 
@@ -72,11 +72,11 @@ internal static class RestrictedWords
             return foundBySql;
         // an encrypted text may contain a short word by chance
         var ordinary = foundBySql.Where(row => !EF.Functions.Like(row.Search, DataCipher.TextMark + "%"));
-        var found = await MatchingIdsAsync(Known(db, scope), db, matches);
+        var found = await MatchingIdsAsync(AccessibleRestrictedCases(db, scope), db, matches);
         return found.Length == 0 ? ordinary : ordinary.Concat(rows.Where(row => found.Contains(row.Id)));
     }
 
-    private static IQueryable<CaseRow> Known(ProceduresDb db, ReadScope scope)
+    private static IQueryable<CaseRow> AccessibleRestrictedCases(ProceduresDb db, ReadScope scope)
     {
         var restricted = db.CasesVisibleTo(ReadScope.ForSystem).Where(row => row.Class >= NeedToKnow.From);
         if (scope.IsHost)
@@ -86,12 +86,12 @@ internal static class RestrictedWords
     }
 
     private static async Task<CaseId[]> MatchingIdsAsync(
-        IQueryable<CaseRow> few,
+        IQueryable<CaseRow> cases,
         ProceduresDb db,
         Func<string, bool> matches
     )
     {
-        var rows = await few.Select(row => new { row.Id, row.Search }).ToListAsync();
+        var rows = await cases.Select(row => new { row.Id, row.Search }).ToListAsync();
         return [.. rows.Where(row => matches(db.Cipher.Decrypt(row.Search))).Select(row => row.Id)];
     }
 }

@@ -19,7 +19,7 @@ public readonly record struct Staleness(int IdleDays, DateOnly Today)
 /// <param name="Version">one of the versions on which they run</param>
 public sealed record OpenProcedure(string Id, string Version);
 
-/// <summary>Finds the open cases that an officer may want to close in bulk. Need-to-know cases are never among them.</summary>
+/// <summary>Finds the open cases that an officer may want to close in bulk. Restricted cases are never among them.</summary>
 public sealed class StaleCaseStore(IDatabase database)
 {
     private const string IsOpen = "c.status in ('running', 'suspended')";

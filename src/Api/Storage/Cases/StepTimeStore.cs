@@ -17,7 +17,7 @@ public sealed record StepTime(string Step, DateOnly OpenedOn, DateOnly? DoneOn, 
 
     public required int WorkItem { get; init; }
 
-    /// <summary>The day of a holder's first act before the completion, such as taking the work; null: there was none.</summary>
+    /// <summary>The day of an assignee's first act before the completion, such as taking the work; null: there was none.</summary>
     public DateOnly? TakenOn { get; init; }
 
     /// <summary>Why this handling sent the case back; null: it did not.</summary>
@@ -36,9 +36,9 @@ public sealed record StepTimeFilter(string Procedure, string? Version, string Pa
 public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
 {
     public const int MostCases = 300;
-    private const int Block = 50;
+    private const int BlockSize = 50;
 
-    private static readonly TimeSpan KeptFor = TimeSpan.FromHours(8);
+    private static readonly TimeSpan CacheLifetime = TimeSpan.FromHours(8);
 
     /// <summary>The times of a case change only with a new entry or a new day.</summary>
     private sealed record CaseOnDay(CaseSummary Case, int Version, DateOnly Day);
@@ -74,13 +74,13 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
                 ))
                 .ToListAsync(cancel);
         var times = ImmutableArray.CreateBuilder<StepTime>();
-        var unread = new List<CaseOnDay>();
+        var uncached = new List<CaseOnDay>();
         foreach (var @case in latest)
-            if (cache.Get<List<StepTime>>(@case) is { } kept)
-                times.AddRange(kept);
+            if (cache.Get<List<StepTime>>(@case) is { } cached)
+                times.AddRange(cached);
             else
-                unread.Add(@case);
-        foreach (var block in unread.Chunk(Block))
+                uncached.Add(@case);
+        foreach (var block in uncached.Chunk(BlockSize))
         {
             var cases = block.ToDictionary(@case => @case.Case.Id, _ => new List<CaseEntry>());
             await database.ReadAsync(
@@ -92,7 +92,7 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
                 ]
             );
             foreach (var @case in block)
-                times.AddRange(cache.Set(@case, TimesOf(@case.Case, cases[@case.Case.Id], today), KeptFor));
+                times.AddRange(cache.Set(@case, TimesOf(@case.Case, cases[@case.Case.Id], today), CacheLifetime));
         }
         return (latest.Count, times.ToImmutable());
     }
@@ -103,21 +103,23 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
         var open = new Dictionary<int, WorkItem>();
         var due = new Dictionary<int, DateOnly>();
         // a step that is done in parts takes from the first opening to the last completion
-        var begun = new Dictionary<string, DateOnly>();
+        var firstOpenedOn = new Dictionary<string, DateOnly>();
         var takenOn = new Dictionary<string, DateOnly>();
         foreach (var entry in entries)
         {
-            // a question or a remark, such as the answer to an urging, is no work on the step
+            // a question or a remark, such as the answer to a follow-up, does not count as work on the step
             if (entry.Events is not [CommentAdded or TalkEvent])
                 foreach (
-                    var held in open.Values.Where(item => item.Assignees.Any(holder => holder.Person == entry.Person))
+                    var assigned in open.Values.Where(item =>
+                        item.Assignees.Any(assignee => assignee.Person == entry.Person)
+                    )
                 )
-                    takenOn.TryAdd(held.Step, entry.On);
+                    takenOn.TryAdd(assigned.Step, entry.On);
             foreach (var @event in entry.Events)
                 switch (@event)
                 {
                     case WorkItemOpened { Item: var next }:
-                        open[next.Id] = begun.TryGetValue(next.Step, out var first)
+                        open[next.Id] = firstOpenedOn.TryGetValue(next.Step, out var first)
                             ? next with
                             {
                                 OpenedOn = first,
@@ -132,17 +134,17 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
                         break;
                     case WorkItemClosed closed:
                         open.Remove(closed.WorkItem);
-                        begun.Remove(closed.Step);
+                        firstOpenedOn.Remove(closed.Step);
                         takenOn.Remove(closed.Step);
                         break;
                     case PartVoided voided:
                         open.Remove(voided.WorkItem);
                         break;
-                    case WorkItemCompleted { Next: not null } part when open.Remove(part.WorkItem, out var here):
-                        begun[part.Step] = here.OpenedOn;
+                    case WorkItemCompleted { Next: not null } part when open.Remove(part.WorkItem, out var partItem):
+                        firstOpenedOn[part.Step] = partItem.OpenedOn;
                         break;
-                    case TakenBack taken:
-                        open = taken.Before.WorkItems.ToDictionary();
+                    case TakenBack takenBack:
+                        open = takenBack.Before.WorkItems.ToDictionary();
                         times.RemoveAll(time => open.ContainsKey(time.WorkItem));
                         break;
                     case CaseRewound rewound:
@@ -152,27 +154,9 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
                         open = undone.Before.WorkItems.ToDictionary();
                         break;
                     case WorkItemCompleted done when open.Remove(done.WorkItem, out var item):
-                        begun.Remove(done.Step);
-                        times.Add(
-                            new StepTime(
-                                done.Step,
-                                item.OpenedOn,
-                                done.On < item.OpenedOn ? item.OpenedOn : done.On,
-                                entry
-                                    .Events.OfType<DeadlineEnded>()
-                                    .Any(ended => ended.Of == done.Step && ended.LateDays > 0)
-                            )
-                            {
-                                Case = @case,
-                                WorkItem = item.Id,
-                                TakenOn = takenOn.Remove(done.Step, out var firstAct) ? firstAct : null,
-                                ReturnReason = entry
-                                    .Events.OfType<WorkItemOpened>()
-                                    .Select(opened => opened.Item.Returned)
-                                    .FirstOrDefault(returned => returned?.At == entry.At)
-                                    ?.Reason,
-                            }
-                        );
+                        firstOpenedOn.Remove(done.Step);
+                        DateOnly? firstActOn = takenOn.Remove(done.Step, out var date) ? date : null;
+                        times.Add(CompletedTime(@case, item, entry, done, firstActOn));
                         break;
                 }
         }
@@ -190,4 +174,28 @@ public sealed class StepTimeStore(IDatabase database, IMemoryCache cache)
         );
         return times;
     }
+
+    private static StepTime CompletedTime(
+        CaseSummary @case,
+        WorkItem item,
+        CaseEntry entry,
+        WorkItemCompleted done,
+        DateOnly? firstActOn
+    ) =>
+        new(
+            done.Step,
+            item.OpenedOn,
+            done.On < item.OpenedOn ? item.OpenedOn : done.On,
+            entry.Events.OfType<DeadlineEnded>().Any(ended => ended.Of == done.Step && ended.LateDays > 0)
+        )
+        {
+            Case = @case,
+            WorkItem = item.Id,
+            TakenOn = firstActOn,
+            ReturnReason = entry
+                .Events.OfType<WorkItemOpened>()
+                .Select(opened => opened.Item.Returned)
+                .FirstOrDefault(returned => returned?.At == entry.At)
+                ?.Reason,
+        };
 }

@@ -3,12 +3,12 @@ using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Cases;
 
-/// <summary>The work items of a step that arrived on one day and were entered on one day.</summary>
+/// <summary>The tasks of a step that arrived on one day and were entered on one day.</summary>
 /// <param name="DoneOn">null while they are open</param>
-/// <param name="Late">how many of the open ones are past their due day</param>
+/// <param name="Late">how many of the open ones are past their due date</param>
 public sealed record StepTotal(string Step, DateOnly OpenedOn, DateOnly? DoneOn, int Count, int Late);
 
-/// <summary>Counts the work items of all cases of a procedure in the database. Restricted cases and steps are left out.</summary>
+/// <summary>Counts the tasks of all cases of a procedure in the database. Restricted cases and steps are left out.</summary>
 public sealed class StepTotalStore(IDatabase database)
 {
     private static readonly DateOnly FirstDay = new(2000, 1, 1);

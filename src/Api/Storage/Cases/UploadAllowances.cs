@@ -25,9 +25,9 @@ public sealed class UploadAllowances : IDisposable
     );
 
     /// <summary>Counts received bytes. Returns false if they exceed the person's allowance.</summary>
-    public bool TryTake(PersonId person, int octets)
+    public bool TryTake(PersonId person, int bytes)
     {
-        using var lease = people.AttemptAcquire(person, (octets + 1023) / 1024);
+        using var lease = people.AttemptAcquire(person, (bytes + 1023) / 1024);
         return lease.IsAcquired;
     }
 

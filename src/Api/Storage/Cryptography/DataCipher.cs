@@ -13,7 +13,7 @@ public sealed class DataCipher
 {
     internal const string TextMark = "encrypted:";
 
-    /// <summary>Texts are filled up to a multiple of this, or their length would tell one name from another.</summary>
+    /// <summary>Texts are padded to a multiple of this, or their length would tell one name from another.</summary>
     private const int TextBlock = 64;
 
     private const int WordHashBytes = 6;

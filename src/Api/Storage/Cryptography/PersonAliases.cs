@@ -5,7 +5,7 @@ using Org.BouncyCastle.Crypto.Parameters;
 namespace Procedures.Api.Storage.Cryptography;
 
 /// <summary>
-/// Gives each person a second, negative number that only the key leads back from (FF1, NIST SP 800-38G).
+/// Gives each person a second, negative number that can be reversed only with the key (FF1, NIST SP 800-38G).
 /// An alias fits the column and the index of the real number, so a query finds it just as fast.
 /// </summary>
 internal sealed class PersonAliases(byte[] key)

@@ -18,7 +18,7 @@ internal sealed class CommitWatch : IDisposable
     public CommitWatch(NpgsqlConnection connection)
     {
         this.connection = connection;
-        connection.Notice += Note;
+        connection.Notice += OnNotice;
     }
 
     public void ThrowIfUnconfirmed()
@@ -31,8 +31,8 @@ internal sealed class CommitWatch : IDisposable
     public bool HasLostAnswer(Exception failure) =>
         failure is NpgsqlException && connection.State != ConnectionState.Open;
 
-    public void Dispose() => connection.Notice -= Note;
+    public void Dispose() => connection.Notice -= OnNotice;
 
-    private void Note(object sender, NpgsqlNoticeEventArgs heard) =>
-        hasStoppedWaiting |= heard.Notice is { Routine: WaitForStandby, InvariantSeverity: "WARNING" };
+    private void OnNotice(object sender, NpgsqlNoticeEventArgs args) =>
+        hasStoppedWaiting |= args.Notice is { Routine: WaitForStandby, InvariantSeverity: "WARNING" };
 }

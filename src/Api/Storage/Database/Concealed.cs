@@ -34,7 +34,7 @@ internal sealed class Concealed(Func<DataCipher, object?> store)
     public static object DataOf(string kind, string json) =>
         kind == RecordKinds.Sanction ? new Concealed(cipher => cipher.EncryptJson(json)) : json;
 
-    /// <summary>An expelled member is stored as "out", as outsiders see him. Only his encrypted record tells more.</summary>
+    /// <summary>An expelled member is stored as "out", as outsiders see them. Only the encrypted record has the real state.</summary>
     public static string? StateFor(DataCipher cipher, string? state) =>
         cipher.IsOn && state == MemberStates.Expelled ? MemberStates.Out : state;
 

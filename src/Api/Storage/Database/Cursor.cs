@@ -20,9 +20,9 @@ public static class Cursor
     {
         if (string.IsNullOrEmpty(cursor) || cursor.Length > 2000 || !Base64Url.IsValid(cursor))
             return null;
-        var read = Encoding.UTF8.GetString(Base64Url.DecodeFromChars(cursor)).Split('\n');
+        var values = Encoding.UTF8.GetString(Base64Url.DecodeFromChars(cursor)).Split('\n');
         // the database does not accept NUL in a text
-        return read.Length == parts + 1 && !read.Any(part => part.Contains('\0')) ? read[..parts] : null;
+        return values.Length == parts + 1 && !values.Any(part => part.Contains('\0')) ? values[..parts] : null;
     }
 
     public static (long, string)? ReadPlace(string? cursor) =>
@@ -30,7 +30,7 @@ public static class Cursor
             ? (number, parts[1])
             : null;
 
-    public static int Size(int asked) => Math.Clamp(asked, 1, 200);
+    public static int Size(int requested) => Math.Clamp(requested, 1, 200);
 }
 
 /// <summary>An encrypted cursor, for positions that contain a name. Cursors appear in URLs, where a name must not be readable.</summary>

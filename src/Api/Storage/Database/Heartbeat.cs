@@ -1,6 +1,6 @@
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>Repeats an action every five seconds, until it is disposed. A holder shows with it that it is still at work.</summary>
+/// <summary>Repeats an action every five seconds, until it is disposed. It shows that the holder of a lock or claim is still alive.</summary>
 public sealed class Heartbeat : IAsyncDisposable
 {
     private readonly PeriodicTimer timer = new(TimeSpan.FromSeconds(5));

@@ -10,14 +10,14 @@ namespace Procedures.Api.Storage.Database;
 public interface IDatabase
 {
     /// <summary>
-    /// Runs a step. What it commits is durable when the task ends. An <paramref name="alone"/> step takes a number. Other steps that take a
+    /// Runs a step. What it commits is durable when the task ends. A step that takes a number must run <paramref name="alone"/>. Other steps that take a
     /// number wait until it has committed.
     /// </summary>
     /// <exception cref="LostRaceException">Somebody else wrote first; read again and decide again.</exception>
     Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone = false, CancellationToken cancel = default);
 
     /// <summary>
-    /// Runs an alone step that is detected and run again if it is lost. Its commit does not wait for the disk. A power cut may lose the
+    /// Runs an exclusive step that is detected and run again if it is lost. Its commit does not wait for the disk. A power cut may lose the
     /// latest such steps, but never half of one. The next ordinary commit flushes them first, so nothing that depends on them is durable
     /// before they are.
     /// </summary>
@@ -97,11 +97,11 @@ public interface ITransaction
 {
     Task ReadAsync(params Query[] queries);
 
-    /// <summary>Reserves case numbers and returns the first. They are released if the step does not commit. Only for an alone step.</summary>
+    /// <summary>Reserves case numbers and returns the first. They are released if the step does not commit. Only for an exclusive step.</summary>
     Task<int> TakeNumbersAsync(string prefix, int year, int count);
 
     /// <summary>
-    /// Writes some rows early. They are stored only if <see cref="CommitAsync"/> succeeds. Only for an alone step that has taken a number.
+    /// Writes some rows early. They are stored only if <see cref="CommitAsync"/> succeeds. Only for an exclusive step that has taken a number.
     /// Returns how many rows each statement affected.
     /// </summary>
     Task<int[]> WriteAsync(IReadOnlyList<Call> calls);

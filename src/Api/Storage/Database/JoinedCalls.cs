@@ -7,7 +7,7 @@ namespace Procedures.Api.Storage.Database;
 internal sealed class JoinedCalls
 {
     /// <summary>From this many rows on, the values are sent as lists. For fewer rows, building and planning lists does not pay.</summary>
-    private const int Many = 24;
+    private const int ListThreshold = 24;
 
     // only a few sizes, because every connection prepares one statement for each
     private static readonly int[] Sizes = [8, 4, 2];
@@ -49,34 +49,36 @@ internal sealed class JoinedCalls
     /// <summary>The rows of one statement. If there are many, they are kept column by column.</summary>
     private sealed class Table(Statement statement)
     {
-        private readonly List<Call> few = [];
+        private readonly List<Call> pendingRows = [];
         private ValueList[]? columns;
 
         public Statement Statement => statement;
 
         public void Add(Call row)
         {
-            few.Add(row);
-            if (columns is null && few.Count < Many)
+            pendingRows.Add(row);
+            if (columns is null && pendingRows.Count < ListThreshold)
                 return;
             columns ??= Array.ConvertAll(statement.Columns, column => new ValueList(column));
-            foreach (var call in few)
+            foreach (var call in pendingRows)
                 for (var i = 0; i < columns.Length; i++)
                     columns[i].Add(call.Values[i]);
-            few.Clear();
+            pendingRows.Clear();
         }
 
         public void MoveTo(List<Call> calls)
         {
             if (columns is not null)
                 calls.Add(statement.OfLists().With([.. ValueList.Finish(columns)]));
-            for (var at = 0; at < few.Count; )
+            for (var at = 0; at < pendingRows.Count; )
             {
-                var size = Array.Find(Sizes, size => size <= few.Count - at);
+                var size = Array.Find(Sizes, size => size <= pendingRows.Count - at);
                 calls.Add(
                     size == 0
-                        ? few[at]
-                        : statement.OfRows(size).With([.. few.Skip(at).Take(size).SelectMany(call => call.Values)])
+                        ? pendingRows[at]
+                        : statement
+                            .OfRows(size)
+                            .With([.. pendingRows.Skip(at).Take(size).SelectMany(call => call.Values)])
                 );
                 at += Math.Max(size, 1);
             }

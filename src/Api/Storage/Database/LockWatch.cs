@@ -4,7 +4,7 @@ using Npgsql;
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// Ends a PostgreSQL session of this product that keeps others waiting for a lock while its own host says nothing. Its transaction is
+/// Ends a PostgreSQL session of this product that keeps others waiting for a lock while its own host does not respond. Its transaction is
 /// rolled back. Every host and command watches, so whoever waits can free itself.
 /// </summary>
 /// <remarks>
@@ -36,10 +36,10 @@ internal sealed class LockWatch(string connectionString, ILogger log) : IAsyncDi
     // The waiting steps may hold every connection of the store.
     private readonly NpgsqlDataSource source = NpgsqlDataSource.Create(PostgresSettings.ForLockWatch(connectionString));
 
-    private Dictionary<Silence, int> looks = [];
+    private Dictionary<Silence, int> silentChecks = [];
     private Heartbeat? heartbeat;
 
-    public void Start() => heartbeat ??= new(LookOrWarnAsync);
+    public void Start() => heartbeat ??= new(CheckOrWarnAsync);
 
     public async ValueTask DisposeAsync()
     {
@@ -48,20 +48,20 @@ internal sealed class LockWatch(string connectionString, ILogger log) : IAsyncDi
         await source.DisposeAsync();
     }
 
-    /// <summary>Counts looks and not time, because a pause of this host or of the server says nothing about the holder.</summary>
+    /// <summary>Counts checks and not time, because a pause of this host or of the server says nothing about the holder.</summary>
     internal async Task LookAsync()
     {
-        var before = looks;
-        looks = [];
+        var before = silentChecks;
+        silentChecks = [];
         foreach (var (silence, blocks) in await ReadSilentAsync())
         {
-            looks[silence] = before.GetValueOrDefault(silence) + 1;
-            if (blocks && looks[silence] >= SilentLooks)
+            silentChecks[silence] = before.GetValueOrDefault(silence) + 1;
+            if (blocks && silentChecks[silence] >= SilentLooks)
                 await EndAsync(silence);
         }
     }
 
-    private async Task LookOrWarnAsync()
+    private async Task CheckOrWarnAsync()
     {
         try
         {

@@ -27,19 +27,19 @@ internal sealed class ManyStatement(string sql, Column key, params Column[] othe
 
     /// <summary>Returns the queries for these keys, or none if there are no keys.</summary>
     /// <param name="values">of the other parameters</param>
-    public IEnumerable<Query> Of<T>(IEnumerable<T> keys, Action<Row> each, params object?[] values) =>
-        Calls(keys, values).Select(call => new Query(call, each));
+    public IEnumerable<Query> Of<T>(IEnumerable<T> keys, Action<Row> onRow, params object?[] values) =>
+        Calls(keys, values).Select(call => new Query(call, onRow));
 
     /// <summary>Returns the calls of a statement that writes.</summary>
     public IEnumerable<Call> Calls<T>(IEnumerable<T> keys, params object?[] values) =>
         keys.Distinct()
             .Chunk(Most)
-            .Select(some =>
+            .Select(chunk =>
             {
-                var at = Array.FindIndex(Sizes, size => size >= some.Length);
-                var filled = some.Concat(Enumerable.Repeat(some[^1], Sizes[at] - some.Length));
+                var at = Array.FindIndex(Sizes, size => size >= chunk.Length);
+                var padded = chunk.Concat(Enumerable.Repeat(chunk[^1], Sizes[at] - chunk.Length));
                 ofSize ??= Array.ConvertAll(Sizes, OfSize);
-                return ofSize[at].With([.. values, .. filled.Cast<object?>()]);
+                return ofSize[at].With([.. values, .. padded.Cast<object?>()]);
             });
 
     private Statement OfSize(int size)

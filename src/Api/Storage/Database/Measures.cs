@@ -8,8 +8,8 @@ public static class Measures
 {
     public const string Meter = "Procedures";
 
-    private static readonly Meter Own = new(Meter);
-    private static readonly Histogram<double> Steps = Own.CreateHistogram(
+    private static readonly Meter ProductMeter = new(Meter);
+    private static readonly Histogram<double> Steps = ProductMeter.CreateHistogram(
         "procedures.step.duration",
         "s",
         "Steps of cases: from reading the case until its commit is on the disk.",
@@ -18,11 +18,11 @@ public static class Measures
             HistogramBucketBoundaries = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 15],
         }
     );
-    private static readonly Counter<long> Deadlines = Own.CreateCounter<long>(
+    private static readonly Counter<long> Deadlines = ProductMeter.CreateCounter<long>(
         "procedures.deadlines",
         description: "Deadlines and reminders that were acted on."
     );
-    private static readonly Counter<long> Mails = Own.CreateCounter<long>(
+    private static readonly Counter<long> Mails = ProductMeter.CreateCounter<long>(
         "procedures.mails",
         description: "What became of mails: sent, postponed, failed."
     );

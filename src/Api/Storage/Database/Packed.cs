@@ -17,7 +17,7 @@ internal static class Packed
     private const int LongestText = 64 * 1024 * 1024;
 
     // the first byte is the position in this list, counted from 1; new data is packed with the last one
-    private static readonly Way[] Ways = [new("packed-1"), new("packed-2")];
+    private static readonly Codec[] Codecs = [new("packed-1"), new("packed-2")];
 
     // one compressor per core, so that threads do not wait for each other; the bag keeps the spare ones of interrupted threads
     private static readonly Compressor?[] OfCore = new Compressor?[Environment.ProcessorCount];
@@ -33,7 +33,7 @@ internal static class Packed
         var packed = ArrayPool<byte>.Shared.Rent(1 + Compressor.GetCompressBound(text.Length));
         try
         {
-            packed[0] = (byte)Ways.Length;
+            packed[0] = (byte)Codecs.Length;
             return packed.AsSpan(0, 1 + packer.Wrap(text, packed.AsSpan(1))).ToArray();
         }
         finally
@@ -50,7 +50,7 @@ internal static class Packed
         if (packed[0] is (byte)'[' or (byte)'{')
             return packed;
         return (
-            Ways.ElementAtOrDefault(packed[0] - 1)
+            Codecs.ElementAtOrDefault(packed[0] - 1)
             ?? throw new InvalidDataException($"Nobody here can read what was packed in way {packed[0]}.")
         ).Open(packed.AsSpan(1));
     }
@@ -58,7 +58,7 @@ internal static class Packed
     private static Compressor NewPacker()
     {
         var packer = new Compressor(Level);
-        packer.LoadDictionary(Ways[^1].Dictionary);
+        packer.LoadDictionary(Codecs[^1].Dictionary);
         // our own first byte already names the dictionary
         packer.SetParameter(ZSTD_cParameter.ZSTD_c_dictIDFlag, 0);
         return packer;
@@ -73,7 +73,7 @@ internal static class Packed
         return bytes;
     }
 
-    private sealed class Way(string name)
+    private sealed class Codec(string name)
     {
         private readonly ConcurrentBag<Decompressor> unpackers = [];
 

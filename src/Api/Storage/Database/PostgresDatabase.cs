@@ -24,8 +24,8 @@ internal static class PostgresDatabase
         {
             await create.ExecuteNonQueryAsync(cancel);
         }
-        catch (PostgresException taken)
-            when (taken.SqlState is PostgresErrorCodes.DuplicateDatabase or PostgresErrorCodes.UniqueViolation)
+        catch (PostgresException duplicate)
+            when (duplicate.SqlState is PostgresErrorCodes.DuplicateDatabase or PostgresErrorCodes.UniqueViolation)
         {
             // another host has created it first
         }

@@ -20,7 +20,7 @@ public static partial class PostgresSettings
     // The details of an error quote rows, and would bring names into the log.
     private const string NoDetails = "Include Error Detail=false";
 
-    // On large tables PostgreSQL overrates small queries and compiles them each time. That takes far longer than to run them.
+    // On large tables PostgreSQL overestimates small queries and compiles them each time. That takes far longer than to run them.
     private const string NoCompiling = "set jit = off";
 
     // Each side drops a connection within half a minute when the other machine is gone. Long statements have no other limit.

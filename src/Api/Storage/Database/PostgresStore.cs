@@ -37,7 +37,7 @@ internal sealed class PostgresStore : IStore
     private readonly string connectionString;
     private readonly NpgsqlDataSource source;
     private readonly Lazy<PooledDbContextFactory<PostgresDb>> contexts;
-    private readonly PostgresTurns turns;
+    private readonly PostgresTurns locks;
     private readonly ICommandWatch? watch;
     private readonly StatementOrder ordinarySteps;
     private readonly Batcher<IReadOnlyList<Call>, bool> commits = new(longestWait: TimeSpan.FromMilliseconds(20));
@@ -58,7 +58,7 @@ internal sealed class PostgresStore : IStore
 #pragma warning restore NPG9001
         builder.UsePhysicalConnectionInitializer(PostgresSettings.Initialise, PostgresSettings.InitialiseAsync);
         source = builder.Build();
-        turns = new(source);
+        locks = new(source);
         var options = new DbContextOptionsBuilder<PostgresDb>()
             .UseNpgsql(source)
             .AddInterceptors(new WithoutNul())
@@ -100,7 +100,7 @@ internal sealed class PostgresStore : IStore
         if (!session.HasCommitted)
             await PostgresReplication.ConfirmAsync(connection, cancel);
         if (begin != BeginRepeatable)
-            NoteCommit();
+            RecordCommit();
         return result;
     }
 
@@ -125,7 +125,7 @@ internal sealed class PostgresStore : IStore
         return result;
     }
 
-    private void NoteCommit()
+    private void RecordCommit()
     {
         if (actHasCommitted.Value is { } hasCommitted)
             hasCommitted.Value = true;
@@ -159,13 +159,13 @@ internal sealed class PostgresStore : IStore
     {
         PageReads.StopCaching();
         await using var connection = await source.OpenConnectionAsync(cancel);
-        var touched = await CommitAsync(connection, turns.Checking(calls), cancel);
+        var touched = await CommitAsync(connection, locks.Checking(calls), cancel);
         if (Array.Exists(touched, rows => rows > 0))
-            NoteCommit();
+            RecordCommit();
         return touched[..calls.Count];
     }
 
-    public Task<T> BeforeOtherHostsAsync<T>(string name, Func<Task<T>> work) => turns.TakeAsync(name, work);
+    public Task<T> BeforeOtherHostsAsync<T>(string name, Func<Task<T>> work) => locks.TakeAsync(name, work);
 
     public bool IsPassing(Exception exception) => exception is TimeoutException || DatabaseFaults.IsOutage(exception);
 
@@ -216,8 +216,8 @@ internal sealed class PostgresStore : IStore
             }
             await copy.CompleteAsync(cancel);
         }
-        if (turns.IsInTurn)
-            await WriteAsync(connection, turns.Checking([]), cancel);
+        if (locks.IsInTurn)
+            await WriteAsync(connection, locks.Checking([]), cancel);
         using var commit = new CommitWatch(connection);
         await transaction.CommitAsync(cancel);
         commit.ThrowIfUnconfirmed();
@@ -233,17 +233,17 @@ internal sealed class PostgresStore : IStore
             cancel
         );
 
-    private async Task MeasureAsync(string which, CancellationToken cancel)
+    private async Task MeasureAsync(string condition, CancellationToken cancel)
     {
         var tables = new List<string>();
         await using (
-            var filled = source.CreateCommand(
-                $"select quote_ident(relname) from pg_class where relnamespace = current_schema()::regnamespace and relkind = 'r' and {which}"
+            var listTables = source.CreateCommand(
+                $"select quote_ident(relname) from pg_class where relnamespace = current_schema()::regnamespace and relkind = 'r' and {condition}"
             )
         )
         {
-            filled.CommandTimeout = 0;
-            await using var reader = await filled.ExecuteReaderAsync(cancel);
+            listTables.CommandTimeout = 0;
+            await using var reader = await listTables.ExecuteReaderAsync(cancel);
             while (await reader.ReadAsync(cancel))
                 tables.Add(reader.GetString(0));
         }
@@ -308,7 +308,7 @@ internal sealed class PostgresStore : IStore
         {
             throw new LostRaceException(e);
         }
-        catch (PostgresException e) when (turns.IsLost(e))
+        catch (PostgresException e) when (locks.IsLost(e))
         {
             throw PostgresTurns.Lost();
         }
@@ -371,7 +371,7 @@ internal sealed class PostgresStore : IStore
         CancellationToken cancel
     ) : ITransaction
     {
-        private bool began;
+        private bool hasBegun;
 
         public bool HasCommitted { get; private set; }
 
@@ -382,20 +382,20 @@ internal sealed class PostgresStore : IStore
         {
             var last = 0;
             var take = new Query(TakeNumbers.With(prefix, year, count), row => last = row.Int(0));
-            if (began)
+            if (hasBegun)
             {
                 await ReadAsync(take);
             }
             else
             {
-                began = true;
+                hasBegun = true;
                 await store.ReadAsync(connection, [take], begin, cancel);
             }
             return last - count + 1;
         }
 
         public Task<int[]> WriteAsync(IReadOnlyList<Call> calls) =>
-            began
+            hasBegun
                 ? store.WriteAsync(connection, calls, cancel)
                 : throw new InvalidOperationException("A step that writes ahead takes a number first.");
 
@@ -404,16 +404,16 @@ internal sealed class PostgresStore : IStore
             if (begin != BeginRepeatable)
                 Interlocked.Increment(ref store.steps);
             HasCommitted =
-                !began
-                && !store.turns.IsInTurn
+                !hasBegun
+                && !store.locks.IsInTurn
                 && calls is IReadOnlyList<Call> step
                 && store.ordinarySteps.CanMerge(step)
                 && await store.commits.RunAsync(step, TryCommitTogetherAsync);
             if (HasCommitted)
                 return;
-            var joined = store.turns.Checking(JoinedCalls.Of(calls));
-            await store.CommitAsync(connection, began ? joined.Append(Commit) : joined, cancel);
-            began = false;
+            var joined = store.locks.Checking(JoinedCalls.Of(calls));
+            await store.CommitAsync(connection, hasBegun ? joined.Append(Commit) : joined, cancel);
+            hasBegun = false;
             HasCommitted = true;
         }
 
@@ -448,7 +448,7 @@ internal sealed class PostgresStore : IStore
         /// <summary>Rolls back a step that took a number and then was refused or failed. This releases the number.</summary>
         public async Task LeaveAsync()
         {
-            if (!began || connection.State != System.Data.ConnectionState.Open)
+            if (!hasBegun || connection.State != System.Data.ConnectionState.Open)
                 return;
             await store.WriteAsync(connection, [Rollback], CancellationToken.None);
         }

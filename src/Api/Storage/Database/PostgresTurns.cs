@@ -3,7 +3,7 @@ using Npgsql;
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// Gives a turn to one host at a time. The turn is an advisory lock in a transaction of its own, so it also works behind PgBouncer.
+/// Gives a named lock to one host at a time. It is an advisory lock in a transaction of its own, so it also works behind PgBouncer.
 /// The work writes on other connections, and may go on after the lock is lost. So each of its commits first checks the lock.
 /// </summary>
 internal sealed class PostgresTurns(NpgsqlDataSource source)
@@ -16,9 +16,9 @@ internal sealed class PostgresTurns(NpgsqlDataSource source)
         """
     );
 
-    private readonly AsyncLocal<Turn?> current = new();
+    private readonly AsyncLocal<HeldLock?> current = new();
 
-    /// <summary>Whether the calling code runs in a turn.</summary>
+    /// <summary>Whether the calling code holds a lock.</summary>
     public bool IsInTurn => current.Value?.Check is not null;
 
     public async Task<T> TakeAsync<T>(string name, Func<Task<T>> work)
@@ -27,27 +27,27 @@ internal sealed class PostgresTurns(NpgsqlDataSource source)
         await using var connection = await source.OpenConnectionAsync();
         await using var transaction = await connection.BeginTransactionAsync();
         await LockAsync(connection, name, holder);
-        await using var heartbeat = new Heartbeat(() => ShowLifeAsync(connection));
-        var turn = new Turn { Check = Check.With(name, holder) };
-        current.Value = turn;
+        await using var heartbeat = new Heartbeat(() => PingAsync(connection));
+        var heldLock = new HeldLock { Check = Check.With(name, holder) };
+        current.Value = heldLock;
         try
         {
             return await work();
         }
         finally
         {
-            // a task that the work has started may outlive the turn
-            turn.Check = null;
+            // a task that the work has started may outlive the lock
+            heldLock.Check = null;
         }
     }
 
-    /// <summary>In a turn, appends the statement that fails the transaction if the turn is lost.</summary>
+    /// <summary>While a lock is held, appends the statement that fails the transaction if the lock is lost.</summary>
     public IEnumerable<Call> Checking(IEnumerable<Call> calls) =>
         current.Value?.Check is { } check ? calls.Append(check) : calls;
 
     public bool IsLost(PostgresException failure) => IsInTurn && failure.SqlState == PostgresErrorCodes.DivisionByZero;
 
-    /// <summary>The fault passes like a lost connection: the work can be done again.</summary>
+    /// <summary>The fault is transient, like a lost connection: the work can be done again.</summary>
     public static NpgsqlException Lost() =>
         new("The lock of a turn was lost, so nothing was written.", new TimeoutException());
 
@@ -77,14 +77,14 @@ internal sealed class PostgresTurns(NpgsqlDataSource source)
         return command;
     }
 
-    /// <summary>Without this, <see cref="LockWatch"/> would end a long turn.</summary>
-    private static async Task ShowLifeAsync(NpgsqlConnection connection)
+    /// <summary>Without this, <see cref="LockWatch"/> would end a session that holds the lock for a long time.</summary>
+    private static async Task PingAsync(NpgsqlConnection connection)
     {
         await using var command = new NpgsqlCommand("select 1", connection);
         await command.ExecuteNonQueryAsync();
     }
 
-    private sealed class Turn
+    private sealed class HeldLock
     {
         public Call? Check { get; set; }
     }

@@ -33,11 +33,11 @@ public sealed class SettingStore(IDatabase database)
     internal static Call FirstSetting(string name, string value) => PutFirst.With(name, value);
 
     /// <summary>Returns the stored value, or stores a new one. If several hosts race, all get the value of the first.</summary>
-    public async Task<string> GetOrAddAsync(string name, Func<string> make, CancellationToken cancel = default)
+    public async Task<string> GetOrAddAsync(string name, Func<string> create, CancellationToken cancel = default)
     {
-        if (await GetAsync(name, cancel) is { } there)
-            return there;
-        await database.WriteAsync([PutFirst.With(name, make())], cancel);
+        if (await GetAsync(name, cancel) is { } existing)
+            return existing;
+        await database.WriteAsync([PutFirst.With(name, create())], cancel);
         return (await GetAsync(name, cancel))!;
     }
 

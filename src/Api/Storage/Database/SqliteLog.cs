@@ -10,23 +10,23 @@ namespace Procedures.Api.Storage.Database;
 internal sealed class SqliteLog : IDisposable
 {
     // 16 MB: a page that many steps change is checkpointed once for all of them
-    private const int Enough = 4_000;
+    private const int CheckpointPages = 4_000;
 
     // 64 MB: a reader searches the whole log for each page
-    private const int Most = 16_000;
+    private const int RestartPages = 16_000;
 
     // a longer reader, such as a backup, must not block the writer
     private const int LongestWait = 50;
 
     private readonly SqliteSession session;
-    private readonly AutoResetEvent waiting = new(false);
-    private readonly Lock bringing = new();
+    private readonly AutoResetEvent wakeUp = new(false);
+    private readonly Lock checkpointLock = new();
     private readonly Thread thread;
     private volatile bool closed;
 
     // pages written since the last checkpoint, and since the last restart of the log
-    private int left,
-        length;
+    private int pagesSinceCheckpoint,
+        pagesSinceRestart;
 
     /// <param name="session">a session that no other thread uses</param>
     public SqliteLog(SqliteSession session)
@@ -39,34 +39,36 @@ internal sealed class SqliteLog : IDisposable
     /// <summary>Records that the writer has committed this many pages.</summary>
     public void Grew(int pages, SqliteSession writer)
     {
-        length += pages;
-        if (length >= Most)
+        pagesSinceRestart += pages;
+        if (pagesSinceRestart >= RestartPages)
         {
             // SQLite refuses a checkpoint while another one runs; if a reader blocks the restart, it is tried again soon
-            lock (bringing)
-                length = writer.Checkpoint(raw.SQLITE_CHECKPOINT_RESTART, LongestWait) ? 0 : Most - Enough;
-            Volatile.Write(ref left, 0);
+            lock (checkpointLock)
+                pagesSinceRestart = writer.Checkpoint(raw.SQLITE_CHECKPOINT_RESTART, LongestWait)
+                    ? 0
+                    : RestartPages - CheckpointPages;
+            Volatile.Write(ref pagesSinceCheckpoint, 0);
         }
-        else if (Interlocked.Add(ref left, pages) >= Enough)
+        else if (Interlocked.Add(ref pagesSinceCheckpoint, pages) >= CheckpointPages)
         {
-            Volatile.Write(ref left, 0);
-            waiting.Set();
+            Volatile.Write(ref pagesSinceCheckpoint, 0);
+            wakeUp.Set();
         }
     }
 
     public void Dispose()
     {
         closed = true;
-        waiting.Set();
+        wakeUp.Set();
         thread.Join();
         session.Dispose();
-        waiting.Dispose();
+        wakeUp.Dispose();
     }
 
     private void Work()
     {
-        while (waiting.WaitOne() && !closed)
-            lock (bringing)
+        while (wakeUp.WaitOne() && !closed)
+            lock (checkpointLock)
                 session.Checkpoint(raw.SQLITE_CHECKPOINT_PASSIVE, 0);
     }
 }

@@ -29,7 +29,7 @@ internal sealed class SqliteSession : IDisposable
     private readonly SqliteConnection connection;
     private readonly Dictionary<Statement, SqliteCommand> prepared = [];
     private readonly Dictionary<Statement, Prepared> writes = [];
-    private readonly Dictionary<(Statement, int Rows), Prepared> listed = [];
+    private readonly Dictionary<(Statement, int Rows), Prepared> multiRowWrites = [];
     private readonly ICommandWatch? watch;
 
     /// <param name="cache">size of the page cache in kilobytes; small for readers, which are many and also have the system's cache</param>
@@ -87,7 +87,7 @@ internal sealed class SqliteSession : IDisposable
 
     private int Run(Call call)
     {
-        var (statement, places, bound) = Prepare(call.Statement);
+        var (statement, parameterIndexes, bound) = Prepare(call.Statement);
         for (var i = 0; i < call.Values.Length; i++)
         {
             // Consecutive rows share most values and a statement keeps its bindings, so equal values are not bound again. Byte arrays are
@@ -95,7 +95,9 @@ internal sealed class SqliteSession : IDisposable
             if (call.Statement.Columns[i] != Column.Bytes && Equals(bound[i], call.Values[i]))
                 continue;
             bound[i] = Unknown;
-            Check(SqliteValues.Bind(statement, places[i], Call.Plain(Concealed.Stored(call.Values[i], Cipher))));
+            Check(
+                SqliteValues.Bind(statement, parameterIndexes[i], Call.Plain(Concealed.Stored(call.Values[i], Cipher)))
+            );
             bound[i] = call.Values[i];
         }
         return Step(statement);
@@ -105,41 +107,44 @@ internal sealed class SqliteSession : IDisposable
     /// Inserts rows that are given column by column. Within one statement SQLite keeps its position in each index, and the next key usually
     /// follows the previous one.
     /// </summary>
-    private int Run(Statement otherStatement, object?[] lists)
+    private int Run(Statement insert, object?[] lists)
     {
         // for each column: the offset of its next value, and of the value that is still bound to the statement
         var count = ((ValueList)lists[0]!).Count;
         var touched = 0;
-        var next = new int[lists.Length];
-        var kept = new int[lists.Length];
-        Array.Fill(next, ValueList.First);
-        for (var (row, before) = (0, 0); row < count; row += before)
+        var nextOffsets = new int[lists.Length];
+        var boundOffsets = new int[lists.Length];
+        Array.Fill(nextOffsets, ValueList.First);
+        for (var (row, previousRows) = (0, 0); row < count; row += previousRows)
         {
             var rows = count - row >= RowsAtOnce ? RowsAtOnce : 1;
-            var (statement, places, _) = PrepareRows(otherStatement, rows);
+            var (statement, parameterIndexes, _) = PrepareRows(insert, rows);
             for (var column = 0; column < lists.Length; column++)
             {
                 var list = (ValueList)lists[column]!;
-                var at = next[column];
-                var was = kept[column];
+                var offset = nextOffsets[column];
+                var boundOffset = boundOffsets[column];
                 for (var i = 0; i < rows; i++)
                 {
-                    var entry = list.At(at);
-                    var old = rows == before ? list.At(was) : [];
+                    var entry = list.At(offset);
+                    var old = rows == previousRows ? list.At(boundOffset) : [];
                     if (!entry.SequenceEqual(old))
                         Check(
                             SqliteValues.Bind(
                                 statement,
-                                places[i * lists.Length + column],
-                                otherStatement.Columns[column],
+                                parameterIndexes[i * lists.Length + column],
+                                insert.Columns[column],
                                 entry
                             )
                         );
-                    (at, was) = (at + entry.Length, was + old.Length);
+                    offset = offset + entry.Length;
+                    boundOffset = boundOffset + old.Length;
                 }
-                (kept[column], next[column]) = (next[column], at);
+                boundOffsets[column] = nextOffsets[column];
+                nextOffsets[column] = offset;
             }
-            (touched, before) = (touched + Step(statement), rows);
+            touched = touched + Step(statement);
+            previousRows = rows;
         }
         return touched;
     }
@@ -151,20 +156,20 @@ internal sealed class SqliteSession : IDisposable
 
     // With "or fail", SQLite keeps no page copies to undo this one statement. On a failure the whole step is rolled back anyway.
     private Prepared PrepareRows(Statement statement, int rows) =>
-        listed.TryGetValue((statement, rows), out var prepared)
+        multiRowWrites.TryGetValue((statement, rows), out var prepared)
             ? prepared
-            : listed[(statement, rows)] = Prepare(
+            : multiRowWrites[(statement, rows)] = Prepare(
                 statement.OfRows(rows).Sql.Replace("insert into", "insert or fail into", StringComparison.Ordinal),
                 statement.Columns.Length * rows
             );
 
     private Prepared Prepare(string sql, int parameters)
     {
-        Check(raw.sqlite3_prepare_v2(connection.Handle, sql, out var made));
+        Check(raw.sqlite3_prepare_v2(connection.Handle, sql, out var handle));
         // SQLite numbers parameters in order of appearance, so $2 may come before $1
         return new(
-            made,
-            [.. Names.Take(parameters).Select(name => raw.sqlite3_bind_parameter_index(made, name))],
+            handle,
+            [.. Names.Take(parameters).Select(name => raw.sqlite3_bind_parameter_index(handle, name))],
             new object?[parameters]
         );
     }
@@ -174,9 +179,9 @@ internal sealed class SqliteSession : IDisposable
         var result = raw.sqlite3_step(statement);
         if (result is not (raw.SQLITE_DONE or raw.SQLITE_ROW))
         {
-            var failed = Failed(result);
+            var failure = ExceptionOf(result);
             raw.sqlite3_reset(statement);
-            throw failed;
+            throw failure;
         }
         raw.sqlite3_reset(statement);
         return raw.sqlite3_changes(connection.Handle);
@@ -209,7 +214,7 @@ internal sealed class SqliteSession : IDisposable
     {
         foreach (var command in prepared.Values)
             command.Dispose();
-        foreach (var write in writes.Values.Concat(listed.Values))
+        foreach (var write in writes.Values.Concat(multiRowWrites.Values))
             write.Statement.Dispose();
         connection.Dispose();
     }
@@ -233,10 +238,10 @@ internal sealed class SqliteSession : IDisposable
     private void Check(int result)
     {
         if (result != raw.SQLITE_OK)
-            throw Failed(result);
+            throw ExceptionOf(result);
     }
 
-    private SqliteException Failed(int result) =>
+    private SqliteException ExceptionOf(int result) =>
         new(
             raw.sqlite3_errmsg(connection.Handle).utf8_to_string(),
             result & 0xFF,

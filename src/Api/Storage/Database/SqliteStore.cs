@@ -20,7 +20,7 @@ internal sealed class SqliteStore : IStore
     private readonly Lazy<PooledDbContextFactory<SqliteDb>> contexts;
     private readonly ConcurrentBag<SqliteSession> readers = [];
     private readonly Lazy<SqliteWriter> writer;
-    private FileStream? owned;
+    private FileStream? hostLock;
     private bool isDisposed;
 
     // Otherwise SQLite counts every allocation, under one lock for all connections. This can be set only before the first connection opens.
@@ -32,7 +32,8 @@ internal sealed class SqliteStore : IStore
 
     public SqliteStore(string file, ICommandWatch? watch = null)
     {
-        (File, this.watch) = (file, watch);
+        File = file;
+        this.watch = watch;
         var builder = new SqliteConnectionStringBuilder
         {
             DataSource = file,
@@ -77,10 +78,10 @@ internal sealed class SqliteStore : IStore
         PageReads.StopCaching();
         if (alone)
             return await writer.Value.AloneAsync(step);
-        var reader = Take();
+        var reader = TakeReader();
         try
         {
-            return await step(new Outside(reader, writer.Value));
+            return await step(new ReaderTransaction(reader, writer.Value));
         }
         finally
         {
@@ -96,7 +97,7 @@ internal sealed class SqliteStore : IStore
 
     public Task ReadAsync(CancellationToken cancel, params Query[] queries)
     {
-        var reader = Take();
+        var reader = TakeReader();
         try
         {
             reader.ReadTogether(queries);
@@ -118,7 +119,7 @@ internal sealed class SqliteStore : IStore
 
     public bool IsPassing(Exception exception) => exception is SqliteException { SqliteErrorCode: 5 or 6 };
 
-    public async Task OwnAsync(CancellationToken cancel) => owned ??= await HostLock.TakeAsync(File, cancel);
+    public async Task OwnAsync(CancellationToken cancel) => hostLock ??= await HostLock.TakeAsync(File, cancel);
 
     /// <summary>Checks for the file without opening it. Opening would create a missing file and write to an empty one.</summary>
     public bool IsThere => new FileInfo(File) is { Exists: true, Length: > 0 };
@@ -146,7 +147,7 @@ internal sealed class SqliteStore : IStore
         if (await IsCurrentAsync(cancel))
             return;
         // no other host may use the file during the migration
-        await using var alone = owned is null ? await HostLock.TakeAsync(File, cancel) : null;
+        await using var alone = hostLock is null ? await HostLock.TakeAsync(File, cancel) : null;
         await using var connection = new SqliteConnection(connectionString);
         await connection.OpenAsync(cancel);
         await using var useLog = new SqliteCommand("pragma journal_mode = wal", connection);
@@ -163,7 +164,7 @@ internal sealed class SqliteStore : IStore
     public async Task MeasureGrownAsync(CancellationToken cancel)
     {
         // the tables of the full-text index need no statistics, and some have no rowid
-        var known = new Dictionary<string, long>();
+        var analysedRows = new Dictionary<string, long>();
         var grown = new List<string>();
         await ReadAsync(
             cancel,
@@ -171,7 +172,7 @@ internal sealed class SqliteStore : IStore
                 new Statement(
                     "select name, 0 from sqlite_master where type = 'table' and name not like 'sqlite%' and name not like 'search_terms%'"
                 ).With(),
-                row => known.Add(row.Text(0), 0)
+                row => analysedRows.Add(row.Text(0), 0)
             )
         );
         // sqlite_stat1 exists only after the first "analyze"
@@ -188,17 +189,22 @@ internal sealed class SqliteStore : IStore
                     new Statement(
                         "select tbl, max(cast(stat as integer)) from sqlite_stat1 where tbl not like 'search_terms%' group by tbl"
                     ).With(),
-                    row => known[row.Text(0)] = row.Long(1)
+                    row => analysedRows[row.Text(0)] = row.Long(1)
                 )
             );
         // rowids are sequential, so the highest one is a cheap count of the rows
         await ReadAsync(
             cancel,
-            [.. known.Select(table => new Query(new Statement($"select max(rowid) from \"{table.Key}\"").With(), row =>
-                {
-                    if (!row.IsNull(0) && row.Long(0) >= 2 * table.Value)
-                        grown.Add(table.Key);
-                }))]
+            [
+                .. analysedRows.Select(table => new Query(
+                    new Statement($"select max(rowid) from \"{table.Key}\"").With(),
+                    row =>
+                    {
+                        if (!row.IsNull(0) && row.Long(0) >= 2 * table.Value)
+                            grown.Add(table.Key);
+                    }
+                )),
+            ]
         );
         // one table at a time, so that writers wait only for one table
         await MeasureAsync([.. grown.Select(table => $"analyze \"{table}\"")]);
@@ -213,15 +219,12 @@ internal sealed class SqliteStore : IStore
         if (writer.IsValueCreated)
             await writer.Value.DisposeAsync();
         CloseIdle();
-        if (owned is not null)
-            await owned.DisposeAsync();
+        if (hostLock is not null)
+            await hostLock.DisposeAsync();
     }
 
     /// <summary>Updates the statistics of tables that have grown tenfold.</summary>
-    public async Task TidyAsync(CancellationToken cancel)
-    {
-        await MeasureAsync("pragma optimize = 0x10002");
-    }
+    public Task TidyAsync(CancellationToken cancel) => MeasureAsync("pragma optimize = 0x10002");
 
     private async Task MeasureAsync(params IEnumerable<string> statements)
     {
@@ -240,13 +243,13 @@ internal sealed class SqliteStore : IStore
         SqliteConnection.ClearPool(last);
     }
 
-    private SqliteSession Take() =>
+    private SqliteSession TakeReader() =>
         readers.TryTake(out var reader)
             ? reader
             : new SqliteSession(connectionString, watch: watch) { Cipher = Cipher };
 
     /// <summary>A step that reads here and hands its rows to the writer.</summary>
-    private sealed class Outside(SqliteSession reader, SqliteWriter writer) : ITransaction
+    private sealed class ReaderTransaction(SqliteSession reader, SqliteWriter writer) : ITransaction
     {
         public Task ReadAsync(params Query[] queries)
         {

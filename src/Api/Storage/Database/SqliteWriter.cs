@@ -4,7 +4,7 @@ namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// The only writer of a SQLite file, with an ordered queue. A caller that finds it idle writes at once on its own thread. The writer's
-/// thread does the work that arrives meanwhile in one transaction, each piece in its own savepoint.
+/// thread does the work that arrives meanwhile in one transaction, each write in its own savepoint.
 /// </summary>
 internal sealed class SqliteWriter : IAsyncDisposable
 {
@@ -15,54 +15,55 @@ internal sealed class SqliteWriter : IAsyncDisposable
     private static readonly Call Rollback = new Statement("rollback").With();
     private static readonly Call Savepoint = new Statement("savepoint piece").With();
     private static readonly Call Release = new Statement("release piece").With();
-    private static readonly Call RollbackPiece = new Statement("rollback to piece").With();
+    private static readonly Call RollbackToSavepoint = new Statement("rollback to piece").With();
     private static readonly Statement TakeNumbers = new(
         "insert into case_numbers (prefix, year, last) values ($1:text, $2:int, $3:int) on conflict (prefix, year) do update set last = case_numbers.last + $3 returning last"
     );
 
     private readonly SqliteSession session;
     private readonly SqliteLog log;
-    private readonly Lock turn = new();
-    private readonly Queue<IPiece> queue = [];
-    private readonly List<IPiece> done = new(MostInOneCommit);
+    private readonly Lock gate = new();
+    private readonly Queue<IQueuedWrite> queue = [];
+    private readonly List<IQueuedWrite> batch = new(MostInOneCommit);
 
     // does not spin, so that the cores stay free for the steps while it waits
-    private readonly AutoResetEvent waiting = new(false);
+    private readonly AutoResetEvent wakeUp = new(false);
     private readonly Thread thread;
 
-    // guarded by the lock "turn": whether a write is running, and whether new work is refused
+    // guarded by the lock "gate": whether a write is running, and whether new work is refused
     private bool busy,
         closed;
-    private volatile bool hurries;
+    private volatile bool skipsFlush;
 
     // the mode that was last set on the connection
-    private bool hurried;
+    private bool connectionSkipsFlush;
 
-    /// <summary>How many transactions it has ended; several pieces may share one.</summary>
+    /// <summary>How many transactions it has ended; several writes may share one.</summary>
     public long Commits { get; private set; }
 
     /// <summary>Whether commits may skip the flush to disk. It takes effect at the next commit.</summary>
     public bool Hurries
     {
-        set => hurries = value;
+        set => skipsFlush = value;
     }
 
     /// <summary>How many callers have had to wait for others so far.</summary>
     public long Waited { get; private set; }
 
-    /// <summary>How many pieces wait for the next commit.</summary>
+    /// <summary>How many writes wait for the next commit.</summary>
     public int Waiting
     {
         get
         {
-            lock (turn)
+            lock (gate)
                 return queue.Count;
         }
     }
 
     public SqliteWriter(SqliteSession session, SqliteLog log)
     {
-        (this.session, this.log) = (session, log);
+        this.session = session;
+        this.log = log;
         thread = new Thread(Work) { IsBackground = true, Name = "SQLite writer" };
         thread.Start();
     }
@@ -82,8 +83,8 @@ internal sealed class SqliteWriter : IAsyncDisposable
         EnqueueAsync(
             session =>
             {
-                var inside = new Inside(session);
-                return (step(inside).GetAwaiter().GetResult(), inside.Committed);
+                var transaction = new WriterTransaction(session);
+                return (step(transaction).GetAwaiter().GetResult(), transaction.Committed);
             },
             repeatable
         );
@@ -112,48 +113,48 @@ internal sealed class SqliteWriter : IAsyncDisposable
 
     public ValueTask DisposeAsync()
     {
-        lock (turn)
+        lock (gate)
         {
             closed = true;
             if (!busy)
-                waiting.Set();
+                wakeUp.Set();
         }
         thread.Join();
         log.Dispose();
         session.Dispose();
-        waiting.Dispose();
+        wakeUp.Dispose();
         return ValueTask.CompletedTask;
     }
 
     private Task<T> EnqueueAsync<T>(Func<SqliteSession, (T Result, bool Keep)> work, bool repeatable = false)
     {
-        var piece = new Piece<T>(work, repeatable);
-        lock (turn)
+        var write = new QueuedWrite<T>(work, repeatable);
+        lock (gate)
         {
             if (closed)
                 return Task.FromException<T>(new ObjectDisposedException(nameof(SqliteWriter)));
-            queue.Enqueue(piece);
+            queue.Enqueue(write);
             if (busy)
             {
                 Waited++;
-                return piece.Task;
+                return write.Task;
             }
             busy = true;
         }
         WriteWaiting();
-        PassOn();
-        return piece.Task;
+        HandOverToThread();
+        return write.Task;
     }
 
     /// <summary>Lets the caller return to its own work after one commit. The writer's thread takes over what was queued meanwhile.</summary>
-    private void PassOn()
+    private void HandOverToThread()
     {
-        lock (turn)
+        lock (gate)
         {
             if (queue.Count == 0)
                 busy = false;
             if (busy || closed)
-                waiting.Set();
+                wakeUp.Set();
         }
     }
 
@@ -161,93 +162,97 @@ internal sealed class SqliteWriter : IAsyncDisposable
     {
         while (true)
         {
-            waiting.WaitOne();
-            while (Goes())
+            wakeUp.WaitOne();
+            while (HasMoreWork())
                 WriteWaiting();
-            lock (turn)
+            lock (gate)
                 if (closed && !busy)
                     return;
         }
 
-        bool Goes()
+        bool HasMoreWork()
         {
-            lock (turn)
+            lock (gate)
                 return busy = queue.Count > 0;
         }
     }
 
-    /// <param name="repeatable">this commit does not wait for the disk, so only repeatable pieces may join it</param>
-    private bool Next(bool repeatable, out IPiece? piece)
+    /// <param name="repeatable">this commit does not wait for the disk, so only repeatable writes may join it</param>
+    private bool TryDequeue(bool repeatable, out IQueuedWrite? write)
     {
-        lock (turn)
+        lock (gate)
         {
-            piece = null;
-            return queue.TryPeek(out var next) && (next.IsRepeatable || !repeatable) && queue.TryDequeue(out piece);
+            write = null;
+            return queue.TryPeek(out var next) && (next.IsRepeatable || !repeatable) && queue.TryDequeue(out write);
         }
     }
 
     private bool IsNextRepeatable()
     {
-        lock (turn)
+        lock (gate)
             return queue.TryPeek(out var next) && next.IsRepeatable;
     }
 
-    /// <summary>Writes the waiting pieces in one commit. Only the thread that has made the writer busy may call this.</summary>
+    /// <summary>Runs the waiting writes in one commit. Only the thread that has made the writer busy may call this.</summary>
     private void WriteWaiting()
     {
-        done.Clear();
+        batch.Clear();
         var repeatable = IsNextRepeatable();
         try
         {
-            if (hurried != (hurries || repeatable))
-                session.Execute((hurried = !hurried) ? "pragma synchronous = normal" : "pragma synchronous = full");
+            if (connectionSkipsFlush != (skipsFlush || repeatable))
+                session.Execute(
+                    (connectionSkipsFlush = !connectionSkipsFlush)
+                        ? "pragma synchronous = normal"
+                        : "pragma synchronous = full"
+                );
             session.Execute(Begin);
-            while (done.Count < MostInOneCommit && Next(repeatable, out var piece))
+            while (batch.Count < MostInOneCommit && TryDequeue(repeatable, out var write))
             {
-                done.Add(piece!);
-                Try(piece!, alone: done.Count == 1);
+                batch.Add(write!);
+                RunWrite(write!, isFirst: batch.Count == 1);
             }
             session.Execute(Commit);
             Commits++;
         }
-#pragma warning disable CA1031 // whatever it is, those who wait for the commit are told of it
-        catch (Exception failed)
+#pragma warning disable CA1031 // every exception is passed to the waiting callers
+        catch (Exception commitFailure)
 #pragma warning restore CA1031
         {
-            // Begin or commit failed (disk full, file gone), so none of the pieces was stored.
-            Abandon();
-            if (done.Count == 0 && Next(repeatable, out var first))
-                done.Add(first!);
-            foreach (var piece in done)
-                piece.Fail(failed);
+            // Begin or commit failed (disk full, file gone), so none of the writes was stored.
+            RollBackQuietly();
+            if (batch.Count == 0 && TryDequeue(repeatable, out var first))
+                batch.Add(first!);
+            foreach (var write in batch)
+                write.Fail(commitFailure);
             return;
         }
-        foreach (var piece in done)
-            piece.Answer();
+        foreach (var write in batch)
+            write.Answer();
         log.Grew(session.TakeWritten(), session);
     }
 
-    /// <param name="alone">it is the first piece of this transaction, so a full rollback undoes only this piece</param>
-    private void Try(IPiece piece, bool alone)
+    /// <param name="isFirst">it is the first write of this transaction, so a full rollback undoes only this write</param>
+    private void RunWrite(IQueuedWrite write, bool isFirst)
     {
-        if (!alone)
+        if (!isFirst)
             session.Execute(Savepoint);
-        var keep = piece.Run(session);
+        var keep = write.Run(session);
         if (!keep)
-            session.Execute(alone ? Rollback : RollbackPiece);
-        if (!alone)
+            session.Execute(isFirst ? Rollback : RollbackToSavepoint);
+        if (!isFirst)
             session.Execute(Release);
         else if (!keep)
             session.Execute(Begin);
     }
 
-    private void Abandon()
+    private void RollBackQuietly()
     {
         try
         {
             session.Execute("rollback");
         }
-#pragma warning disable CA1031 // they are told why the commit failed, not why it could not be taken back
+#pragma warning disable CA1031 // callers get the commit's error, not the rollback's
         catch (Exception)
 #pragma warning restore CA1031
         {
@@ -255,7 +260,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
         }
     }
 
-    private interface IPiece
+    private interface IQueuedWrite
     {
         /// <summary>Does the work; false when it failed or was refused and must leave nothing behind.</summary>
         bool Run(SqliteSession session);
@@ -266,7 +271,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
         void Fail(Exception exception);
     }
 
-    private sealed class Piece<T>(Func<SqliteSession, (T Result, bool Keep)> work, bool repeatable) : IPiece
+    private sealed class QueuedWrite<T>(Func<SqliteSession, (T Result, bool Keep)> work, bool repeatable) : IQueuedWrite
     {
         private readonly TaskCompletionSource<T> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private T? result;
@@ -286,7 +291,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
             {
                 failure = new LostRaceException(e);
             }
-#pragma warning disable CA1031 // whatever it is, it is this piece's alone: the others in the commit go on
+#pragma warning disable CA1031 // an exception fails only this write; the others in the commit continue
             catch (Exception e)
 #pragma warning restore CA1031
             {
@@ -307,7 +312,7 @@ internal sealed class SqliteWriter : IAsyncDisposable
     }
 
     /// <summary>A step that runs inside the writer. All its tasks complete synchronously.</summary>
-    private sealed class Inside(SqliteSession session) : ITransaction
+    private sealed class WriterTransaction(SqliteSession session) : ITransaction
     {
         public bool Committed { get; private set; }
 

@@ -20,15 +20,15 @@ internal enum Column
 
 /// <summary>
 /// A statement in SQL that both databases read. Its numbered parameters have fixed types, so each connection prepares it once.
-/// The types stand in the SQL (see <see cref="TypedSql"/>). SQL that is put together from shared parts lists them instead.
+/// The types are written in the SQL (see <see cref="TypedSql"/>). SQL that is put together from shared parts lists them instead.
 /// </summary>
 internal sealed class Statement(string sql, params Column[] columns)
 {
     private const string Values = "values (";
 
-    private readonly ConcurrentDictionary<int, Statement> joined = new();
-    private Statement? listed,
-        fresh;
+    private readonly ConcurrentDictionary<int, Statement> byRowCount = new();
+    private Statement? ofLists,
+        ofNew;
 
     public Statement(string typedSql)
         : this(TypedSql.WithoutTypes(typedSql), TypedSql.Parameters(typedSql)) { }
@@ -61,20 +61,20 @@ internal sealed class Statement(string sql, params Column[] columns)
 
     /// <summary>Returns this insert for a row that cannot exist yet, without the check for an existing row.</summary>
     public Statement OfNew() =>
-        fresh
+        ofNew
         ?? Interlocked.CompareExchange(
-            ref fresh,
-            new Statement(Sql[..Place().End], Columns) { PutsRow = PutsRow },
+            ref ofNew,
+            new Statement(Sql[..FindValuesClause().End], Columns) { PutsRow = PutsRow },
             null
         )
-        ?? fresh;
+        ?? ofNew;
 
     public Statement OfLists()
     {
-        if (listed is not null)
-            return listed;
-        var (begin, end) = Place();
-        return listed = new Statement(
+        if (ofLists is not null)
+            return ofLists;
+        var (begin, end) = FindValuesClause();
+        return ofLists = new Statement(
             $"{Sql[..begin]}select * from unnest({string.Join(", ", Columns.Select((_, at) => $"${at + 1}"))}){Sql[end..]}",
             Columns
         )
@@ -83,9 +83,9 @@ internal sealed class Statement(string sql, params Column[] columns)
         };
     }
 
-    public Statement OfRows(int count) => joined.GetOrAdd(count, count =>
+    public Statement OfRows(int count) => byRowCount.GetOrAdd(count, count =>
         {
-            var (begin, end) = Place();
+            var (begin, end) = FindValuesClause();
             var rows = Enumerable
                 .Range(0, count)
                 .Select(row =>
@@ -98,8 +98,11 @@ internal sealed class Statement(string sql, params Column[] columns)
         });
 
     /// <summary>Finds the "values (…)" clause in the SQL.</summary>
-    private (int Begin, int End) Place() =>
-        Sql.IndexOf(Values, StringComparison.Ordinal) is var begin ? (begin, Sql.IndexOf(')', begin) + 1) : default;
+    private (int Begin, int End) FindValuesClause()
+    {
+        var begin = Sql.IndexOf(Values, StringComparison.Ordinal);
+        return (begin, Sql.IndexOf(')', begin) + 1);
+    }
 }
 
 /// <summary>A statement and its values: our own types or plain ones.</summary>
@@ -109,9 +112,6 @@ public sealed class Call
 
     internal Statement Statement { get; }
     internal object?[] Values { get; }
-
-    internal void Deconstruct(out Statement statement, out object?[] values) =>
-        (statement, values) = (Statement, Values);
 
     /// <summary>Converts our own types to the values that columns hold.</summary>
     internal static object? Plain(object? value) =>
@@ -144,10 +144,8 @@ public sealed class Call
 /// <summary>A statement that returns rows, with the handler for each row.</summary>
 public sealed class Query
 {
-    internal Query(Call call, Action<Row> each) => (Call, Each) = (call, each);
+    internal Query(Call call, Action<Row> onRow) => (Call, Each) = (call, onRow);
 
     internal Call Call { get; }
     internal Action<Row> Each { get; }
-
-    internal void Deconstruct(out Call call, out Action<Row> each) => (call, each) = (Call, Each);
 }

@@ -2,42 +2,42 @@ namespace Procedures.Api.Storage.Database;
 
 /// <summary>
 /// Runs work of the same name one at a time across all hosts. It is for rules over many cases, which the version of a single case cannot
-/// guard. Code that holds a turn must not ask for a second one. If a silent host loses its turn, the work's further writes fail.
+/// guard. Code that holds a lock must not ask for a second one. If a silent host loses its lock, the work's further writes fail.
 /// </summary>
 public sealed class Turns(IDatabase database)
 {
     // only a few, because each may hold a connection; names that share a semaphore merely wait for each other
-    private readonly SemaphoreSlim[] doors = [.. Enumerable.Range(0, 16).Select(_ => new SemaphoreSlim(1))];
+    private readonly SemaphoreSlim[] semaphores = [.. Enumerable.Range(0, 16).Select(_ => new SemaphoreSlim(1))];
 
     public Task<T> TakeAsync<T>(string name, Func<Task<T>> work) => TakeAllAsync([name], work);
 
-    /// <summary>Runs work that needs several turns. Everybody takes them in the same order, so no two wait for each other.</summary>
+    /// <summary>Runs work that needs several locks. Everybody takes them in the same order, so no two wait for each other.</summary>
     public Task<T> TakeAllAsync<T>(IEnumerable<string> names, Func<Task<T>> work)
     {
         PageReads.StopCaching();
         var sorted = new SortedSet<string>(names, StringComparer.Ordinal);
-        var numbers = sorted.Select(name => (uint)name.GetHashCode(StringComparison.Ordinal) % doors.Length);
+        var numbers = sorted.Select(name => (uint)name.GetHashCode(StringComparison.Ordinal) % semaphores.Length);
         foreach (var name in sorted)
-            work = InTurn(name, work);
+            work = WithDatabaseLock(name, work);
         foreach (var number in numbers.Distinct().Order())
-            work = BehindDoor(doors[number], work);
+            work = WithSemaphore(semaphores[number], work);
         return work();
     }
 
-    private Func<Task<T>> InTurn<T>(string name, Func<Task<T>> work) =>
+    private Func<Task<T>> WithDatabaseLock<T>(string name, Func<Task<T>> work) =>
         () => database.BeforeOtherHostsAsync(name, work);
 
-    private static Func<Task<T>> BehindDoor<T>(SemaphoreSlim door, Func<Task<T>> work) =>
+    private static Func<Task<T>> WithSemaphore<T>(SemaphoreSlim semaphore, Func<Task<T>> work) =>
         async () =>
         {
-            await door.WaitAsync();
+            await semaphore.WaitAsync();
             try
             {
                 return await work();
             }
             finally
             {
-                door.Release();
+                semaphore.Release();
             }
         };
 }

@@ -9,6 +9,13 @@ public static class UnitPaths
         return new(int.Parse(number, CultureInfo.InvariantCulture));
     }
 
+    /// <summary>Returns the organisation at the end of a path, or null for "/".</summary>
+    public static OrganisationId? LastOrNull(string path) =>
+        path.Split('/', StringSplitOptions.RemoveEmptyEntries) is [.., var last]
+        && int.TryParse(last, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
+            ? new OrganisationId(id)
+            : null;
+
     /// <summary>
     /// Returns the path of the unit directly below <paramref name="top"/> that a path passes through. The top's own path is returned
     /// unchanged.

@@ -20,7 +20,7 @@ internal sealed class ValueList(Column column)
     private byte[] bytes = ArrayPool<byte>.Shared.Rent(4_096);
     private int start,
         length = First;
-    private bool misses;
+    private bool hasNulls;
 
     public int Count { get; private set; }
 
@@ -33,32 +33,32 @@ internal sealed class ValueList(Column column)
         Count++;
         if (value is null)
         {
-            misses = true;
-            BinaryPrimitives.WriteInt32BigEndian(Take(sizeof(int)), Missing);
+            hasNulls = true;
+            BinaryPrimitives.WriteInt32BigEndian(Reserve(sizeof(int)), Missing);
             return;
         }
         switch (column)
         {
             case Column.Case:
-                ((CaseId)value).Value.TryWriteBytes(Next(16), bigEndian: true, out _);
+                ((CaseId)value).Value.TryWriteBytes(ReserveValue(16), bigEndian: true, out _);
                 break;
             case Column.Int:
-                BinaryPrimitives.WriteInt32BigEndian(Next(sizeof(int)), checked((int)Call.Number(value)));
+                BinaryPrimitives.WriteInt32BigEndian(ReserveValue(sizeof(int)), checked((int)Call.Number(value)));
                 break;
             case Column.Long:
-                BinaryPrimitives.WriteInt64BigEndian(Next(sizeof(long)), Call.Number(value));
+                BinaryPrimitives.WriteInt64BigEndian(ReserveValue(sizeof(long)), Call.Number(value));
                 break;
             case Column.Str:
                 Add((string)Call.Plain(value)!);
                 break;
             case Column.Day:
-                BinaryPrimitives.WriteInt32BigEndian(Next(sizeof(int)), ((DateOnly)value).DayNumber - DayZero);
+                BinaryPrimitives.WriteInt32BigEndian(ReserveValue(sizeof(int)), ((DateOnly)value).DayNumber - DayZero);
                 break;
             case Column.Bytes:
-                ((byte[])value).CopyTo(Next(((byte[])value).Length));
+                ((byte[])value).CopyTo(ReserveValue(((byte[])value).Length));
                 break;
             case Column.Flag:
-                Next(1)[0] = (bool)value ? (byte)1 : (byte)0;
+                ReserveValue(1)[0] = (bool)value ? (byte)1 : (byte)0;
                 break;
         }
     }
@@ -73,7 +73,9 @@ internal sealed class ValueList(Column column)
             list.WriteHead();
             list.Bytes.CopyTo(all.AsMemory(at));
             ArrayPool<byte>.Shared.Return(list.bytes);
-            (list.bytes, list.start, at) = (all, at, at + list.length);
+            list.bytes = all;
+            list.start = at;
+            at = at + list.length;
         }
         return lists;
     }
@@ -86,10 +88,10 @@ internal sealed class ValueList(Column column)
     {
         foreach (var call in calls.Where(call => call.Statement.ListsOf is not null))
         {
-            var lent = ((ValueList)call.Values[0]!).bytes;
+            var rented = ((ValueList)call.Values[0]!).bytes;
             foreach (var list in call.Values.Cast<ValueList>())
                 list.bytes = [];
-            ArrayPool<byte>.Shared.Return(lent);
+            ArrayPool<byte>.Shared.Return(rented);
         }
     }
 
@@ -114,22 +116,22 @@ internal sealed class ValueList(Column column)
     private void WriteHead()
     {
         // the header: one dimension, whether any value is missing, PostgreSQL's type id, the count, the lower bound 1
-        ReadOnlySpan<int> head = [1, misses ? 1 : 0, TypeOf(column), Count, 1];
+        ReadOnlySpan<int> head = [1, hasNulls ? 1 : 0, TypeOf(column), Count, 1];
         for (var i = 0; i < head.Length; i++)
             BinaryPrimitives.WriteInt32BigEndian(bytes.AsSpan(i * sizeof(int)), head[i]);
     }
 
-    private void Add(string text) => Encoding.UTF8.GetBytes(text, Next(Encoding.UTF8.GetByteCount(text)));
+    private void Add(string text) => Encoding.UTF8.GetBytes(text, ReserveValue(Encoding.UTF8.GetByteCount(text)));
 
     /// <summary>Room for a value of that size.</summary>
-    private Span<byte> Next(int size)
+    private Span<byte> ReserveValue(int size)
     {
-        var room = Take(sizeof(int) + size);
+        var room = Reserve(sizeof(int) + size);
         BinaryPrimitives.WriteInt32BigEndian(room, size);
         return room[sizeof(int)..];
     }
 
-    private Span<byte> Take(int size)
+    private Span<byte> Reserve(int size)
     {
         if (length + size > bytes.Length)
         {

@@ -11,7 +11,7 @@ public sealed record DefinitionLock(string Name, bool Mine, Instant Until);
 /// </summary>
 public sealed class DefinitionLockStore(IDatabase database, TimeProvider time)
 {
-    private static readonly TimeSpan Lasts = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(90);
 
     private static readonly Statement Take = new(
         """
@@ -38,8 +38,8 @@ public sealed class DefinitionLockStore(IDatabase database, TimeProvider time)
     )
     {
         var now = Instant.From(time.GetUtcNow());
-        await database.WriteAsync([Take.With(procedure, person, name, now + Lasts, now, takeOver)], cancel);
-        return await FindAsync(procedure, person, cancel) ?? new DefinitionLock(name, true, now + Lasts);
+        await database.WriteAsync([Take.With(procedure, person, name, now + Lifetime, now, takeOver)], cancel);
+        return await FindAsync(procedure, person, cancel) ?? new DefinitionLock(name, true, now + Lifetime);
     }
 
     /// <summary>Returns the lock's holder, or null.</summary>

@@ -60,13 +60,13 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         return true;
     }
 
-    /// <summary>The drawings that come with the program: all new ones in one commit, or none. A changed drawing comes with a new version.</summary>
+    /// <summary>The workflows that come with the program: all new ones in one commit, or none. A changed workflow comes with a new version.</summary>
     internal async Task ImportFilesAsync(string folder, CancellationToken cancel)
     {
         var files = await NewFilesAsync(folder, cancel);
         if (files.Count == 0)
             return;
-        // one drawing may open cases of another, so each is checked as if all were already imported
+        // one workflow may open cases of another, so each is checked as if all were already imported
         var definitions = referenceData.Current.Definitions.With(files.Select(file => file.Definition));
         var facts = ReferenceDataCache.CheckFacts(
             referenceData.Current with
@@ -124,7 +124,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
         return files;
     }
 
-    /// <summary>Reads a drawing only as far as its id. Null: it has none.</summary>
+    /// <summary>Reads a workflow only as far as its id. Null: it has none.</summary>
     private static string? IdOf(string json)
     {
         var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(json));
@@ -160,7 +160,7 @@ public sealed class DefinitionStore(IDatabase database, ReferenceDataCache refer
     }
 }
 
-/// <summary>A drawing that may not be published; says why, problem by problem.</summary>
+/// <summary>A workflow that may not be published; says why, problem by problem.</summary>
 public sealed class DefinitionRefusedException(ImmutableArray<DefinitionProblem> problems)
     : Exception(
         "Không công bố được quy trình. / The procedure cannot be published.\n"

@@ -7,7 +7,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Designing;
 
-/// <summary>What is known of a version beside its drawing.</summary>
+/// <summary>What is known of a version beside its workflow.</summary>
 /// <param name="Revision">grows with every saving of the procedure</param>
 /// <param name="PublishedAt">null: a draft</param>
 /// <param name="Undone">its publication was undone before anybody acted under it</param>
@@ -41,7 +41,7 @@ public sealed record DefinitionVersion(
         : Retired;
 }
 
-/// <summary>A drawing to save, with the version and revision on which it is based.</summary>
+/// <summary>A workflow to save, with the version and revision on which it is based.</summary>
 /// <param name="Revision">null if the version's id alone identifies the base</param>
 /// <param name="OnTop">the version that was edited; null if the revision alone identifies the base, or the procedure is new</param>
 public sealed record DefinitionSaving(
@@ -120,7 +120,7 @@ public sealed class DefinitionVersionStore(
     public async Task<string?> JsonAsync(string versionId, CancellationToken cancel = default) =>
         await database.OneAsync(ReadJson.With(versionId), row => row.Text(0), cancel);
 
-    /// <summary>Reads several drawings in one round trip, by version.</summary>
+    /// <summary>Reads several workflows in one round trip, by version.</summary>
     public async Task<IReadOnlyDictionary<string, string>> JsonAsync(
         IEnumerable<string> versionIds,
         CancellationToken cancel = default
@@ -137,20 +137,14 @@ public sealed class DefinitionVersionStore(
     }
 
     /// <summary>
-    /// Saves a draft over the one that was edited, or as a new version after a published one. The drawing gets the version's id and number.
+    /// Saves a draft over the one that was edited, or as a new version after a published one. The workflow gets the version's id and number.
     /// </summary>
     /// <returns>the version as saved; null when somebody has saved since, or the version seen is not the latest</returns>
     public async Task<DefinitionVersion?> SaveAsync(DefinitionSaving saving, CancellationToken cancel = default)
     {
         var versions = await OfAsync(saving.Procedure, cancel);
         var latest = versions.FirstOrDefault();
-        if (
-            latest is null
-                ? saving.Revision is not null
-                : (saving.OnTop is { } on && on != latest.Id)
-                    || (saving.Revision is { } seen && seen != latest.Revision)
-                    || (saving.OnTop ?? (object?)saving.Revision) is null
-        )
+        if (!IsBasedOn(saving, latest))
             return null;
         var (id, number) = latest is { IsDraft: true }
             ? (latest.Id, latest.Version)
@@ -180,9 +174,19 @@ public sealed class DefinitionVersionStore(
             : (await OfAsync(saving.Procedure, cancel)).FirstOrDefault(version => version.Id == id);
     }
 
-    /// <summary>New cases begin with this draft from now on; the version before it is retired. <paramref name="also"/> is written with it.</summary>
-    /// <param name="json">the drawing</param>
-    /// <param name="record">writes the entries of the audit log, which are committed or rolled back with the publication</param>
+    private static bool IsBasedOn(DefinitionSaving saving, DefinitionVersion? latest)
+    {
+        if (latest is null)
+            return saving.Revision is null;
+        if (saving is { OnTop: null, Revision: null })
+            return false;
+        return (saving.OnTop is null || saving.OnTop == latest.Id)
+            && (saving.Revision is null || saving.Revision == latest.Revision);
+    }
+
+    /// <summary>New cases begin with this draft from now on; the version before it is retired. <paramref name="otherCalls"/> is written with it.</summary>
+    /// <param name="json">the workflow</param>
+    /// <param name="writeAudit">writes the entries of the audit log, which are committed or rolled back with the publication</param>
     /// <returns>false when the draft was saved, published or deleted meanwhile</returns>
     public async Task<bool> PublishAsync(
         DefinitionVersion draft,
@@ -190,17 +194,17 @@ public sealed class DefinitionVersionStore(
         string? reason,
         PersonId author,
         string authorName,
-        Func<ITransaction, Task> record,
-        params Call[] also
+        Func<ITransaction, Task> writeAudit,
+        params Call[] otherCalls
     ) =>
         await ChangeInForceAsync(
-            record,
+            writeAudit,
             PublishDraft.With(draft.Id, draft.Revision, true, Now, reason, author, authorName),
             [
                 DefinitionStore.Supersede.With(draft.Id, draft.Procedure, false),
                 FirstDayStore.OfNew(draft.Procedure, draft.Id, clock.Today),
                 .. SwitchStore.OfNew(WorkflowDocument.Parse(json).ToDefinition()),
-                .. also,
+                .. otherCalls,
             ]
         );
 
@@ -208,20 +212,25 @@ public sealed class DefinitionVersionStore(
     public Task<bool> PutBackAsync(
         string versionId,
         string inPlaceOf,
-        Func<ITransaction, Task> record,
-        params Call[] also
-    ) => ChangeInForceAsync(record, SetPublished.With(inPlaceOf, false), [SetPublished.With(versionId, true), .. also]);
+        Func<ITransaction, Task> writeAudit,
+        params Call[] otherCalls
+    ) =>
+        ChangeInForceAsync(
+            writeAudit,
+            SetPublished.With(inPlaceOf, false),
+            [SetPublished.With(versionId, true), .. otherCalls]
+        );
 
     /// <summary>Writes nothing unless the first call touches a row.</summary>
-    private async Task<bool> ChangeInForceAsync(Func<ITransaction, Task> record, Call first, Call[] rest)
+    private async Task<bool> ChangeInForceAsync(Func<ITransaction, Task> writeAudit, Call first, Call[] rest)
     {
         var changed = await database.RunAsync(
-            async session =>
+            async transaction =>
             {
-                await record(session);
-                if (await session.WriteAsync([first]) is [0])
+                await writeAudit(transaction);
+                if (await transaction.WriteAsync([first]) is [0])
                     return false;
-                await session.CommitAsync([.. rest, ReferenceDataCache.MoveVersion.With()]);
+                await transaction.CommitAsync([.. rest, ReferenceDataCache.MoveVersion.With()]);
                 return true;
             },
             alone: true
@@ -230,22 +239,18 @@ public sealed class DefinitionVersionStore(
         return changed;
     }
 
-    public async Task<bool> HasCasesAsync(string versionId, CancellationToken cancel = default)
-    {
-        var has = false;
-        await database.ReadAsync(cancel, new Query(HasCases.With(versionId), row => has = row.Flag(0)));
-        return has;
-    }
+    public async Task<bool> HasCasesAsync(string versionId, CancellationToken cancel = default) =>
+        await database.OneAsync(HasCases.With(versionId), row => row.Flag(0), cancel);
 
     /// <summary>Deletes a version that is not in force and has no cases.</summary>
-    public async Task<bool> DeleteAsync(string versionId, CancellationToken cancel = default) =>
-        await MoveAsync(cancel, Delete.With(versionId));
-
-    private async Task<bool> MoveAsync(CancellationToken cancel, params Call[] calls)
+    public async Task<bool> DeleteAsync(string versionId, CancellationToken cancel = default)
     {
-        var touched = await database.WriteAsync([.. calls, ReferenceDataCache.MoveVersion.With()], cancel);
+        var touched = await database.WriteAsync(
+            [Delete.With(versionId), ReferenceDataCache.MoveVersion.With()],
+            cancel
+        );
         await referenceData.RefreshAsync(cancel);
-        return touched[..^1].Any(count => count > 0);
+        return touched[0] > 0;
     }
 
     private async Task<ImmutableArray<DefinitionVersion>> ReadAsync(Call call, CancellationToken cancel)

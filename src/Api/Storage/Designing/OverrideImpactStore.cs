@@ -69,8 +69,8 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
         await using var db = database.Open();
         var open = db.CasesVisibleTo(scope)
             .Where(row => Open.Contains(row.Status) && procedures.Contains(row.Procedure));
-        // need-to-know steps are not counted as waiting
-        var there =
+        // restricted steps are not counted as waiting
+        var atSteps =
             from row in open
             join item in db.WorkItems on row.Id equals item.CaseId
             where
@@ -87,20 +87,20 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
                 row.OpenedAt,
                 item.Step,
             };
-        var count = await there.Select(row => row.Id).Distinct().CountAsync(cancel);
-        var first = await there
+        var count = await atSteps.Select(row => row.Id).Distinct().CountAsync(cancel);
+        var first = await atSteps
             .OrderByDescending(row => row.OpenedAt)
             .ThenByDescending(row => row.Number)
             .Take(take)
             .ToListAsync(cancel);
-        var known = first.Select(row => row.Id).Distinct().ToArray();
+        var listedIds = first.Select(row => row.Id).Distinct().ToArray();
         var others =
-            known.Length >= take
+            listedIds.Length >= take
                 ? []
-                : await open.Where(row => !known.Contains(row.Id))
+                : await open.Where(row => !listedIds.Contains(row.Id))
                     .OrderByDescending(row => row.OpenedAt)
                     .ThenByDescending(row => row.Number)
-                    .Take(take - known.Length)
+                    .Take(take - listedIds.Length)
                     .Select(row => new
                     {
                         row.Id,
@@ -136,7 +136,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
     }
 
     /// <summary>
-    /// Returns the running deadlines whose due day would change under the given rules, the earliest first. Need-to-know deadlines are
+    /// Returns the running deadlines whose due date would change under the given rules, the earliest first. Restricted deadlines are
     /// included, so a caller that shows the list must leave them out.
     /// </summary>
     /// <param name="rules">ids of the rules that have changed</param>
@@ -149,16 +149,16 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
         CancellationToken cancel = default
     )
     {
-        var drawn = referenceData
+        var ruleByDeadline = referenceData
             .Definitions.All.SelectMany(definition =>
                 DeadlinesBy(definition, rules).Select(entry => (Key: (definition.VersionId, entry.Of), entry.Rule))
             )
             .DistinctBy(entry => entry.Key)
             .ToDictionary(entry => entry.Key, entry => entry.Rule);
-        if (drawn.Count == 0)
+        if (ruleByDeadline.Count == 0)
             return [];
-        string[] versions = [.. drawn.Keys.Select(key => key.VersionId).Distinct()],
-            ofs = [.. drawn.Keys.Select(key => key.Of).Distinct()];
+        string[] versions = [.. ruleByDeadline.Keys.Select(key => key.VersionId).Distinct()],
+            stepsAndSpans = [.. ruleByDeadline.Keys.Select(key => key.Of).Distinct()];
         await using var db = database.Open();
         var rows = await (
             from row in db.Deadlines
@@ -168,7 +168,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
                 && !row.IsWait
                 && !row.IsReminder
                 && row.Start >= @from
-                && ofs.Contains(row.Of)
+                && stepsAndSpans.Contains(row.Of)
                 && versions.Contains(@case.DefinitionVersion)
             orderby row.Due, row.CaseId, row.Deadline
             select new
@@ -185,7 +185,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
         foreach (var deadline in rows)
         {
             if (
-                !drawn.TryGetValue((deadline.DefinitionVersion, deadline.row.Of), out var rule)
+                !ruleByDeadline.TryGetValue((deadline.DefinitionVersion, deadline.row.Of), out var rule)
                 || !referenceData.Rules.TryAt(rule, deadline.row.Start, out var value, referenceData.Province)
             )
                 continue;
@@ -223,7 +223,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases, Pro
         return moves.ToImmutable();
     }
 
-    /// <summary>Returns the deadlines of a drawing that are counted by one of the rules, except those with a fixed due day.</summary>
+    /// <summary>Returns the deadlines of a workflow that are counted by one of the rules, except those with a fixed due date.</summary>
     private static IEnumerable<(string Of, string Rule)> DeadlinesBy(
         Definition definition,
         IReadOnlyCollection<string> rules

@@ -37,7 +37,7 @@ public sealed record Publication(
 );
 
 /// <summary>An open case, with the data that publishing needs.</summary>
-/// <param name="Shown">whether the viewer may know of it; a hidden need-to-know case moves with its group but is not counted</param>
+/// <param name="Shown">whether the viewer may know of it; a hidden restricted case moves with its group but is not counted</param>
 public sealed record OpenCaseRow(CaseId Id, string Version, bool Shown);
 
 /// <summary>Publications, and the running cases that they move.</summary>

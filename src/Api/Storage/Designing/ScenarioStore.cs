@@ -13,7 +13,7 @@ public sealed record StoredScenario(string Name, string Json, string? Author, In
         name.Length <= LongestName && !name.Contains('/', StringComparison.Ordinal) && !string.IsNullOrWhiteSpace(name);
 }
 
-/// <summary>The scenarios of each procedure: files beside its drawing, and those that administrators saved.</summary>
+/// <summary>The scenarios of each procedure: files beside its workflow, and those that administrators saved.</summary>
 public sealed class ScenarioStore
 {
     private static readonly Statement List = new(
@@ -30,7 +30,8 @@ public sealed class ScenarioStore
 
     public ScenarioStore(IDatabase database, TimeProvider time, string folder)
     {
-        (this.database, this.time) = (database, time);
+        this.database = database;
+        this.time = time;
         shipped = Directory
             .EnumerateFiles(folder, "*.json", SearchOption.AllDirectories)
             .Where(file => Path.GetFileName(Path.GetDirectoryName(file)) == "scenarios")

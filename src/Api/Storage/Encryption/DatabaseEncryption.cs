@@ -48,7 +48,7 @@ public sealed class DatabaseEncryption
         var stored = await settings.GetAsync(KeysSetting);
         if (stored is not null)
             store.Cipher.Keys = DataKeys.Unwrap(stored, key.Old) ?? Unwrap(stored);
-        await CatchUpAsync();
+        await EncryptPersonalColumnsAsync();
         var keys = store.Cipher.Keys.WithNewKey();
         await RewriteAsync(stored, keys, SettingStore.Setting(KeysSetting, keys.Wrap(newKey)), MarkPersonal);
         await OldValues.EraseAsync(store);
@@ -65,7 +65,7 @@ public sealed class DatabaseEncryption
                 : await settings.GetAsync(KeysSetting, cancel);
         if (stored is not null)
             store.Cipher.Keys = Unwrap(stored);
-        if (await CatchUpAsync() && !isNew)
+        if (await EncryptPersonalColumnsAsync() && !isNew)
             await OldValues.EraseAsync(store);
     }
 
@@ -75,13 +75,13 @@ public sealed class DatabaseEncryption
         if (await settings.GetAsync(KeysSetting, cancel) is not { } stored)
             return;
         store.Cipher.Keys = Unwrap(stored);
-        await CatchUpAsync();
+        await EncryptPersonalColumnsAsync();
         await RewriteAsync(stored, DataKeys.None, DropKeys.With());
     }
 
     /// <summary>Encrypts what an earlier release left readable, once and in one transaction.</summary>
     /// <returns>false if there was nothing to do</returns>
-    private async Task<bool> CatchUpAsync()
+    private async Task<bool> EncryptPersonalColumnsAsync()
     {
         if (!store.Cipher.IsOn || await settings.GetAsync(PersonalSetting) is not null)
             return false;

@@ -15,12 +15,12 @@ namespace Procedures.Api.Storage.FactLoading;
 public sealed class FactLoader(Func<Query[], Task> read, Instant now)
 {
     private readonly List<string> files = [];
-    private readonly List<FactKey> asked = [];
+    private readonly List<FactKey> requestedKeys = [];
 
     public IReadOnlyList<string> Files => files;
 
     /// <summary>What the engine had to ask for, in its order.</summary>
-    public IReadOnlyList<FactKey> Asked => asked;
+    public IReadOnlyList<FactKey> Asked => requestedKeys;
 
     /// <summary>Takes numbers of new cases; only a step that runs alone can.</summary>
     public Func<string, int, Task<int>>? TakeNumber { get; init; }
@@ -52,29 +52,32 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
 
     public async Task AddAsync(Facts facts, IEnumerable<FactKey> keys)
     {
-        var many = keys.ToArray();
+        var allKeys = keys.ToArray();
         // many keys, such as those of a whole commune, are read at once
-        var together =
-            many.Length > 1 && Known is null && Unwritten is null ? await FactQueries.ReadAsync(read, many, now) : null;
-        foreach (var key in many)
+        var batch =
+            allKeys.Length > 1 && Known is null && Unwritten is null
+                ? await FactQueries.ReadAsync(read, allKeys, now)
+                : null;
+        foreach (var key in allKeys)
         {
             if (Unwritten?.Changes(key) == true)
                 throw new AskedTooEarly();
-            asked.Add(key);
+            requestedKeys.Add(key);
             if (Known is { } known && key is (MemberFact or RollFact or AccountFact or RecordsFact))
             {
                 if (!known.TryGetValue(key, out var value))
                     known.Add(
                         key,
                         value =
-                            Noted is { } noted && noted.TryGetValue(key, out var there) ? there : await LoadAsync(key)
+                            Noted is { } preloaded && preloaded.TryGetValue(key, out var preloadedValue)
+                                ? preloadedValue
+                                : await LoadAsync(key)
                     );
                 facts.Add(key, value);
             }
             else
             {
-                var value =
-                    together is not null && together.TryGetValue(key, out var fact) ? fact : await LoadAsync(key);
+                var value = batch is not null && batch.TryGetValue(key, out var fact) ? fact : await LoadAsync(key);
                 facts.Add(key, value);
                 PageFacts.Keep(key, value);
             }
@@ -99,8 +102,8 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             PaperBookFact book => (await PaperBookStore.OpenAsync(read, book.Issuer, book.Series, book.On, book.Term))
                 .Book
                 .Begins,
-            PaperNumberFact paper => await StandingAsync(paper),
-            SamePaperFact paper => await IsPaperAsync(paper),
+            PaperNumberFact paper => await NumberStatusAsync(paper),
+            SamePaperFact paper => await IsSamePaperAsync(paper),
             PaperBookClosedFact closed => await PaperBookStore.ClosedOnAsync(read, closed.Book),
             StaysInsideFact inside => StaysInsideFact.Of(
                 (await EntriesAsync(inside.Entry + 1)).Single(entry => entry.Number == inside.Entry)
@@ -115,7 +118,7 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             RecordNumberFact number => await AnyAsync(
                 StepStatements.ReadRecordNumber.With(number.Kind, number.Except?.Value ?? 0, number.Number)
             ),
-            KeptRecordsFact kept => await KeptRecordQueries.KeptAsync(read, kept, now.Day, now),
+            KeptRecordsFact records => await KeptRecordQueries.KeptAsync(read, records, now.Day, now),
             ScopeFact scope => await ScopeAsync(scope),
             LaunchedFact launched => await LaunchedAsync(launched),
             RelatedFact related => await RelatedCases.ReadAsync(read, related),
@@ -128,9 +131,9 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
             _ => throw new InvalidOperationException($"Nobody loads {key.GetType().Name}."),
         };
 
-    private async Task<NumberStanding> StandingAsync(PaperNumberFact paper)
+    private async Task<NumberStanding> NumberStatusAsync(PaperNumberFact paper)
     {
-        var standing = NumberStanding.Free;
+        var status = NumberStanding.Free;
         await read([
             new Query(
                 StepStatements.ReadPapers.With(
@@ -143,17 +146,17 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
                 row =>
                 {
                     if (PaperNumbers.AreSame(row.Text(0), paper.Number, paper.Book.Series))
-                        standing =
-                            row.TextOrNull(1) == PaperStates.Held && standing == NumberStanding.Free
+                        status =
+                            row.TextOrNull(1) == PaperStates.Held && status == NumberStanding.Free
                                 ? NumberStanding.Held
                                 : NumberStanding.Taken;
                 }
             ),
         ]);
-        return standing;
+        return status;
     }
 
-    private async Task<bool> IsPaperAsync(SamePaperFact paper)
+    private async Task<bool> IsSamePaperAsync(SamePaperFact paper)
     {
         var same = false;
         await read([
@@ -193,19 +196,19 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
     /// <summary>Returns the most recently entered meeting that the reader may know of.</summary>
     private async Task<SharedMeeting?> MeetingAsync(SharedMeetingFact fact)
     {
-        if (Eyes is not { } eyes)
+        if (Eyes is not { } viewer)
             return null;
         SharedMeeting? found = null;
         var since = fact.OrEarlier ? fact.On.AddYears(-1) : fact.On;
         await read([
-            AccountStore.IfUnconfirmed(eyes.Person, () => eyes = eyes with { IsOpenOnly = true }),
+            AccountStore.IfUnconfirmed(viewer.Person, () => viewer = viewer with { IsOpenOnly = true }),
             new Query(
-                StepStatements.ReadMeetings.With(fact.Organisation, fact.Body, fact.On, eyes.Person, Case, since),
+                StepStatements.ReadMeetings.With(fact.Organisation, fact.Body, fact.On, viewer.Person, Case, since),
                 row =>
                 {
                     if (
                         found is null
-                        && eyes.Knows((Confidentiality)row.Int(2), row.Text(3), (Confidentiality?)row.IntOrNull(4))
+                        && viewer.Knows((Confidentiality)row.Int(2), row.Text(3), (Confidentiality?)row.IntOrNull(4))
                     )
                         found = new SharedMeeting(row.Text(1), JsonElement.Parse(row.DecryptedText(0)));
                 }
@@ -243,13 +246,13 @@ public sealed class FactLoader(Func<Query[], Task> read, Instant now)
 
     private async Task<ScopeStanding?> ScopeAsync(ScopeFact scope)
     {
-        ScopeStanding? standing = null;
+        ScopeStanding? status = null;
         await read([
             new Query(SubCaseStatements.ReadStanding.With(scope.Campaign, scope.Step, scope.Row), row =>
-                standing = new(row.Text(0), row.DayOrNull(1), row.TextOrNull(2))
+                status = new(row.Text(0), row.DayOrNull(1), row.TextOrNull(2))
             ),
         ]);
-        return standing;
+        return status;
     }
 
     private async Task<CampaignLaunched?> LaunchedAsync(LaunchedFact fact)

@@ -14,7 +14,7 @@ internal static class FactQueries
     public static (Query Query, Func<object?> Answer)? Of(FactKey key, Instant now) =>
         key switch
         {
-            MemberFact or FormerCellFact => OfPerson(WhoseHistory(key)!.Value, rows => FromHistory(key, rows, now)),
+            MemberFact or FormerCellFact => OfPerson(HistoryOwnerOf(key)!.Value, rows => FromHistory(key, rows, now)),
             AccountFact account => OfAccount(account),
             RollFact roll => OfRoll(roll),
             CellFact cell => OfCell(cell),
@@ -32,11 +32,14 @@ internal static class FactQueries
         Dictionary<PersonId, List<MemberRow>>? histories = null
     )
     {
-        var lives = histories ?? [];
+        var historyOf = histories ?? [];
         var accounts = new HashSet<PersonId>();
-        PersonId[] unread = [.. keys.Select(WhoseHistory).OfType<PersonId>().Where(person => lives.TryAdd(person, []))];
-        var asked = keys.Where(key =>
-                WhoseHistory(key) is null && key is not (AccountFact or RecordsFact { Person: not null })
+        PersonId[] unread =
+        [
+            .. keys.Select(HistoryOwnerOf).OfType<PersonId>().Where(person => historyOf.TryAdd(person, [])),
+        ];
+        var requests = keys.Where(key =>
+                HistoryOwnerOf(key) is null && key is not (AccountFact or RecordsFact { Person: not null })
             )
             .Select(key => (Key: key, Ask: Of(key, now)))
             .Where(entry => entry.Ask is not null)
@@ -46,30 +49,30 @@ internal static class FactQueries
         var related = keys.OfType<RelatedFact>().ToArray();
         Query[] queries =
         [
-            .. StepStatements.ReadHistories.Of(unread, row => lives[row.Person(5)].Add(MemberJson.Read(row))),
+            .. StepStatements.ReadHistories.Of(unread, row => historyOf[row.Person(5)].Add(MemberJson.Read(row))),
             .. StepStatements.ReadAccounts.Of(keys.OfType<AccountFact>().Select(account => account.Person), row =>
                 accounts.Add(row.Person(0))
             ),
             .. records.Queries(),
-            .. asked.Select(request => request.Query),
+            .. requests.Select(request => request.Query),
         ];
         if (queries.Length > 0)
             await read(queries);
-        var found = asked.ToDictionary(request => request.Key, request => request.Answer());
+        var found = requests.ToDictionary(request => request.Key, request => request.Answer());
         foreach (var key in keys)
             if (key is AccountFact account)
                 found[key] = accounts.Contains(account.Person);
             else if (key is RecordsFact { Person: not null } ofPerson)
                 found[key] = records.Answer(ofPerson);
-            else if (WhoseHistory(key) is { } person)
-                found[key] = FromHistory(key, lives[person], now);
+            else if (HistoryOwnerOf(key) is { } person)
+                found[key] = FromHistory(key, historyOf[person], now);
         if (related.Length > 0)
             foreach (var (fact, cases) in related.Zip(await RelatedCases.ReadManyAsync(read, related)))
                 found.Add(fact, cases);
         return found;
     }
 
-    private static PersonId? WhoseHistory(FactKey key) =>
+    private static PersonId? HistoryOwnerOf(FactKey key) =>
         key switch
         {
             MemberFact member => member.Person,
@@ -95,8 +98,8 @@ internal static class FactQueries
 
     private static (Query, Func<object?>) OfAccount(AccountFact account)
     {
-        var has = false;
-        return (new(StepStatements.ReadAccount.With(account.Person), _ => has = true), () => has);
+        var hasAccount = false;
+        return (new(StepStatements.ReadAccount.With(account.Person), _ => hasAccount = true), () => hasAccount);
     }
 
     private static (Query, Func<object?>) OfReview(UnderReviewFact fact)

@@ -4,13 +4,13 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.FactLoading;
 
-/// <summary>The point at which a case is evaluated. Cases at the same step of the same drawing need the same kinds of facts.</summary>
+/// <summary>The point at which a case is evaluated. Cases at the same step of the same workflow need the same kinds of facts.</summary>
 internal readonly record struct AskedAt(string Version, string Step, bool Confirms)
 {
     /// <summary>A case that is about to be opened.</summary>
     public static AskedAt Opening(string version) => new(version, "", false);
 
-    /// <summary>Null: the work item is not open.</summary>
+    /// <summary>Null: the task is not open.</summary>
     public static AskedAt? Of(CaseState? @case, int item) =>
         @case?.WorkItems.GetValueOrDefault(item) is { } open
             ? new(@case.DefinitionVersion, open.Step, open.Pending is not null)
@@ -31,22 +31,27 @@ internal sealed class FactsAhead(
 )
 {
     /// <summary>How often to learn for one step. A case that still needs other facts is rare, so those are not read for all.</summary>
-    private const int MostTimes = 3;
+    private const int MostSamples = 3;
 
     private readonly Dictionary<AskedAt, List<(Asker By, FactKey[] Keys)>> learned = [];
 
     /// <summary>Learns from a case that needed unexpected facts, and reads the same facts for the other cases.</summary>
     /// <param name="others">the cases that come after it</param>
-    public async Task LearnAsync(AskedAt at, Asker by, IReadOnlyCollection<FactKey> asked, IEnumerable<Asker> others)
+    public async Task LearnAsync(
+        AskedAt point,
+        Asker by,
+        IReadOnlyCollection<FactKey> requested,
+        IEnumerable<Asker> others
+    )
     {
-        if (!learned.TryGetValue(at, out var times))
-            learned.Add(at, times = []);
-        if (times.Count == MostTimes || asked.Count == 0)
+        if (!learned.TryGetValue(point, out var samples))
+            learned.Add(point, samples = []);
+        if (samples.Count == MostSamples || requested.Count == 0)
             return;
-        times.Add((by, [.. asked]));
+        samples.Add((by, [.. requested]));
         FactKey[] missing =
         [
-            .. others.SelectMany(other => KeysOf(at, other)).Distinct().Where(key => !known.ContainsKey(key)),
+            .. others.SelectMany(other => KeysOf(point, other)).Distinct().Where(key => !known.ContainsKey(key)),
         ];
         if (missing.Length == 0)
             return;
@@ -55,12 +60,12 @@ internal sealed class FactsAhead(
     }
 
     /// <summary>Adds the facts that the case will need, if they are already read and still valid.</summary>
-    public Facts Give(AskedAt at, Asker to, Facts facts, Unwritten? unwritten = null)
+    public Facts Give(AskedAt point, Asker to, Facts facts, Unwritten? unwritten = null)
     {
-        foreach (var (by, keys) in learned.GetValueOrDefault(at) ?? [])
-        foreach (var asked in keys)
+        foreach (var (by, keys) in learned.GetValueOrDefault(point) ?? [])
+        foreach (var requested in keys)
             if (
-                to.Instead(asked, by) is { } key
+                to.Instead(requested, by) is { } key
                 && known.TryGetValue(key, out var value)
                 && unwritten?.Changes(key) != true
             )
@@ -68,8 +73,8 @@ internal sealed class FactsAhead(
         return facts;
     }
 
-    private IEnumerable<FactKey> KeysOf(AskedAt at, Asker asker) =>
-        learned.TryGetValue(at, out var times)
-            ? times.SelectMany(time => time.Keys.Select(key => asker.Instead(key, time.By))).OfType<FactKey>()
+    private IEnumerable<FactKey> KeysOf(AskedAt point, Asker asker) =>
+        learned.TryGetValue(point, out var samples)
+            ? samples.SelectMany(sample => sample.Keys.Select(key => asker.Instead(key, sample.By))).OfType<FactKey>()
             : [];
 }

@@ -25,18 +25,18 @@ internal static class KeptRecordQueries
     private static readonly ManyStatement ReadOfPeople = new($"{OfKind} and r.person in ($keys:int)");
     private static readonly ManyStatement ReadOfPlaces = new($"{OfKind} and r.organisation in ($keys:int)");
 
-    private sealed record Stored(RegisterRecord Record, PersonId? Person, OrganisationId? Organisation);
+    private sealed record SubjectRecord(RegisterRecord Record, PersonId? Person, OrganisationId? Organisation);
 
     public static async Task<ImmutableArray<KeptRecord>> KeptAsync(
         Func<Query[], Task> read,
-        KeptRecordsFact of,
+        KeptRecordsFact fact,
         DateOnly on,
         Instant now
     )
     {
-        var call = ReadKept.With(of.Kind, $"%\"{KeptRecord.Keeper}\":{of.Keeper}%");
-        var similar = await ReadAsync(read, call, of.EndedBy, on, now);
-        return [.. similar.Where(kept => kept.KeptBy == of.Keeper)];
+        var call = ReadKept.With(fact.Kind, $"%\"{KeptRecord.Keeper}\":{fact.Keeper}%");
+        var similar = await ReadAsync(read, call, fact.EndedBy, on, now);
+        return [.. similar.Where(kept => kept.KeptBy == fact.Keeper)];
     }
 
     public static async Task<ImmutableArray<KeptRecord>> ReadAsync(
@@ -47,13 +47,13 @@ internal static class KeptRecordQueries
         Instant now
     )
     {
-        var records = new List<Stored>();
+        var records = new List<SubjectRecord>();
         await read([new Query(call, row => records.Add(StoredOf(row)))]);
 
         var people = records.Select(stored => stored.Person).OfType<PersonId>().Distinct().ToArray();
         var places = records.Select(stored => stored.Organisation).OfType<OrganisationId>();
         var members = await FactQueries.ReadAsync(read, [.. people.Select(person => new MemberFact(person, on))], now);
-        var ending = new List<Stored>();
+        var ending = new List<SubjectRecord>();
         if (endedBy is not null && records.Count > 0)
             await read([
                 .. ReadOfPeople.Of(
@@ -75,11 +75,11 @@ internal static class KeptRecordQueries
             select new KeptRecord(record, member, stored.Organisation),
         ];
 
-        MemberRecord? MemberOf(Stored stored) =>
+        MemberRecord? MemberOf(SubjectRecord stored) =>
             stored.Person is { } person ? (MemberRecord?)members[new MemberFact(person, on)] : null;
     }
 
-    private static Stored StoredOf(Row row) =>
+    private static SubjectRecord StoredOf(Row row) =>
         new(
             new(row.Long(0), row.Text(1), row.Day(2), row.DayOrNull(3), row.DecryptedJson(4), row.TextOrNull(5)),
             row.RevealedPersonOrNull(6),

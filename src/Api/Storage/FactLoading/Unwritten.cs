@@ -7,8 +7,8 @@ namespace Procedures.Api.Storage.FactLoading;
 /// The changes of one commit that cannot be read yet. A command that needs any of them waits for the next commit. It thus sees the same
 /// data as if every command had its own commit.
 /// </summary>
-/// <param name="issued">papers that the commits before this one have written: several cases may name one paper</param>
-public sealed class Unwritten(IReadOnlySet<string> issued)
+/// <param name="issuedPapers">papers that the commits before this one have written: several cases may name one paper</param>
+public sealed class Unwritten(IReadOnlySet<string> issuedPapers)
 {
     private readonly HashSet<CaseId> cases = [];
     private readonly HashSet<string> procedures = [];
@@ -16,14 +16,14 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
         people = [];
     private readonly HashSet<int> serials = [];
     private Unwritten[] parts = [];
-    private bool register,
-        others;
+    private bool changesRegister,
+        changesOtherPeople;
 
     /// <summary>Papers that came with these rows: issuer, series and number.</summary>
     public HashSet<string> Papers { get; } = [];
 
     /// <summary>Whether only cases have changed, and neither the register nor a book of papers.</summary>
-    public bool IsOfCasesAlone => !register && Papers.Count == 0;
+    public bool IsOfCasesAlone => !changesRegister && Papers.Count == 0;
 
     /// <summary>Returns the changes of these openings, assuming that each opens its case and changes nothing else.</summary>
     public static Unwritten Of(string procedure, IReadOnlyList<OpenCase> openings)
@@ -41,8 +41,8 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
         var all = new Unwritten(new HashSet<string>())
         {
             parts = parts,
-            register = parts.Any(part => part.register),
-            others = parts.Any(part => part.others),
+            changesRegister = parts.Any(part => part.changesRegister),
+            changesOtherPeople = parts.Any(part => part.changesOtherPeople),
         };
         // cases and their subjects are many and seldom needed, so they are not copied
         foreach (var part in parts)
@@ -66,17 +66,17 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
         {
             // each issuer has its own numbers: two cells can both have a number 1
             var name = $"{paper.Paper.Issuer}/{paper.Series}/{paper.Paper.Number}";
-            if (!issued.Contains(name) && Papers.Add(name))
+            if (!issuedPapers.Contains(name) && Papers.Add(name))
                 serials.Add(PaperNumbers.SerialOf(paper.Paper.Number));
         }
         if (effects.Length == 0)
             return;
-        register = true;
+        changesRegister = true;
         if (state.Subject.Person is { } subject)
             people.Add(subject);
         else
-            others = true;
-        others |= effects.Any(effect => effect.Of is { } person && person != state.Subject.Person);
+            changesOtherPeople = true;
+        changesOtherPeople |= effects.Any(effect => effect.Of is { } person && person != state.Subject.Person);
     }
 
     public bool Has(CaseId @case) => cases.Contains(@case) || parts.Any(part => part.Has(@case));
@@ -90,14 +90,15 @@ public sealed class Unwritten(IReadOnlySet<string> issued)
             OverdueFact => procedures.Count > 0,
             RelatedFact related => procedures.Contains(related.Procedure),
             EarlierCasesFact earlier => procedures.Contains(earlier.Procedure)
-                && (earlier.Person is not { } person || IsAbout(person) || others),
+                && (earlier.Person is not { } person || IsAbout(person) || changesOtherPeople),
             WaitingFact waiting => procedures.Contains(waiting.Procedure),
             OtherCaseFact other => Has(other.Case),
             PaperNumberFact paper => serials.Contains(PaperNumbers.SerialOf(paper.Number)),
             NextPaperNumberFact or PaperBookFact => serials.Count > 0,
-            MemberFact member => others || people.Contains(member.Person),
-            RecordsFact records => register && (others || records.Person is not { } person || people.Contains(person)),
-            RollFact or CellFact or RecordNumberFact or KeptRecordsFact => register,
+            MemberFact member => changesOtherPeople || people.Contains(member.Person),
+            RecordsFact records => changesRegister
+                && (changesOtherPeople || records.Person is not { } person || people.Contains(person)),
+            RollFact or CellFact or RecordNumberFact or KeptRecordsFact => changesRegister,
             _ => false,
         };
 }

@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Figures;
 
 /// <summary>A case that a figure counts, or could count.</summary>
 /// <param name="Case">null: the organisation has none yet</param>
-/// <param name="Counts">what it adds to the figure: 0 or 1 out of 1; for a text, the members who heard it out of those who must</param>
+/// <param name="Counts">what it adds to the figure: 0 or 1 out of 1; for a circulated resolution, the members reached out of those expected</param>
 /// <param name="On">when it was raised, or is due</param>
 public readonly record struct FigureCase(CaseId? Case, OrganisationId Organisation, FigureNumber Counts, DateOnly? On);
 
@@ -21,13 +21,13 @@ public readonly record struct FigureCase(CaseId? Case, OrganisationId Organisati
 public readonly record struct FigureCaseName(string Number, string Name, string? Outcome);
 
 /// <summary>
-/// Reads the cases behind the figures of a unit. A figure is the sum of the rows that its list shows. Need-to-know cases are never
+/// Reads the cases behind the figures of a unit. A figure is the sum of the rows that its list shows. Restricted cases are never
 /// included.
 /// </summary>
 public sealed class FigureCaseStore(
     IDatabase database,
     CampaignStore campaigns,
-    LateWorkStore late,
+    LateWorkStore overdueTasks,
     ReferenceDataCache referenceData
 )
 {
@@ -41,9 +41,9 @@ public sealed class FigureCaseStore(
     private static readonly string InScope = "s.state in ('open', 'done', 'ended')";
 
     // "+ 0" makes the database search by procedure, which has few cases; by opening day it would read all cases of these years
-    private const string Opened = "(c.opened_at + 0)";
+    private const string OpenedAt = "(c.opened_at + 0)";
 
-    // a lapsed case stays in the whole of a share, so that closing it improves no figure
+    // a lapsed case stays in the denominator, so that closing it improves no figure
     private const string NotWithdrawn = $"(c.status <> 'withdrawn' or c.outcome = '{ClosingReasons.Lapsed}')";
 
     // an answered proposal waits only for the next meeting, where the answer is announced; an accusation was never sent to the level above
@@ -51,20 +51,20 @@ public sealed class FigureCaseStore(
         $"""
         select c.id, c.organisation, c.opened_at,
             case when c.status = 'finished' or exists (select 1 from work_items w where w.case_id = c.id and w.outcome = $6:text) then 1 else 0 end
-        from {CaseRows.ForAnybody} c where c.procedure = $1:text and {Opened} >= $2:long and {Opened} < $3:long and (c.unit_path || '') >= $4:text and (c.unit_path || '') < $5:text
+        from {CaseRows.ForAnybody} c where c.procedure = $1:text and {OpenedAt} >= $2:long and {OpenedAt} < $3:long and (c.unit_path || '') >= $4:text and (c.unit_path || '') < $5:text
         and {NotWithdrawn} and (c.outcome is null or c.outcome <> $7:text)
         """
     );
 
     private static readonly string OfCampaigns =
-        $"from {CaseRows.ForAnybody} c join campaigns p on p.case_id = c.id join sub_cases s on s.parent = p.case_id and s.step = p.step where c.procedure = $1:text and {Opened} >= $2:long and {Opened} < $3:long and s.unit_path >= $4:text and s.unit_path < $5:text and p.{ByClass.Open} and {InScope}";
+        $"from {CaseRows.ForAnybody} c join campaigns p on p.case_id = c.id join sub_cases s on s.parent = p.case_id and s.step = p.step where c.procedure = $1:text and {OpenedAt} >= $2:long and {OpenedAt} < $3:long and s.unit_path >= $4:text and s.unit_path < $5:text and p.{ByClass.Open} and {InScope}";
 
     private static readonly Statement ReadTasks = new(
         $"select s.case_id, s.organisation, s.state, s.done_on, s.result, p.definition_version, p.step, {SubCaseStatements.Days} {OfCampaigns}"
     );
 
     // an answer has one milestone; an organisation that is due and has not answered has reached no members
-    private static readonly Statement ReadTexts = new(
+    private static readonly Statement ReadCirculations = new(
         $"""
         select c.id, c.organisation, s.due_1, s.shown, case when s.reached_1 is null then 0 else 1 end, count(*)
         {OfCampaigns} and {NotWithdrawn} and s.due_1 >= $6:day and s.due_1 <= $7:day
@@ -100,23 +100,23 @@ public sealed class FigureCaseStore(
         var found = new Dictionary<string, IReadOnlyList<FigureCase>>();
         var queries = new List<Query>();
         var definitions = referenceData.Current.Definitions;
-        object[] begun =
+        object[] range =
         [
             Instant.StartOf(period.First.AddYears(-YearsBack)),
             Instant.StartOf(period.Last.AddDays(1)),
             path,
             UnitPaths.EndOf(path),
         ];
-        if (Wanted(Figure.Proposals) is { } proposals)
+        if (RowsIfWanted(Figure.Proposals) is { } proposals)
             foreach (var (procedure, feed) in definitions.Feeds(FigureFeed.Proposals))
                 queries.Add(
                     new(
                         ReadProposals.With(
                             procedure,
                             Instant.StartOf(period.First),
-                            begun[1],
+                            range[1],
                             path,
-                            begun[3],
+                            range[3],
                             feed.Counts ?? "",
                             feed.LeavesOut ?? ""
                         ),
@@ -124,23 +124,25 @@ public sealed class FigureCaseStore(
                             proposals.Add(new(row.Case(0), row.Organisation(1), new(row.Int(3), 1), row.Instant(2).Day))
                     )
                 );
-        var tasks = Wanted(Figure.Tasks);
-        var inTime = Wanted(Figure.TasksInTime);
+        var tasks = RowsIfWanted(Figure.Tasks);
+        var inTime = RowsIfWanted(Figure.TasksInTime);
         if (tasks is not null || inTime is not null)
             foreach (var (procedure, feed) in definitions.Feeds(FigureFeed.Tasks))
                 queries.Add(
-                    new(ReadTasks.With([procedure, .. begun]), row => AddTask(row, feed, period, tasks, inTime))
+                    new(ReadTasks.With([procedure, .. range]), row => AddTask(row, feed, period, tasks, inTime))
                 );
-        var texts = new Dictionary<CaseId, FigureCase>();
-        if (Wanted(Figure.Informed) is not null)
+        var circulations = new Dictionary<CaseId, FigureCase>();
+        if (RowsIfWanted(Figure.Informed) is not null)
             foreach (var procedure in definitions.ProceduresFeeding(FigureFeed.Informed))
                 queries.Add(
-                    new(ReadTexts.With([procedure, .. begun, period.First, period.Last]), row => AddText(row, texts))
+                    new(ReadCirculations.With([procedure, .. range, period.First, period.Last]), row =>
+                        AddCirculation(row, circulations)
+                    )
                 );
         if (queries.Count > 0)
             await database.ReadAsync(cancel, [.. queries]);
         if (found.ContainsKey(Figure.Informed))
-            found[Figure.Informed] = [.. texts.Values];
+            found[Figure.Informed] = [.. circulations.Values];
         if (only is null or Figure.Congresses && await CongressesAsync(path, period, cancel) is { } congresses)
             found[Figure.Congresses] = congresses;
         // lateness is known only for today, not for other days
@@ -148,7 +150,7 @@ public sealed class FigureCaseStore(
             found[Figure.LateTransfers] = await LateTransfersAsync(path, today, cancel);
         return found;
 
-        List<FigureCase>? Wanted(string figure)
+        List<FigureCase>? RowsIfWanted(string figure)
         {
             if (only is not null && only != figure)
                 return null;
@@ -172,7 +174,7 @@ public sealed class FigureCaseStore(
         var transfers = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.Transfers);
         return
         [
-            .. (await late.WithinAsync(path, today, cancel))
+            .. (await overdueTasks.WithinAsync(path, today, cancel))
                 .Where(item => transfers.Contains(item.Procedure))
                 .DistinctBy(item => item.Case.Id)
                 .Select(item => new FigureCase(item.Case.Id, item.Case.Organisation, new(1), item.Due)),
@@ -190,10 +192,10 @@ public sealed class FigureCaseStore(
         const int first = 7;
         if (
             referenceData.Current.Definitions.Find(row.Text(5))?.Nodes.GetValueOrDefault(row.Text(6))?.Campaign
-            is not { } drawn
+            is not { } campaign
         )
             return;
-        var milestone = drawn
+        var milestone = campaign
             .Milestones.Index()
             .Where(indexed => indexed.Item.Due is not null)
             .Select(indexed => indexed.Index)
@@ -214,20 +216,20 @@ public sealed class FigureCaseStore(
             );
     }
 
-    private static void AddText(Row row, Dictionary<CaseId, FigureCase> texts)
+    private static void AddCirculation(Row row, Dictionary<CaseId, FigureCase> circulations)
     {
-        var text = row.Case(0);
+        var circulation = row.Case(0);
         var cells = row.Long(5);
         using var shown = JsonDocument.Parse(row.TextOrNull(3) ?? "{}");
         var reached = Value.At(shown.RootElement, "reached").Whole ?? 0;
         var expected = Value.At(shown.RootElement, "expected").Whole ?? 0;
-        var here = new FigureNumber(row.Int(4) == 0 ? 0 : reached * cells, expected * cells);
-        texts[text] = texts.TryGetValue(text, out var before)
+        var rowCounts = new FigureNumber(row.Int(4) == 0 ? 0 : reached * cells, expected * cells);
+        circulations[circulation] = circulations.TryGetValue(circulation, out var before)
             ? before with
             {
-                Counts = FigureNumber.Sum([before.Counts, here]),
+                Counts = FigureNumber.Sum([before.Counts, rowCounts]),
             }
-            : new(text, row.Organisation(1), here, row.Day(2));
+            : new(circulation, row.Organisation(1), rowCounts, row.Day(2));
     }
 
     /// <summary>The cells in the scope of the period's campaign, and which of them have held their congress by its end; null: there was none.</summary>
@@ -273,10 +275,10 @@ public sealed class FigureCaseStore(
         {
             if (
                 referenceData.Current.Definitions.Find(head.Version)?.Nodes.GetValueOrDefault(head.Step)?.Campaign
-                is not { } drawn
+                is not { } campaign
             )
                 continue;
-            var opens = drawn
+            var opens = campaign
                 .Opens.Index()
                 .Where(indexed => congresses.Contains(indexed.Item.Procedure))
                 .Select(indexed => indexed.Index)

@@ -18,7 +18,7 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
     private static readonly Statement ReadAll = new(
         "select organisation, at, \"by\", figures from figure_locks where first_day = $1:day and last_day = $2:day and undone_at is null order by id"
     );
-    private static readonly Statement ReadWho = new(
+    private static readonly Statement ReadOrganisations = new(
         "select organisation from figure_locks where first_day = $1:day and last_day = $2:day and undone_at is null"
     );
 
@@ -107,9 +107,11 @@ public sealed class FigureLockStore(IDatabase database, ReferenceDataCache refer
     /// <summary>Who has locked a period.</summary>
     public static async Task<HashSet<OrganisationId>> WhoAsync(FigurePeriod period, Func<Query[], Task> read)
     {
-        var who = new HashSet<OrganisationId>();
-        await read([new Query(ReadWho.With(period.First, period.Last), row => who.Add(row.Organisation(0)))]);
-        return who;
+        var organisations = new HashSet<OrganisationId>();
+        await read([
+            new Query(ReadOrganisations.With(period.First, period.Last), row => organisations.Add(row.Organisation(0))),
+        ]);
+        return organisations;
     }
 
     public static Call Locking(

@@ -35,24 +35,24 @@ public sealed record OwedMeeting(string CellPath, Period Month, string? Outcome)
     public bool IsMissedOrOverdue => IsMissed || IsOverdue;
 }
 
-/// <summary>The organisations' profiles on a day, and the number of seats that their congresses had set.</summary>
+/// <summary>The organisations' profiles on a date, and the number of seats that their congresses had set.</summary>
 public sealed record SaidByOrganisations(
     IReadOnlyDictionary<OrganisationId, CellProfile> Profiles,
     IReadOnlyDictionary<OrganisationId, int> Seats
 );
 
-/// <summary>Counts a unit's cases and records in the database. Need-to-know cases are never counted.</summary>
+/// <summary>Counts a unit's cases and records in the database. Restricted cases are never counted.</summary>
 public sealed class FigureStore(IDatabase database, ReferenceDataCache referenceData)
 {
     // forces the index of periods: with a plain unit_path the database would use that column's index and read every case
-    private const string Way = "(unit_path || '')";
+    private const string UnindexedPath = "(unit_path || '')";
 
     private static readonly string Meetings =
-        $"from {CaseRows.ForAnybody} c where procedure in ($keys:text) and period >= $1:text and period <= $2:text and {Way} >= $3:text and {Way} < $4:text and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')";
+        $"from {CaseRows.ForAnybody} c where procedure in ($keys:text) and period >= $1:text and period <= $2:text and {UnindexedPath} >= $3:text and {UnindexedPath} < $4:text and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')";
 
     // grouped by cell: a cell that was founded later, or was dissolved, did not owe all meetings
-    private static readonly ManyStatement ReadKept = new(
-        $"select {Way}, count(distinct period), count(distinct case when outcome = '{PeriodMeeting.Held}' then period end) {Meetings} group by {Way}"
+    private static readonly ManyStatement ReadHeld = new(
+        $"select {UnindexedPath}, count(distinct period), count(distinct case when outcome = '{PeriodMeeting.Held}' then period end) {Meetings} group by {UnindexedPath}"
     );
     private static readonly ManyStatement ReadPeriods = new($"select distinct period {Meetings}");
     private static readonly Statement ReadMonth = new(
@@ -73,7 +73,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
     };
 
     // the latest row counts; a replaced row is left out, whether or not its replacement counts
-    private static readonly Statement ReadSaid = new(
+    private static readonly Statement ReadProfiles = new(
         $"""
         select r.kind, r.organisation, r.data from records r
         where r.kind in ('{RecordKinds.Profile}', '{RecordKinds.Congress}') and r.{RecordRow.IsIndexedByDay} and r.valid_from <= $1:day and (r.valid_to is null or r.valid_to >= $1) and r.organisation is not null
@@ -85,13 +85,13 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
     {
         var profiles = new Dictionary<OrganisationId, CellProfile>();
         var seats = new Dictionary<OrganisationId, int>();
-        await database.ReadAsync(cancel, new Query(ReadSaid.With(on), row =>
+        await database.ReadAsync(cancel, new Query(ReadProfiles.With(on), row =>
             {
                 using var data = JsonDocument.Parse(row.Text(2));
                 if (row.Text(0) == RecordKinds.Profile)
                     profiles[row.Organisation(1)] = CellProfile.Read(data.RootElement);
-                else if (Value.At(data.RootElement, "seats").Whole is { } set)
-                    seats[row.Organisation(1)] = set;
+                else if (Value.At(data.RootElement, "seats").Whole is { } seatCount)
+                    seats[row.Organisation(1)] = seatCount;
                 else
                     seats.Remove(row.Organisation(1));
             }));
@@ -112,62 +112,59 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache reference
         var withCases = new HashSet<string>();
         var regular = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings);
         var thematic = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.ThematicMeetings);
-        IEnumerable<Query> Periods(string[] procedures, Period[] of) =>
-            of.Length == 0
+        IEnumerable<Query> Periods(string[] procedures, Period[] periods) =>
+            periods.Length == 0
                 ? []
-                : ReadPeriods.Of(procedures, row => withCases.Add(row.Text(0)), of[0].Id, of[^1].Id, path, end);
+                : ReadPeriods.Of(
+                    procedures,
+                    row => withCases.Add(row.Text(0)),
+                    periods[0].Id,
+                    periods[^1].Id,
+                    path,
+                    end
+                );
         if (months.Length == 0 || regular.Length == 0)
             return new(FigureNumber.Unknown);
         await database.ReadAsync(cancel, [.. Periods(regular, months), .. Periods(thematic, quarters)]);
-        // a period without any case lies before the program was introduced
-        Period[] over = [.. months.Where(month => withCases.Contains(month.Id) && IsOver(month))],
-            overQuarters = [.. quarters.Where(quarter => withCases.Contains(quarter.Id) && IsOver(quarter))];
+        // a period without any case is from before the program was introduced
+        Period[] pastMonths = [.. months.Where(month => withCases.Contains(month.Id) && IsOver(month))],
+            pastQuarters = [.. quarters.Where(quarter => withCases.Contains(quarter.Id) && IsOver(quarter))];
         var owed = new Dictionary<string, int>();
-        var kept = new Dictionary<string, int>();
-        IEnumerable<Query> Kept(string[] procedures, Period[] of) =>
-            ReadKept.Of(
+        var held = new Dictionary<string, int>();
+        IEnumerable<Query> CountHeld(string[] procedures, Period[] periods) =>
+            ReadHeld.Of(
                 procedures,
                 row =>
                 {
-                    if (row.Long(1) == of.Length)
+                    if (row.Long(1) == periods.Length)
                         owed[row.Text(0)] = owed.GetValueOrDefault(row.Text(0)) + 1;
-                    if (row.Long(2) == of.Length)
-                        kept[row.Text(0)] = kept.GetValueOrDefault(row.Text(0)) + 1;
+                    if (row.Long(2) == periods.Length)
+                        held[row.Text(0)] = held.GetValueOrDefault(row.Text(0)) + 1;
                 },
-                of[0].Id,
-                of[^1].Id,
+                periods[0].Id,
+                periods[^1].Id,
                 path,
                 end
             );
         List<Query> queries = [];
-        if (over.Length > 0)
-            queries.AddRange(Kept(regular, over));
-        if (overQuarters.Length > 0)
-            queries.AddRange(Kept(thematic, overQuarters));
+        if (pastMonths.Length > 0)
+            queries.AddRange(CountHeld(regular, pastMonths));
+        if (pastQuarters.Length > 0)
+            queries.AddRange(CountHeld(thematic, pastQuarters));
         if (queries.Count > 0)
             await database.ReadAsync(cancel, [.. queries]);
-        var all = (over.Length > 0 ? 1 : 0) + (overQuarters.Length > 0 ? 1 : 0);
-        return new(
-            all == 0
-                ? FigureNumber.Unknown
-                : new(
-                    owed.Count(cell => cell.Value == all && kept.GetValueOrDefault(cell.Key) == all),
-                    owed.Count(cell => cell.Value == all)
-                )
-        )
-        {
-            Owing =
-                all == 0
-                    ? []
-                    :
-                    [
-                        .. owed.Where(cell => cell.Value == all)
-                            .Select(cell => (UnitPaths.Last(cell.Key), kept.GetValueOrDefault(cell.Key) == all)),
-                    ],
-        };
+        var meetingKinds = (pastMonths.Length > 0 ? 1 : 0) + (pastQuarters.Length > 0 ? 1 : 0);
+        if (meetingKinds == 0)
+            return new(FigureNumber.Unknown);
+        ImmutableArray<(OrganisationId Cell, bool Keeps)> cells =
+        [
+            .. owed.Where(cell => cell.Value == meetingKinds)
+                .Select(cell => (UnitPaths.Last(cell.Key), held.GetValueOrDefault(cell.Key) == meetingKinds)),
+        ];
+        return new(new FigureNumber(cells.Count(cell => cell.Keeps), cells.Length)) { Owing = cells };
 
         // its last day, and the days in which it may still be entered, have passed
-        bool IsOver(Period otherPeriod) => MeetingPeriods.IsOver(otherPeriod, referenceData.Current, today);
+        bool IsOver(Period meetingPeriod) => MeetingPeriods.IsOver(meetingPeriod, referenceData.Current, today);
     }
 
     /// <summary>Returns one meeting for each cell and month that has a case. If there are two cases, the held meeting counts.</summary>

@@ -16,16 +16,16 @@ namespace Procedures.Api.Storage.Figures;
 /// <summary>Reads what report forms count besides members: ratings, awards, badges, cards, and the data entered at admission.</summary>
 public sealed class FormFactStore(IDatabase database, RatingStore ratings, ReferenceDataCache referenceData)
 {
-    private const string Standing =
+    private const string IsValid =
         "(r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.replaces = r.id)";
 
     private static readonly Statement ReadKind = new(
-        $"select r.organisation, r.unit_path, r.data from records r where r.kind = $1:text and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $2:day and r.valid_from <= $3:day and {Standing}"
+        $"select r.organisation, r.unit_path, r.data from records r where r.kind = $1:text and r.{RecordRow.IsIndexedByDay} and r.valid_from >= $2:day and r.valid_from <= $3:day and {IsValid}"
     );
 
     // only a case issues cards; an import brings in cards that people already have
     private static readonly Statement ReadCards = new(
-        $"select r.organisation, r.unit_path, r.data from records r where r.kind = '{RecordKinds.Card}' and r.number is not null and r.cause like '%/%' and r.valid_from >= $1:day and r.valid_from <= $2:day and {Standing}"
+        $"select r.organisation, r.unit_path, r.data from records r where r.kind = '{RecordKinds.Card}' and r.number is not null and r.cause like '%/%' and r.valid_from >= $1:day and r.valid_from <= $2:day and {IsValid}"
     );
 
     private static readonly ManyStatement ReadCases = new(
@@ -42,26 +42,30 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
     {
         var counts = new Dictionary<(OrganisationId, string), long>();
         foreach (var (path, count) in await ratings.OfAsync(RatingForm.YearOf(period), cancel))
-            Add(PlaceIn(path), RatingForm.FigureOf(count.Object, count.Grade), count.Count);
+            Add(UnitPaths.LastOrNull(path), RatingForm.FigureOf(count.Object, count.Grade), count.Count);
         await database.ReadAsync(
             cancel,
             new(ReadKind.With(RecordKinds.Award, period.First, period.Last), row =>
-                Note(row, data => ServiceForm.AwardOf(!row.IsNull(0), Value.At(data, "form").Print()))
+                CountRecord(row, data => ServiceForm.AwardOf(!row.IsNull(0), Value.At(data, "form").Print()))
             ),
             new(ReadKind.With(RecordKinds.Badge, period.First, period.Last), row =>
-                Note(row, data => Value.At(data, "milestone").Whole is { } years ? ServiceForm.BadgeOf(years) : null)
+                CountRecord(row, data =>
+                    Value.At(data, "milestone").Whole is { } years ? ServiceForm.BadgeOf(years) : null
+                )
             ),
             new(ReadCards.With(period.First, period.Last), row =>
-                Note(row, data => ServiceForm.CardsOf(again: Value.At(data, "reason").Print() is not ("" or "new")))
+                CountRecord(row, data =>
+                    ServiceForm.CardsOf(again: Value.At(data, "reason").Print() is not ("" or "new"))
+                )
             )
         );
         return [.. counts.Select(pair => new NotedFigure(pair.Key.Item1, pair.Key.Item2, pair.Value))];
 
-        void Note(Row row, Func<JsonElement, string?> figureOf)
+        void CountRecord(Row row, Func<JsonElement, string?> figureOf)
         {
             using var data = JsonDocument.Parse(row.Text(2));
             if (figureOf(data.RootElement) is { } figure)
-                Add(row.OrganisationOrNull(0) ?? PlaceIn(row.Text(1)), figure, 1);
+                Add(row.OrganisationOrNull(0) ?? UnitPaths.LastOrNull(row.Text(1)), figure, 1);
         }
 
         void Add(OrganisationId? place, string figure, long count)
@@ -80,36 +84,30 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings, Refer
         var cases = new Dictionary<CaseId, PersonId>();
         var admissions = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.Admissions);
         PersonId[] admitted = [.. people];
-        Query[] whose =
+        Query[] caseQueries =
         [
             .. admissions.SelectMany(procedure =>
                 ReadCases.Of(admitted, row => cases[row.Case(0)] = row.Person(1), procedure)
             ),
         ];
-        if (whose.Length > 0)
-            await database.ReadAsync(cancel, whose);
-        var asked = new Dictionary<PersonId, AdmittedPerson>();
-        Query[] first = [.. ReadFirst.Of(cases.Keys, row =>
+        if (caseQueries.Length > 0)
+            await database.ReadAsync(cancel, caseQueries);
+        var formData = new Dictionary<PersonId, AdmittedPerson>();
+        Query[] entryQueries = [.. ReadFirst.Of(cases.Keys, row =>
             {
                 foreach (var done in Entries.Read(row).Events.OfType<WorkItemCompleted>())
                     if (
                         done.Data.ValueKind == JsonValueKind.Object
                         && done.Data.TryGetProperty("education", out var education)
                     )
-                        asked[cases[row.Case(8)]] = new(
+                        formData[cases[row.Case(8)]] = new(
                             Value.At(done.Data, "youthUnion").YesNo,
                             Value.From(education).Print(),
                             Value.At(done.Data, "religion").Print()
                         );
             })];
-        if (first.Length > 0)
-            await database.ReadAsync(cancel, first);
-        return asked.ToFrozenDictionary();
+        if (entryQueries.Length > 0)
+            await database.ReadAsync(cancel, entryQueries);
+        return formData.ToFrozenDictionary();
     }
-
-    private static OrganisationId? PlaceIn(string path) =>
-        path.Split('/', StringSplitOptions.RemoveEmptyEntries) is [.., var last]
-        && int.TryParse(last, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
-            ? new OrganisationId(id)
-            : null;
 }

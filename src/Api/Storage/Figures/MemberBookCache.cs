@@ -36,30 +36,30 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
     private static readonly PageCache<MemberBookCache, long> CountOfPage = new();
 
     private readonly SemaphoreSlim reading = new(1);
-    private volatile Known? known;
-    private volatile RowCount? counted;
+    private volatile Snapshot? snapshot;
+    private volatile RowCount? lastCount;
 
     /// <summary>Returns the current register. The first call takes a second for a province.</summary>
     public async Task<MemberBook> CurrentAsync(CancellationToken cancel = default)
     {
         var rows = await CountOfPage.GetAsync(this, () => CountAsync(cancel));
-        if (known is { } now && now.Rows >= rows)
-            return now.Book;
+        if (snapshot is { } cached && cached.Rows >= rows)
+            return cached.Book;
         await reading.WaitAsync(cancel);
         try
         {
-            if (known is { } meanwhile && meanwhile.Rows >= rows)
+            if (snapshot is { } meanwhile && meanwhile.Rows >= rows)
                 return meanwhile.Book;
             if (
-                known is { } before
+                snapshot is { } before
                 && rows - before.Rows <= Overlap
                 && await AddAsync(before, cancel) is var added
                 && added.Rows >= rows
             )
-                known = added;
+                snapshot = added;
             else
-                known = await ReadAllAsync(cancel);
-            return known.Book;
+                snapshot = await ReadAllAsync(cancel);
+            return snapshot.Book;
         }
         finally
         {
@@ -70,34 +70,34 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
     private async Task<long> CountAsync(CancellationToken cancel)
     {
         var mark = await database.SingleAsync(ReadMark.With(), row => (row.Long(0), row.Long(1), row.Long(2)), cancel);
-        if (counted is { } last && last.Mark == mark)
+        if (lastCount is { } last && last.Mark == mark)
             return last.Rows;
         var rows = await database.SingleAsync(ReadCount.With(), row => row.Long(0), cancel);
-        counted = new(mark, rows);
+        lastCount = new(mark, rows);
         return rows;
     }
 
-    private async Task<Known> ReadAllAsync(CancellationToken cancel)
+    private async Task<Snapshot> ReadAllAsync(CancellationToken cancel)
     {
         var histories = new Histories(0);
         await database.ReadAsync(cancel, new Query(ReadAll.With(), histories.Add));
-        var stretches = histories.End();
+        var periods = histories.End();
         return new(
-            MemberBook.Of(stretches),
+            MemberBook.Of(periods),
             histories.Rows,
             histories.Last,
             [.. histories.Recent.Where(id => id > histories.Last - Overlap)]
         );
     }
 
-    private async Task<Known> AddAsync(Known before, CancellationToken cancel)
+    private async Task<Snapshot> AddAsync(Snapshot before, CancellationToken cancel)
     {
         var from = Math.Max(0, before.Last - Overlap);
         var histories = new Histories(from);
         await database.ReadAsync(cancel, new Query(ReadSince.With(from), histories.Add));
-        var stretches = histories.End();
+        var periods = histories.End();
         return new(
-            before.Book.With(histories.People, stretches),
+            before.Book.With(histories.People, periods),
             before.Rows + histories.Recent.Count(id => !before.Recent.Contains(id)),
             Math.Max(before.Last, histories.Last),
             [.. before.Recent.Concat(histories.Recent).Where(id => id > histories.Last - Overlap)]
@@ -110,14 +110,14 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
 
     /// <param name="Rows">how many rows it was read from</param>
     /// <param name="Recent">the latest of them</param>
-    private sealed record Known(MemberBook Book, long Rows, long Last, ImmutableHashSet<long> Recent);
+    private sealed record Snapshot(MemberBook Book, long Rows, long Last, ImmutableHashSet<long> Recent);
 
     /// <summary>Puts the rows of each person together.</summary>
     private sealed class Histories(long from)
     {
         private static readonly Instant Always = new(long.MaxValue);
         private readonly List<MemberRow> history = [];
-        private readonly List<CountedMember> stretches = [];
+        private readonly List<CountedMember> periods = [];
 
         public List<PersonId> People { get; } = [];
         public List<long> Recent { get; } = [];
@@ -131,7 +131,8 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
                 Close();
             history.Add(MemberJson.Read(row));
             var id = row.Long(6);
-            (Rows, Last) = (Rows + 1, Math.Max(Last, id));
+            Rows = Rows + 1;
+            Last = Math.Max(Last, id);
             if (id > from)
                 Recent.Add(id);
         }
@@ -140,13 +141,13 @@ public sealed class MemberBookCache(IDatabase database) : IDisposable
         {
             if (history.Count > 0)
                 Close();
-            return stretches;
+            return periods;
         }
 
         private void Close()
         {
             People.Add(history[0].Person);
-            stretches.AddRange(CountedMember.Of(history, Always));
+            periods.AddRange(CountedMember.Of(history, Always));
             history.Clear();
         }
     }

@@ -6,10 +6,10 @@ using Procedures.Api.Storage.Rules;
 namespace Procedures.Api.Storage.Figures;
 
 /// <summary>
-/// Keeps what pages count over a whole province for one minute, so that the next click does not count it again.
-/// A change of the tree, the rules or the register ends the minute at once. Work in cases shows after it.
+/// Caches what pages count over a whole province for one minute, so that the next click does not count it again.
+/// A change of the tree, the rules or the register expires it at once. Changes in cases appear when it expires.
 /// A sum that is read in the last third of its time is counted again in the background, so steady readers never wait.
-/// Nothing is kept in a small installation, and no command decides by a kept sum.
+/// Nothing is cached in a small installation, and no command relies on a cached sum.
 /// </summary>
 public sealed class ProvinceSums(
     IDatabase database,
@@ -41,46 +41,46 @@ public sealed class ProvinceSums(
         if (!AreKept)
             return await count();
         var lastRows = await database.SingleAsync(ReadLastRows.With(), row => (row.Long(0), row.Long(1)));
-        return await KeepAsync(key, (current, clock.Today, lastRows, version), Lifetime, count);
+        return await GetOrCountAsync(key, (current, clock.Today, lastRows, version), Lifetime, count);
     }
 
-    /// <summary>For the pages of leaders. In a busy hour the register changes every second, so that does not end the minute here.</summary>
+    /// <summary>For the pages of leaders. In a busy hour the register changes every second, so that does not expire the sum here.</summary>
     public Task<T> ForLeadersAsync<T>(object key, Func<Task<T>> count, object? version = null) =>
-        AreKept ? KeepAsync(key, (referenceData.Current, clock.Today, version), Lifetime, count) : count();
+        AreKept ? GetOrCountAsync(key, (referenceData.Current, clock.Today, version), Lifetime, count) : count();
 
-    /// <summary>The same for the province only. A commune is counted anew each time.</summary>
+    /// <summary>The same for the province only. A commune is counted again each time.</summary>
     public Task<T> ForLeadersOfAsync<T>(OrganisationId unit, object key, Func<Task<T>> count) =>
         unit == referenceData.Current.Directory.Root ? ForLeadersAsync(key, count) : count();
 
-    /// <summary>Keeps a sum of earlier months for an hour, for the province only. It is for curves, which open no list.</summary>
+    /// <summary>Caches a sum of earlier months for an hour, for the province only. It is for trend charts, which open no list.</summary>
     public Task<T> OfPastAsync<T>(OrganisationId unit, Func<Task<T>> count)
     {
         var current = referenceData.Current;
-        var isKept = unit == current.Directory.Root && AreKept;
-        return isKept ? KeepAsync(nameof(OfPastAsync), (current, clock.Today), LifetimeOfPast, count) : count();
+        var isCached = unit == current.Directory.Root && AreKept;
+        return isCached ? GetOrCountAsync(nameof(OfPastAsync), (current, clock.Today), LifetimeOfPast, count) : count();
     }
 
-    /// <summary>The province's sum of earlier months if it is at hand, for a commune to take its part from. It counts nothing.</summary>
+    /// <summary>The province's sum of earlier months if it is cached, for a commune to take its part from. It counts nothing.</summary>
     public T? PastOfProvince<T>()
         where T : class
     {
-        var kept = cache.Get<Kept<T>>(PlaceOf<T>(nameof(OfPastAsync)));
-        var isReady = kept is { Sum.IsValueCreated: true } && kept.Sum.Value.IsCompletedSuccessfully;
-        return isReady && kept!.Stamp.Equals((referenceData.Current, clock.Today)) ? kept.Sum.Value.Result : null;
+        var cached = cache.Get<CachedSum<T>>(CacheKeyOf<T>(nameof(OfPastAsync)));
+        var isReady = cached is { Sum.IsValueCreated: true } && cached.Sum.Value.IsCompletedSuccessfully;
+        return isReady && cached!.Stamp.Equals((referenceData.Current, clock.Today)) ? cached.Sum.Value.Result : null;
     }
 
-    private static object PlaceOf<T>(object key) => (typeof(T), key);
+    private static object CacheKeyOf<T>(object key) => (typeof(T), key);
 
-    private async Task<T> KeepAsync<T>(object key, object stamp, TimeSpan lifetime, Func<Task<T>> count)
+    private async Task<T> GetOrCountAsync<T>(object key, object stamp, TimeSpan lifetime, Func<Task<T>> count)
     {
-        var place = PlaceOf<T>(key);
-        var own = new Kept<T>(stamp, new(count), time.GetTimestamp());
-        Kept<T> shared;
+        var cacheKey = CacheKeyOf<T>(key);
+        var fresh = new CachedSum<T>(stamp, new(count), time.GetTimestamp());
+        CachedSum<T> shared;
         lock (gate)
             shared =
-                cache.Get<Kept<T>>(place) is { } kept && kept.Stamp.Equals(stamp)
-                    ? kept
-                    : cache.Set(place, own, lifetime);
+                cache.Get<CachedSum<T>>(cacheKey) is { } cached && cached.Stamp.Equals(stamp)
+                    ? cached
+                    : cache.Set(cacheKey, fresh, lifetime);
 
         if (time.GetElapsedTime(shared.Since) > lifetime * 2 / 3 && !Interlocked.Exchange(ref shared.IsRenewed, true))
             _ = Task.Run(RenewAsync);
@@ -92,30 +92,30 @@ public sealed class ProvinceSums(
         }
         catch (Exception)
         {
-            cache.Remove(place);
-            if (ReferenceEquals(shared, own))
+            cache.Remove(cacheKey);
+            if (ReferenceEquals(shared, fresh))
                 throw;
             return await count();
         }
 
-        // If this fails, the old sum runs out, and the next reader meets the failure himself.
+        // If this fails, the old sum expires, and the next reader gets the error.
         async Task RenewAsync()
         {
-            await own.Sum.Value;
+            await fresh.Sum.Value;
             lock (gate)
-                if (ReferenceEquals(cache.Get<Kept<T>>(place), shared))
-                    cache.Set(place, own, lifetime);
+                if (ReferenceEquals(cache.Get<CachedSum<T>>(cacheKey), shared))
+                    cache.Set(cacheKey, fresh, lifetime);
         }
     }
 
-    /// <summary>Keeps the sum of the province only. A commune is counted anew each time.</summary>
+    /// <summary>Caches the sum of the province only. A commune is counted again each time.</summary>
     public Task<T> OfUnitAsync<T>(OrganisationId unit, object key, Func<Task<T>> count) =>
         unit == referenceData.Current.Directory.Root ? GetAsync(key, count) : count();
 
     /// <summary>Drops a cached sum, for an act whose result must show at once.</summary>
-    public void Forget<T>(object key) => cache.Remove(PlaceOf<T>(key));
+    public void Forget<T>(object key) => cache.Remove(CacheKeyOf<T>(key));
 
-    private sealed record Kept<T>(object Stamp, Lazy<Task<T>> Sum, long Since)
+    private sealed record CachedSum<T>(object Stamp, Lazy<Task<T>> Sum, long Since)
     {
         public bool IsRenewed;
     }

@@ -7,12 +7,12 @@ namespace Procedures.Api.Storage.Health;
 /// <summary>Keeps what the checks of the installation need to know. All hosts and commands share it.</summary>
 public sealed class HealthStore(IDatabase database, SettingStore settings, TimeProvider time)
 {
-    /// <summary>The events whose last real time is noted.</summary>
+    /// <summary>The events whose last real time is recorded.</summary>
     public const string Backup = "last-backup",
         Verification = "last-verified-backup",
         Watch = "last-health-watch";
 
-    // a restricted mail is not counted, because the count would reveal it
+    // a restricted email is not counted, because the count would reveal it
     private static readonly Statement CountStuck = new(
         $"""
         select count(*) from outbox
@@ -38,20 +38,20 @@ public sealed class HealthStore(IDatabase database, SettingStore settings, TimeP
 
     /// <summary>Null if it has never happened.</summary>
     public async Task<TimeSpan?> SinceAsync(string @event) =>
-        long.TryParse(await settings.GetAsync(@event), CultureInfo.InvariantCulture, out var noted)
-            ? time.GetUtcNow() - DateTimeOffset.FromUnixTimeMilliseconds(noted)
+        long.TryParse(await settings.GetAsync(@event), CultureInfo.InvariantCulture, out var milliseconds)
+            ? time.GetUtcNow() - DateTimeOffset.FromUnixTimeMilliseconds(milliseconds)
             : null;
 
-    /// <summary>Counts the waiting mails or short messages that were queued before a time.</summary>
+    /// <summary>Counts the waiting emails or short messages that were queued before a time.</summary>
     /// <param name="orRefused">also counts later ones whose last try has failed</param>
     public Task<long> CountStuckAsync(bool messages, Instant queuedBefore, bool orRefused) =>
         database.SingleAsync(CountStuck.With(messages, queuedBefore, orRefused), row => row.Long(0));
 
-    /// <summary>The checks that were bad at the last look.</summary>
+    /// <summary>The checks that failed in the last run.</summary>
     public async Task<string[]> BadChecksAsync() =>
         (await settings.GetAsync(ReportedChecks.Setting) ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>Stores the bad checks and the mails about them in one commit.</summary>
+    /// <summary>Stores the bad checks and the emails about them in one commit.</summary>
     public Task SaveAsync(IEnumerable<string> badChecks, IEnumerable<Call> mails) =>
         database.WriteAsync([ReportedChecks.Saving(badChecks), .. mails]);
 }

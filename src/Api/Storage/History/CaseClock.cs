@@ -6,15 +6,11 @@ namespace Procedures.Api.Storage.History;
 /// The clock of cases. In production it is the real time. With Clock:Start set (demo and tests) it starts there and can be moved forward.
 /// Sign-in, tokens, retries and keys never use it.
 /// </summary>
-public sealed class CaseClock
+public sealed class CaseClock(TimeProvider time, Instant? start)
 {
     internal const string OffsetSetting = "clock-offset";
 
-    private readonly TimeProvider time;
-    private readonly Instant? start;
     private long offset;
-
-    public CaseClock(TimeProvider time, Instant? start) => (this.time, this.start) = (time, start);
 
     public bool IsMovable => start is not null;
 

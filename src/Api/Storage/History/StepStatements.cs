@@ -87,7 +87,7 @@ internal static class StepStatements
         """
     );
 
-    /// <summary>The newest book up to a day that holds numbers.</summary>
+    /// <summary>The newest book up to a date that holds numbers.</summary>
     public static readonly Statement ReadPaperBook = new(
         """
         select max(book) from (
@@ -199,7 +199,7 @@ internal static class StepStatements
         PutsRow = true,
     };
 
-    // A person without an address gets no mail, and the row records that. The others read it in the morning mail. A mail that was taken
+    // A person without an address gets no email, and the row records that. The others read it in the morning email. An email that was taken
     // back before it was sent may be queued again.
     public static readonly Statement QueueMail = new(
         """
@@ -214,7 +214,7 @@ internal static class StepStatements
         """
     );
 
-    /// <summary>Cancels the unsent mails of entries that were taken back. Reminders are checked one by one, and questions stay asked.</summary>
+    /// <summary>Cancels the unsent emails of entries that were undone. Reminders are checked one by one, and questions stay asked.</summary>
     public static readonly Statement OutdateMails = new(
         """
         update outbox set state = 'outdated', reason = 'taken-back' where case_id = $1:case and entry >= $2:int and entry < $3:int
@@ -323,7 +323,7 @@ internal static class StepStatements
     );
 
     // replaced records are skipped here, but stay in the table for queries about what was known earlier
-    private const string Noted = """
+    private const string ValidRecordsOfKind = """
         and r.kind = $2 and (r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.{0} = $1 and n.kind = $2 and n.replaces = r.id) order by r.valid_from, r.id
         """;
 
@@ -340,18 +340,18 @@ internal static class StepStatements
     };
 
     public static readonly Statement ReadRecordsOfPerson = new(
-        $"select r.id, r.valid_from, r.valid_to, r.data, r.state from records r where r.person = $1 {Noted.Replace("{0}", "person", StringComparison.Ordinal)}",
+        $"select r.id, r.valid_from, r.valid_to, r.data, r.state from records r where r.person = $1 {ValidRecordsOfKind.Replace("{0}", "person", StringComparison.Ordinal)}",
         Int,
         Str
     );
 
     public static readonly Statement ReadRecordsOfPlace = new(
-        $"select r.id, r.valid_from, r.valid_to, r.data, r.state from records r where r.organisation = $1 {Noted.Replace("{0}", "organisation", StringComparison.Ordinal)}",
+        $"select r.id, r.valid_from, r.valid_to, r.data, r.state from records r where r.organisation = $1 {ValidRecordsOfKind.Replace("{0}", "organisation", StringComparison.Ordinal)}",
         Int,
         Str
     );
 
-    /// <summary>Reads the open need-to-know cases about a person, by the alias.</summary>
+    /// <summary>Reads the open restricted cases about a person, by the alias.</summary>
     public static readonly Statement ReadRestricted = new(
         $"""
         select id from {CaseRows.ForSystem} c where subject_person = $1:int and {ByClass.NeedToKnow} and closed_at is null

@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.History;
 internal static class StoredCases
 {
     /// <summary>The number of histories that are held in memory at a time.</summary>
-    private const int Histories = 200;
+    private const int HistoriesAtOnce = 200;
 
     private static readonly RecentlyParsed<CaseState> RecentStates = new(places: 256, Parse);
 
@@ -64,31 +64,31 @@ internal static class StoredCases
     /// Reads the current states of cases, in the requested order. It needs few commands for any number of cases, and one round trip if the
     /// database supports that and no case is closed.
     /// </summary>
-    /// <param name="beside">what else is read in the same round trip</param>
+    /// <param name="otherQueries">what else is read in the same round trip</param>
     public static async Task<Dictionary<CaseId, CaseState>> ReadAsync(
         Func<Query[], Task> read,
         IEnumerable<CaseId> cases,
-        params Query[] beside
+        params Query[] otherQueries
     )
     {
-        CaseId[] asked = [.. cases.Distinct()];
-        var states = new Dictionary<CaseId, CaseState>(asked.Length);
+        CaseId[] ids = [.. cases.Distinct()];
+        var states = new Dictionary<CaseId, CaseState>(ids.Length);
         var closed = new Dictionary<CaseId, int>();
-        Query[] queries = [.. ReadStates.Of(asked, row =>
+        Query[] queries = [.. ReadStates.Of(ids, row =>
             {
                 if (StateOf(row, 1) is { } state)
                     states.Add(row.Case(0), state);
                 else
                     closed.Add(row.Case(0), row.Int(2));
-            }), .. beside];
+            }), .. otherQueries];
         if (queries.Length > 0)
             await read(queries);
         if (closed.Count == 0 && states.Count == 1)
             return states;
-        foreach (var some in closed.Chunk(Histories))
-        foreach (var (id, state) in await ClosedAsync(read, some.ToDictionary()))
+        foreach (var chunk in closed.Chunk(HistoriesAtOnce))
+        foreach (var (id, state) in await ClosedAsync(read, chunk.ToDictionary()))
             states.Add(id, state);
-        return asked.Where(states.ContainsKey).ToDictionary(id => id, id => states[id]);
+        return ids.Where(states.ContainsKey).ToDictionary(id => id, id => states[id]);
     }
 
     /// <summary>Rebuilds a closed case as it was after an entry.</summary>

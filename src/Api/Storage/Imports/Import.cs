@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Imports;
 
-/// <summary>The states of an import. The names are used in the database and in the API.</summary>
+/// <summary>The states of an import. "left" means abandoned. The names are used in the database and in the API.</summary>
 public static class ImportStates
 {
     public const string Reading = "reading",

@@ -125,12 +125,12 @@ public static class ImportLineStore
     /// <summary>Reserves person numbers for people who may be added. An unused number stays a gap and is never given to anybody else.</summary>
     public static Task<int> ReservePersonIdsAsync(IDatabase database, int count, CancellationToken cancel) =>
         database.RunAsync(
-            async session =>
+            async transaction =>
             {
-                var last = await session.OneAsync(TakeNumbers.With(count), row =>
+                var last = await transaction.OneAsync(TakeNumbers.With(count), row =>
                     int.Parse(row.Text(0), CultureInfo.InvariantCulture)
                 );
-                await session.CommitAsync([]);
+                await transaction.CommitAsync([]);
                 return last - count + 1;
             },
             alone: true,

@@ -7,7 +7,7 @@ namespace Procedures.Api.Storage.Imports;
 /// <summary>The SQL for confirming and undoing imports. Whole lists are copied inside the database and never pass through memory.</summary>
 internal static class ImportStatements
 {
-    private const string Fresh = "import = $1:int and state = 'new' and seen is null";
+    private const string IsNewPerson = "import = $1:int and state = 'new' and seen is null";
 
     public static readonly Statement LastMemberRow = new("select coalesce(max(id), 0) from member_rows");
 
@@ -19,7 +19,7 @@ internal static class ImportStatements
         """
     );
     public static readonly Statement FreshPeople = new(
-        $"select number, name, birth_date, birth_known, personal_key, card_key, organisation from import_rows where {Fresh}"
+        $"select number, name, birth_date, birth_known, personal_key, card_key, organisation from import_rows where {IsNewPerson}"
     );
     public static readonly Statement Cells = new(
         "select distinct organisation from import_rows where import = $1:int and state in ('new', 'changed')"
@@ -34,13 +34,13 @@ internal static class ImportStatements
     public static readonly Statement AddPeople = new(
         $"""
         insert into persons (id, name, search, sorted, birth_date, birth_known, email, state, cell, unit_path, join_date, join_known, probation_end)
-        select person, name, search, coalesce(sorted, search), birth_date, birth_known, email, member_state, organisation, unit_path, join_date, join_known, probation_end from import_rows where {Fresh} order by number
+        select person, name, search, coalesce(sorted, search), birth_date, birth_known, email, member_state, organisation, unit_path, join_date, join_known, probation_end from import_rows where {IsNewPerson} order by number
         """
     );
     public static readonly Statement AddHistories = new(
         $"""
         insert into member_rows (person, organisation, valid_from, recorded_at, cause, state, voting_from, record)
-        select person, organisation, valid_from, $2:long, $3:text, member_state, voting_from, record from import_rows where {Fresh} order by number
+        select person, organisation, valid_from, $2:long, $3:text, member_state, voting_from, record from import_rows where {IsNewPerson} order by number
         """
     );
     public static readonly Statement AddCards = new(
@@ -64,7 +64,7 @@ internal static class ImportStatements
     );
 
     // Keeps people who have had a case, a post, an account or a correction since the import. The import's own changes do not count, nor
-    // does anything that would reveal a need-to-know case.
+    // does anything that would reveal a restricted case.
     public static readonly Statement KeepPeople = new(
         $"""
         update import_rows set kept = true where import = $1:int and state in ('new', 'changed') and (
@@ -80,14 +80,14 @@ internal static class ImportStatements
         $"""
         insert into member_rows (person, organisation, valid_from, valid_to, recorded_at, cause, state, record)
         select person, organisation, valid_from, valid_to, $2:long, $3:text, 'out', replace(replace(record, '"state":"official"', '"state":"out"'), '"state":"probationary"', '"state":"out"')
-        from member_rows where cause = $4:text and person in (select person from import_rows where {Fresh} and not kept)
+        from member_rows where cause = $4:text and person in (select person from import_rows where {IsNewPerson} and not kept)
         """
     );
     public static readonly Statement TakenOff = new(
-        $"select person from import_rows where {Fresh} and not kept order by number"
+        $"select person from import_rows where {IsNewPerson} and not kept order by number"
     );
     public static readonly Statement TakeOff = new(
-        $"update persons set state = 'out' where id in (select person from import_rows where {Fresh} and not kept)"
+        $"update persons set state = 'out' where id in (select person from import_rows where {IsNewPerson} and not kept)"
     );
     public static readonly Statement ChangesToTakeBack = new(
         "select number, person, record, email, told from import_rows where import = $1:int and state in ('new', 'changed') and seen is not null and not kept and number > $2:int order by number limit $3:int"
@@ -96,6 +96,4 @@ internal static class ImportStatements
         "update records set state = 'annulled' where cause = $2:text and person in (select person from import_rows where import = $1:int and state in ('new', 'changed') and seen is not null and not kept)"
     );
     public static readonly Statement ActAt = new("select at from administration_acts where number = $1:int");
-
-    public static string CauseOf(int act) => string.Create(CultureInfo.InvariantCulture, $"act {act}");
 }

@@ -10,7 +10,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     private static readonly Statement LastOrganisationList = new(
         "select max(number) from imports where kind = 'organisations' and state = 'confirmed'"
     );
-    private static readonly Statement ListedSums = new(
+    private static readonly Statement MatchedOrganisations = new(
         "select organisation, line from import_rows where import = $1:int and organisation is not null and line is not null and state in ('new', 'changed', 'same')"
     );
     private static readonly Statement MembersByCell = new(
@@ -25,10 +25,10 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     private const string Columns = """
         number, kind, file_name, file, imported_by, imported_by_name, at, state, reach, scope, as_of, answers, counts, head, progress, version, seen, confirmed_act, undone_act, outcome from imports
         """;
-    private const int Block = 5_000;
+    private const int BlockSize = 5_000;
 
     // how long a reading host may be silent before another host starts again
-    private static readonly TimeSpan InHand = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan ClaimLength = TimeSpan.FromSeconds(20);
 
     private static readonly Statement Add = new(
         """
@@ -43,7 +43,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     private static readonly Statement Waiting = new(
         "select number from imports where state = 'reading' order by number"
     );
-    private static readonly Statement Take = new(
+    private static readonly Statement Claim = new(
         "update imports set read_by = $2:text, read_until = $3:long, progress = 0, version = version + 1 where number = $1:int and state = 'reading' and (read_by is null or read_by = $2 or read_until < $4:long)"
     );
     private static readonly Statement Progress = new(
@@ -59,7 +59,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         "update imports set answers = $3:text, state = $4:text, version = version + 1 where number = $1:int and version = $2:int and state in ('read', 'refused')"
     );
     private static readonly Statement SetCounts = new("update imports set counts = $2:text where number = $1:int");
-    private static readonly Statement Leaving = new(
+    private static readonly Statement Abandon = new(
         "update imports set state = 'left', file = null where number = $1:int and state in ('reading', 'read', 'refused')"
     );
     private static readonly Statement DropLines = new(
@@ -90,10 +90,10 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         DateOnly today
     ) =>
         await database.RunAsync(
-            async session =>
+            async transaction =>
             {
-                var number = await session.TakeNumbersAsync("imports", 0, 1);
-                await session.CommitAsync([
+                var number = await transaction.TakeNumbersAsync("imports", 0, 1);
+                await transaction.CommitAsync([
                     Add.With(number, IdOf(kind), file.Name, file.Sha256, file.Id, by, byName, Now, reach, today),
                 ]);
                 return number;
@@ -112,7 +112,8 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     public Task<ImmutableArray<OfferedPost>> OfferedPostsAsync(CancellationToken cancel = default) =>
         ImportLineStore.OfferedPostsAsync(database, cancel);
 
-    public static Query Reading(int number, Action<Import> each) => new(One.With(number), row => each(Read(row)));
+    public static Query Reading(int number, Action<Import> onImport) =>
+        new(One.With(number), row => onImport(Read(row)));
 
     /// <summary>The newest first.</summary>
     public async Task<ImmutableArray<Import>> ListAsync(ListKind kind, CancellationToken cancel = default) =>
@@ -125,8 +126,11 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
         foreach (var number in waiting)
         {
             // a SQLite file has only one host, so any earlier holder of the claim is gone
-            var silent = database.SkipLocked.Length == 0 ? new Instant(long.MaxValue) : Now;
-            if ((await database.WriteAsync([Take.With(number, host, Now + InHand, silent)], cancel))[0] == 1)
+            var expiredBefore = database.SkipLocked.Length == 0 ? new Instant(long.MaxValue) : Now;
+            if (
+                (await database.WriteAsync([Claim.With(number, host, Now + ClaimLength, expiredBefore)], cancel))[0]
+                == 1
+            )
                 return await FindAsync(number, cancel);
         }
         return null;
@@ -134,11 +138,11 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
 
     /// <summary>Extends the claim. Returns false if the import was abandoned in the meantime, or another host has it.</summary>
     public async Task<bool> RenewAsync(Import import) =>
-        (await database.WriteAsync([Renew.With(import.Number, import.Version, Now + InHand)]))[0] == 1;
+        (await database.WriteAsync([Renew.With(import.Number, import.Version, Now + ClaimLength)]))[0] == 1;
 
     /// <summary>Records progress. Returns false if the import was abandoned in the meantime, or another host has it.</summary>
     public async Task<bool> ProgressAsync(Import import, int lines, CancellationToken cancel) =>
-        (await database.WriteAsync([Progress.With(import.Number, import.Version, lines, Now + InHand)], cancel))[0]
+        (await database.WriteAsync([Progress.With(import.Number, import.Version, lines, Now + ClaimLength)], cancel))[0]
         == 1;
 
     public async Task<bool> FinishAsync(
@@ -198,7 +202,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     /// <summary>Abandons an import. Nothing was written to the register, and nothing of the file is kept.</summary>
     public async Task<bool> LeaveAsync(Import import, CancellationToken cancel = default)
     {
-        if ((await database.WriteAsync([Leaving.With(import.Number)], cancel))[0] == 0)
+        if ((await database.WriteAsync([Abandon.With(import.Number)], cancel))[0] == 0)
             return false;
         if (import.File is { } file)
             await database.WriteAsync(FileStore.Dropping(file), cancel);
@@ -210,8 +214,8 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     public async Task DropLinesAsync(int number, CancellationToken cancel)
     {
         var last = await database.OneAsync(LastLine.With(number), row => row.Int(0), cancel);
-        for (var from = 0; from < last; from += Block)
-            await database.WriteAsync([DropLines.With(number, from, from + Block)], cancel);
+        for (var from = 0; from < last; from += BlockSize)
+            await database.WriteAsync([DropLines.With(number, from, from + BlockSize)], cancel);
     }
 
     /// <summary>Returns the unconfirmed imports that are older than the given age.</summary>
@@ -255,7 +259,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
 
     /// <summary>The lines of a list of organisations that the register has matched.</summary>
     public Task<List<(OrganisationId Id, ListedOrganisation Line)>> MatchedOrganisationsAsync(int number) =>
-        database.ListAsync(ListedSums.With(number), row =>
+        database.ListAsync(MatchedOrganisations.With(number), row =>
             (row.Organisation(0), ImportJson.Read<ListedOrganisation>(row.DecryptedText(1)))
         );
 
@@ -273,7 +277,7 @@ public sealed class ImportStore(IDatabase database, TimeProvider time)
     public Task DropFileAsync(int number, string file, CancellationToken cancel) =>
         database.WriteAsync([DropFile.With(number), .. FileStore.Dropping(file)], cancel);
 
-    /// <summary>Notes that an import is confirmed, with its lines as the transaction has left them.</summary>
+    /// <summary>Records that an import is confirmed, with its lines as the transaction has left them.</summary>
     /// <param name="act">the entry of the audit log</param>
     public static async Task<Call> ConfirmingAsync(ITransaction transaction, int number, int act, ImportOutcome outcome)
     {

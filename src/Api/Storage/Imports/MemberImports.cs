@@ -11,11 +11,11 @@ namespace Procedures.Api.Storage.Imports;
 /// <param name="After">the posts and the tree afterwards; null if they are unchanged</param>
 public sealed record ImportWritten(ImportOutcome Outcome, OrganisationDirectory? After = null);
 
-/// <summary>Writes a list of members into the register, or takes it back: inside the one transaction of the act.</summary>
+/// <summary>Writes a list of members into the register, or undoes that, inside the one transaction of the act.</summary>
 public sealed class MemberImports(IDatabase database, RegisterPeople people, CaseClock clock)
 {
-    private const int Block = 250;
-    private static readonly LineRemarks Overtaken = new(
+    private const int BlockSize = 250;
+    private static readonly LineRemarks ChangedSincePreview = new(
         [],
         new(
             "Sổ đã thay đổi về đồng chí này sau khi xem trước.",
@@ -29,121 +29,137 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
 
     /// <param name="act">the entry of the audit log</param>
     public async Task<ImportWritten> ConfirmAsync(
-        ITransaction session,
+        ITransaction transaction,
         Import import,
         int act,
         OrganisationDirectory directory
     )
     {
         var now = clock.Now;
-        var cause = ImportStatements.CauseOf(act);
-        var late = await SetLateApartAsync(session, import, directory);
+        var cause = RegisterRows.CauseOf(act);
+        var conflicts = await MarkConflictsAsync(transaction, import, directory);
         List<Call> calls =
         [
             ImportStatements.AddPeople.With(import.Number),
             ImportStatements.AddHistories.With(import.Number, now, cause),
             ImportStatements.AddCards.With(import.Number, now, cause),
         ];
-        var written = (await session.WriteAsync(calls))[0];
+        var written = (await transaction.WriteAsync(calls))[0];
         var moved = new HashSet<PersonId>();
-        await foreach (var (row, found) in ChangesAsync(session, ImportStatements.Changes, import))
+        await foreach (var (row, found) in ChangesAsync(transaction, ImportStatements.Changes, import))
         {
             var rows = FollowedHistory.Follow(found.History, found.Known.Record, row.Record, import.AsOf, now, cause);
-            await session.WriteAsync([
+            await transaction.WriteAsync([
                 .. rows.Select(RegisterRows.MemberCall),
-                RegisterRows.PersonCall(Today(found.History.AddRange(rows), now), directory, now.Day),
+                RegisterRows.PersonCall(CurrentRecord(found.History.AddRange(rows), now), directory, now.Day),
                 .. row.Email is { } email ? [ImportStatements.PutEmail.With(row.Person, email)] : Array.Empty<Call>(),
             ]);
             if (found.Known.Record.Cell != row.Record.Cell)
                 moved.Add(row.Person);
             written++;
         }
-        await NewAddresses.FollowAsync(session, clock);
-        var ended = Ended(import, directory, moved);
-        await session.WriteAsync([.. ended.Select(post => ImportStatements.SetPostEnd.With(post.Id, post.To))]);
+        await NewAddresses.FollowAsync(transaction, clock);
+        var ended = EndedPosts(import, directory, moved);
+        await transaction.WriteAsync([.. ended.Select(post => ImportStatements.SetPostEnd.With(post.Id, post.To))]);
         var after =
             ended.Length == 0
                 ? null
                 : directory.With(
                     posts: directory.AllPosts.Select(post =>
-                        ended.FirstOrDefault(otherPost => otherPost.Id == post.Id) ?? post
+                        ended.FirstOrDefault(endedPost => endedPost.Id == post.Id) ?? post
                     )
                 );
-        return new(new(written, late, [.. ended.Select(post => post.Id)]), after);
+        return new(new(written, conflicts, [.. ended.Select(post => post.Id)]), after);
     }
 
     public async Task<ImportWritten> UndoAsync(
-        ITransaction session,
+        ITransaction transaction,
         Import import,
         int act,
         OrganisationDirectory directory
     )
     {
         var now = clock.Now;
-        var cause = ImportStatements.CauseOf(act);
-        var was = ImportStatements.CauseOf(import.ConfirmedAct!.Value);
+        var cause = RegisterRows.CauseOf(act);
+        var importCause = RegisterRows.CauseOf(import.ConfirmedAct!.Value);
         var confirmed = default(Instant);
-        await session.ReadAsync(
+        await transaction.ReadAsync(
             new Query(ImportStatements.ActAt.With(import.ConfirmedAct), row => confirmed = row.Instant(0))
         );
-        await session.WriteAsync([
-            ImportStatements.KeepPeople.With(import.Number, confirmed, import.ConfirmedAct, was),
+        await transaction.WriteAsync([
+            ImportStatements.KeepPeople.With(import.Number, confirmed, import.ConfirmedAct, importCause),
         ]);
-        var kept = await session.ListAsync(ImportStatements.Kept.With(import.Number), row => row.Text(0));
-        var back = (
-            await session.WriteAsync([
+        var keptNames = await transaction.ListAsync(ImportStatements.Kept.With(import.Number), row => row.Text(0));
+        var undoneCount = (
+            await transaction.WriteAsync([
                 ImportStatements.TakeOff.With(import.Number),
-                ImportStatements.AnnulCards.With(import.Number, was),
+                ImportStatements.AnnulCards.With(import.Number, importCause),
             ])
         )[0];
-        await TakeOffListsAsync(session, import, now, cause, was);
-        await foreach (var (row, found) in ChangesAsync(session, ImportStatements.ChangesToTakeBack, import))
+        await TakeOffListsAsync(transaction, import, now, cause, importCause);
+        await foreach (var (row, found) in ChangesAsync(transaction, ImportStatements.ChangesToTakeBack, import))
         {
-            var rows = FollowedHistory.TakeBack(found.History, was, now, cause);
+            var rows = FollowedHistory.TakeBack(found.History, importCause, now, cause);
             var email = row.Remarks.Changes.FirstOrDefault(change => change.Field == Comparison.Email);
-            await session.WriteAsync([
+            await transaction.WriteAsync([
                 .. rows.Select(RegisterRows.MemberCall),
-                RegisterRows.PersonCall(Today(found.History.AddRange(rows), now), directory, now.Day),
+                RegisterRows.PersonCall(CurrentRecord(found.History.AddRange(rows), now), directory, now.Day),
                 .. email is null ? Array.Empty<Call>() : [ImportStatements.PutEmail.With(row.Person, email.Old)],
             ]);
-            back++;
+            undoneCount++;
         }
-        await NewAddresses.FollowAsync(session, clock);
+        await NewAddresses.FollowAsync(transaction, clock);
         // restore the posts that ended because somebody moved, unless they were changed since
         var posts = import.Outcome!.Posts.IsDefaultOrEmpty
             ? []
             : directory
                 .AllPosts.Where(post => import.Outcome.Posts.Contains(post.Id) && post.To == import.AsOf.AddDays(-1))
                 .ToArray();
-        await session.WriteAsync([.. posts.Select(post => ImportStatements.SetPostEnd.With(post.Id, null))]);
+        await transaction.WriteAsync([.. posts.Select(post => ImportStatements.SetPostEnd.With(post.Id, null))]);
         var after =
             posts.Length == 0
                 ? null
                 : directory.With(
                     posts: directory.AllPosts.Select(post => posts.Contains(post) ? post with { To = null } : post)
                 );
-        return new(import.Outcome with { TakenBack = back, KeptCount = kept.Count, Kept = [.. kept.Take(20)] }, after);
+        return new(
+            import.Outcome with
+            {
+                TakenBack = undoneCount,
+                KeptCount = keptNames.Count,
+                Kept = [.. keptNames.Take(20)],
+            },
+            after
+        );
     }
 
     /// <summary>Ends the histories that the import began. SQL cannot change an encrypted record, so those pass through the program.</summary>
-    private async Task TakeOffListsAsync(ITransaction session, Import import, Instant now, string cause, string was)
+    private async Task TakeOffListsAsync(
+        ITransaction transaction,
+        Import import,
+        Instant now,
+        string cause,
+        string importCause
+    )
     {
         if (!database.Cipher.IsOn)
         {
-            await session.WriteAsync([ImportStatements.TakeOffLists.With(import.Number, now, cause, was)]);
+            await transaction.WriteAsync([ImportStatements.TakeOffLists.With(import.Number, now, cause, importCause)]);
             return;
         }
-        var people = await session.ListAsync(ImportStatements.TakenOff.With(import.Number), row => row.Person(0));
-        foreach (var block in people.Chunk(Block))
+        var people = await transaction.ListAsync(ImportStatements.TakenOff.With(import.Number), row => row.Person(0));
+        foreach (var block in people.Chunk(BlockSize))
         {
             var rows = new List<MemberRow>();
-            await session.ReadAsync([.. StepStatements.ReadHistories.Of(block, row => rows.Add(MemberJson.Read(row)))]);
-            await session.WriteAsync([
-                .. rows.Where(row => row.Cause == was).Select(Out).Select(RegisterRows.MemberCall),
+            await transaction.ReadAsync([
+                .. StepStatements.ReadHistories.Of(block, row => rows.Add(MemberJson.Read(row))),
+            ]);
+            await transaction.WriteAsync([
+                .. rows.Where(row => row.Cause == importCause).Select(AsRemoved).Select(RegisterRows.MemberCall),
             ]);
         }
 
-        MemberRow Out(MemberRow row) =>
+        MemberRow AsRemoved(MemberRow row) =>
             row with
             {
                 Record = row.Record.IsMember ? row.Record with { State = MemberStates.Out } : row.Record,
@@ -155,26 +171,28 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
     /// <summary>
     /// Sets aside the lines of people who were changed or added after the preview, because the officer has not seen that data.
     /// </summary>
-    private static async Task<int> SetLateApartAsync(
-        ITransaction session,
+    private static async Task<int> MarkConflictsAsync(
+        ITransaction transaction,
         Import import,
         OrganisationDirectory directory
     )
     {
         var last = 0L;
-        var late = new Dictionary<int, LineRemarks>();
+        var conflicts = new Dictionary<int, LineRemarks>();
         var cells = new HashSet<OrganisationId>();
-        await session.ReadAsync(
+        await transaction.ReadAsync(
             new Query(ImportStatements.LastMemberRow.With(), row => last = row.Long(0)),
             new Query(ImportStatements.Cells.With(import.Number), row => cells.Add(row.Organisation(0)))
         );
         if (last > import.Seen)
         {
-            await session.ReadAsync(
-                new Query(ImportStatements.Overtaken.With(import.Number), row => late[row.Int(0)] = Overtaken)
+            await transaction.ReadAsync(
+                new Query(ImportStatements.Overtaken.With(import.Number), row =>
+                    conflicts[row.Int(0)] = ChangedSincePreview
+                )
             );
-            var (newcomers, _, _) = await RegisterPeople.SinceAsync(import.Seen, import.AsOf, session.ReadAsync);
-            await session.ReadAsync(new Query(ImportStatements.FreshPeople.With(import.Number), row =>
+            var (newcomers, _, _) = await RegisterPeople.SinceAsync(import.Seen, import.AsOf, transaction.ReadAsync);
+            await transaction.ReadAsync(new Query(ImportStatements.FreshPeople.With(import.Number), row =>
                 {
                     KnownDay? born = row.DayOrNull(2) is { } day ? new KnownDay(day, (KnownPart)row.Int(3)) : null;
                     var keys = PersonNumbers.Keys(
@@ -185,19 +203,23 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
                         row.IsNull(5) ? 0 : row.Long(5)
                     );
                     if (newcomers.Find(row.Int(0), keys, [row.Organisation(6)]).By != FoundBy.Nobody)
-                        late[row.Int(0)] = Overtaken;
+                        conflicts[row.Int(0)] = ChangedSincePreview;
                 }));
         }
-        var gone = cells.Where(cell => directory.Find(cell)?.Exists(import.AsOf) != true).ToArray();
-        var touched = await session.WriteAsync([
-            .. late.Select(pair => ImportStatements.Late.With(import.Number, pair.Key, ImportJson.Write(pair.Value))),
-            .. gone.Select(cell => ImportStatements.LateCell.With(import.Number, cell, ImportJson.Write(CellGone))),
+        var dissolvedCells = cells.Where(cell => directory.Find(cell)?.Exists(import.AsOf) != true).ToArray();
+        var touched = await transaction.WriteAsync([
+            .. conflicts.Select(pair =>
+                ImportStatements.Late.With(import.Number, pair.Key, ImportJson.Write(pair.Value))
+            ),
+            .. dissolvedCells.Select(cell =>
+                ImportStatements.LateCell.With(import.Number, cell, ImportJson.Write(CellGone))
+            ),
         ]);
         return touched.Sum();
     }
 
     private async IAsyncEnumerable<(ChangedRow Row, FoundInRegister Found)> ChangesAsync(
-        ITransaction session,
+        ITransaction transaction,
         Statement statement,
         Import import
     )
@@ -205,27 +227,32 @@ public sealed class MemberImports(IDatabase database, RegisterPeople people, Cas
         var last = 0;
         while (true)
         {
-            var block = await session.ListAsync(statement.With(import.Number, last, Block), row => new ChangedRow(
-                row.Int(0),
-                row.Person(1),
-                MemberJson.Read(row.DecryptedText(2)),
-                row.TextOrNull(3),
-                row.DecryptedTextOrNull(4) is { } remarks ? ImportJson.Read<LineRemarks>(remarks) : LineRemarks.Nothing
-            ));
+            var block = await transaction.ListAsync(
+                statement.With(import.Number, last, BlockSize),
+                row => new ChangedRow(
+                    row.Int(0),
+                    row.Person(1),
+                    MemberJson.Read(row.DecryptedText(2)),
+                    row.TextOrNull(3),
+                    row.DecryptedTextOrNull(4) is { } remarks
+                        ? ImportJson.Read<LineRemarks>(remarks)
+                        : LineRemarks.Nothing
+                )
+            );
             if (block.Count == 0)
                 yield break;
-            var found = await people.FindAsync(block.Select(row => row.Person), import.AsOf, session.ReadAsync);
+            var found = await people.FindAsync(block.Select(row => row.Person), import.AsOf, transaction.ReadAsync);
             foreach (var row in block)
                 yield return (row, found[row.Person]);
             last = block[^1].Number;
         }
     }
 
-    private static MemberRecord Today(ImmutableArray<MemberRow> history, Instant now) =>
+    private static MemberRecord CurrentRecord(ImmutableArray<MemberRow> history, Instant now) =>
         MemberHistory.AsOf(history, now.Day, now) ?? history[^1].Record;
 
     /// <summary>Returns the posts that end because their holders leave the cell, as the user has answered.</summary>
-    private static Position[] Ended(Import import, OrganisationDirectory directory, HashSet<PersonId> moved) =>
+    private static Position[] EndedPosts(Import import, OrganisationDirectory directory, HashSet<PersonId> moved) =>
         [
             .. from question in import.Head?.Posts ?? []
             where import.Answers.GetValueOrDefault(question.Id) == "end"

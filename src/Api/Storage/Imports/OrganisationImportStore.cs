@@ -6,7 +6,7 @@ using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Storage.Imports;
 
-/// <summary>Writes a list of organisations into the tree, or takes it back: inside the one transaction of the act.</summary>
+/// <summary>Writes a list of organisations into the tree, or undoes that, inside the one transaction of the act.</summary>
 public static class OrganisationImportStore
 {
     private static readonly Statement Listed = new(
@@ -31,13 +31,13 @@ public static class OrganisationImportStore
     );
 
     public static async Task<ImportWritten> ConfirmAsync(
-        ITransaction session,
+        ITransaction transaction,
         Import import,
         OrganisationDirectory directory,
         Instant now
     )
     {
-        var rows = await session.ListAsync<(
+        var rows = await transaction.ListAsync<(
             int Number,
             LinePlace At,
             string State,
@@ -54,39 +54,27 @@ public static class OrganisationImportStore
         );
         // the tree may have changed since the preview: a line with a different result is set aside, and so is everything below it
         var matched = new OrganisationMatching([.. rows.Select(row => row.Line)], directory, import.AsOf, now).All();
-        var late = rows.Zip(matched)
+        var hasConflict = rows.Zip(matched)
             .Select(pair =>
                 pair.Second.State.Id() != pair.First.State
                 || !pair.Second.Changes.SequenceEqual(pair.First.Remarks.Changes)
             )
             .ToArray();
-        var waiting = new HashSet<OrganisationId>();
-        for (var more = true; more; )
-        {
-            more = false;
-            for (var at = 0; at < late.Length; at++)
-            {
-                if (matched[at] is not { State: RowState.New or RowState.Changed, Organisation: { } organisation })
-                    continue;
-                late[at] |= organisation.Parents[^1].Value is { } above && waiting.Contains(above);
-                if (late[at] && matched[at].State == RowState.New)
-                    more |= waiting.Add(organisation.Id);
-            }
-        }
+        SpreadConflictsDown(matched, hasConflict);
         var after = directory.All.ToDictionary(organisation => organisation.Id);
         var calls = new List<Call>();
-        for (var at = 0; at < late.Length; at++)
+        for (var index = 0; index < hasConflict.Length; index++)
         {
-            if (late[at])
+            if (hasConflict[index])
             {
                 calls.Add(
                     ImportStatements.Late.With(
                         import.Number,
-                        rows[at].Number,
+                        rows[index].Number,
                         ImportJson.Write(
                             new LineRemarks(
                                 [],
-                                matched[at].Reason
+                                matched[index].Reason
                                     ?? new(
                                         "Sổ đã thay đổi sau khi xem trước.",
                                         "The register has changed since the preview."
@@ -96,41 +84,59 @@ public static class OrganisationImportStore
                     )
                 );
             }
-            else if (matched[at] is { State: RowState.New or RowState.Changed, Organisation: { } organisation })
+            else if (matched[index] is { State: RowState.New or RowState.Changed, Organisation: { } organisation })
             {
                 calls.Add(
                     SetWritten.With(
                         import.Number,
-                        rows[at].Number,
+                        rows[index].Number,
                         organisation.Id,
-                        after.TryGetValue(organisation.Id, out var was) ? ImportJson.Write(was) : null
+                        after.TryGetValue(organisation.Id, out var previous) ? ImportJson.Write(previous) : null
                     )
                 );
                 calls.AddRange(OrganisationRows.Of(organisation));
                 after[organisation.Id] = organisation;
             }
         }
-        var written = late.Zip(rows).Count(pair => !pair.First && pair.Second.State is ("new" or "changed"));
-        await session.WriteAsync(calls);
-        return new(new(written, late.Count(overtaken => overtaken), []), With(directory, after.Values));
+        var written = hasConflict.Zip(rows).Count(pair => !pair.First && pair.Second.State is ("new" or "changed"));
+        await transaction.WriteAsync(calls);
+        return new(new(written, hasConflict.Count(isConflict => isConflict), []), With(directory, after.Values));
+    }
+
+    /// <summary>A line also conflicts if its parent is new and cannot be written.</summary>
+    private static void SpreadConflictsDown(ImmutableArray<MatchedOrganisation> matched, bool[] hasConflict)
+    {
+        var blockedParents = new HashSet<OrganisationId>();
+        for (var more = true; more; )
+        {
+            more = false;
+            for (var index = 0; index < hasConflict.Length; index++)
+            {
+                if (matched[index] is not { State: RowState.New or RowState.Changed, Organisation: { } organisation })
+                    continue;
+                hasConflict[index] |= organisation.Parents[^1].Value is { } parent && blockedParents.Contains(parent);
+                if (hasConflict[index] && matched[index].State == RowState.New)
+                    more |= blockedParents.Add(organisation.Id);
+            }
+        }
     }
 
     public static async Task<ImportWritten> UndoAsync(
-        ITransaction session,
+        ITransaction transaction,
         Import import,
         OrganisationDirectory directory
     )
     {
         var used = new HashSet<OrganisationId>();
         var rows = new List<(int Number, bool New, OrganisationId Id, Organisation? Was)>();
-        await session.ReadAsync(
+        await transaction.ReadAsync(
             new Query(Written.With(import.Number), row =>
                 rows.Add(
                     (
                         row.Int(0),
                         row.Text(1) == "new",
                         row.Organisation(2),
-                        row.DecryptedTextOrNull(3) is { } was ? ImportJson.Read<Organisation>(was) : null
+                        row.DecryptedTextOrNull(3) is { } previous ? ImportJson.Read<Organisation>(previous) : null
                     )
                 )
             ),
@@ -138,17 +144,17 @@ public static class OrganisationImportStore
         );
         var after = directory.All.ToDictionary(organisation => organisation.Id);
         var calls = new List<Call>();
-        var kept = new List<string>();
-        var back = 0;
+        var keptNames = new List<string>();
+        var undoneCount = 0;
         // the ancestors of an organisation that stays must stay too
         foreach (var id in used.Where(id => directory.Find(id) is not null).ToArray())
             used.UnionWith(directory.AncestorsAt(id, import.AsOf));
-        foreach (var (number, isNew, id, was) in rows)
+        foreach (var (number, isNew, id, previous) in rows)
         {
             var organisation = after[id];
-            if (isNew ? used.Contains(id) : was is null)
+            if (isNew ? used.Contains(id) : previous is null)
             {
-                kept.Add(organisation.Name);
+                keptNames.Add(organisation.Name);
                 calls.Add(Keep.With(import.Number, number));
                 continue;
             }
@@ -159,20 +165,20 @@ public static class OrganisationImportStore
                     Dissolved = organisation.Founded.AddDays(-1),
                     Code = $"{organisation.Code} (đợt {import.Number})",
                 }
-                : was! with
+                : previous! with
                 {
                     FormerNames = organisation.FormerNames,
                 };
             calls.AddRange(OrganisationRows.Of(after[id]));
-            back++;
+            undoneCount++;
         }
-        await session.WriteAsync(calls);
+        await transaction.WriteAsync(calls);
         return new(
             import.Outcome! with
             {
-                TakenBack = back,
-                KeptCount = kept.Count,
-                Kept = [.. kept.Take(20)],
+                TakenBack = undoneCount,
+                KeptCount = keptNames.Count,
+                Kept = [.. keptNames.Take(20)],
             },
             With(directory, after.Values)
         );

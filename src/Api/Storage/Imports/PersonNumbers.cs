@@ -19,8 +19,8 @@ public sealed class PersonNumbers(SettingStore settings, string? configured)
 
     /// <summary>Loads the key. Call this before hashing the first number.</summary>
     public async Task LoadAsync(CancellationToken cancel = default) =>
-        key ??= configured is { Length: > 0 } own
-            ? SHA256.HashData(Encoding.UTF8.GetBytes(own))
+        key ??= configured is { Length: > 0 } secret
+            ? SHA256.HashData(Encoding.UTF8.GetBytes(secret))
             : await settings.GetOrAddKeyAsync(Setting, cancel);
 
     /// <summary>Hashes a personal number. Returns 0 if there is none.</summary>
@@ -33,9 +33,9 @@ public sealed class PersonNumbers(SettingStore settings, string? configured)
         new(
             personal,
             card,
-            memberNumber is null ? 0 : Plain(SameWords.Of(memberNumber)),
-            Plain(SameWords.Of(name)),
-            Plain(Folded.Of(name)),
+            memberNumber is null ? 0 : UnkeyedHash(SameWords.Of(memberNumber)),
+            UnkeyedHash(SameWords.Of(name)),
+            UnkeyedHash(Folded.Of(name)),
             born
         );
 
@@ -53,7 +53,7 @@ public sealed class PersonNumbers(SettingStore settings, string? configured)
     }
 
     /// <summary>Returns a short hash that is not secret, because the register stores names in plain text anyway.</summary>
-    private static long Plain(string text)
+    private static long UnkeyedHash(string text)
     {
         if (text.Length == 0)
             return 0;

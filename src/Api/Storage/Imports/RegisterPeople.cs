@@ -23,10 +23,13 @@ public sealed record FoundInRegister(
 /// <summary>Reads people for matching: the keys of everybody once, then the details of the matched people in blocks.</summary>
 public sealed class RegisterPeople(IDatabase database, Func<string, string> procedureName)
 {
-    private const int Many = StepStatements.Many;
+    private const int BlockSize = StepStatements.Many;
 
-    private static readonly string These = string.Join(", ", Enumerable.Range(1, Many).Select(number => $"${number}"));
-    private static readonly Column[] Ints = [.. Enumerable.Repeat(Int, Many)];
+    private static readonly string IdParameters = string.Join(
+        ", ",
+        Enumerable.Range(1, BlockSize).Select(number => $"${number}")
+    );
+    private static readonly Column[] Ints = [.. Enumerable.Repeat(Int, BlockSize)];
 
     private static readonly Statement Count = new("select count(*) from persons");
     private static readonly Statement Cards = new(
@@ -52,7 +55,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
         """
     );
     private static readonly Statement Histories = new(
-        $"select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in ({These}) order by id",
+        $"select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in ({IdParameters}) order by id",
         Ints
     );
     private static readonly Statement CardsOf = new(
@@ -60,18 +63,18 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
         select person, data, personal_key, card_key from records
         where kind = 'card' and state is null
         and id not in (select replaces from records where replaces is not null)
-        and person in ({These}) order by id
+        and person in ({IdParameters}) order by id
         """,
         Ints
     );
     private static readonly Statement Emails = new(
-        $"select id, email from persons where email is not null and id in ({These})",
+        $"select id, email from persons where email is not null and id in ({IdParameters})",
         Ints
     );
 
     // the person who imports must not learn of secret cases
     private static readonly Statement OpenCases = new(
-        $"select subject_person, procedure, number from {CaseRows.ForAnybody} c where subject_person in ({These}) and status in ('running', 'suspended') order by number",
+        $"select subject_person, procedure, number from {CaseRows.ForAnybody} c where subject_person in ({IdParameters}) and status in ('running', 'suspended') order by number",
         Ints
     );
 
@@ -86,10 +89,10 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
 
     /// <summary>Reads only the people who have a history row after the given one.</summary>
     public static Task<(KnownPeople People, long Seen, DateOnly? First)> SinceAsync(
-        long seen,
+        long lastRowId,
         DateOnly on,
         Func<Query[], Task> read
-    ) => ReadAsync(new KnownPeople(), Since.With(seen), CardsSince.With(seen), on, read);
+    ) => ReadAsync(new KnownPeople(), Since.With(lastRowId), CardsSince.With(lastRowId), on, read);
 
     private static async Task<(KnownPeople, long, DateOnly?)> ReadAsync(
         KnownPeople people,
@@ -105,27 +108,28 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
                 numbers[row.Person(0)] = (row.IsNull(1) ? 0 : row.Long(1), row.IsNull(2) ? 0 : row.Long(2))
             ),
         ]);
-        var seen = 0L;
+        var lastRowId = 0L;
         var first = (DateOnly?)null;
         var person = default(PersonId);
         var latest = (string?)null;
-        var covers = false;
+        var isCovered = false;
         await read([new Query(histories, row =>
             {
                 if (row.Person(0) != person)
                     Add();
-                (person, seen) = (row.Person(0), Math.Max(seen, row.Long(1)));
+                person = row.Person(0);
+                lastRowId = Math.Max(lastRowId, row.Long(1));
                 var from = row.Day(3);
                 if (first is null || from < first)
                     first = from;
                 // the last row that covers the day counts; if none covers it, the last row of all
-                var now = from <= on && !(row.DayOrNull(4) < on);
-                if (now || !covers)
+                var coversDate = from <= on && !(row.DayOrNull(4) < on);
+                if (coversDate || !isCovered)
                     latest = row.DecryptedText(2);
-                covers |= now;
+                isCovered |= coversDate;
             })]);
         Add();
-        return (people, seen, first);
+        return (people, lastRowId, first);
 
         void Add()
         {
@@ -140,7 +144,8 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
                     record.IsMember
                 );
             }
-            (latest, covers) = (null, false);
+            latest = null;
+            isCovered = false;
         }
     }
 
@@ -152,19 +157,34 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
     )
     {
         var found = new Dictionary<PersonId, FoundInRegister>();
-        foreach (var block in persons.Distinct().Chunk(Many))
+        foreach (var block in persons.Distinct().Chunk(BlockSize))
         {
-            object?[] ids = [.. Enumerable.Range(0, Many).Select(at => (object?)block[Math.Min(at, block.Length - 1)])];
+            object?[] ids =
+            [
+                .. Enumerable.Range(0, BlockSize).Select(at => (object?)block[Math.Min(at, block.Length - 1)]),
+            ];
             var histories = new Dictionary<PersonId, List<(MemberRow Row, long Id)>>();
             var cards = new Dictionary<PersonId, (string? Number, long Personal, long Card)>();
             var emails = new Dictionary<PersonId, string>();
             var cases = new Dictionary<PersonId, string>();
-            await read([new(Histories.With(ids), row =>
-                {
-                    if (!histories.TryGetValue(row.Person(5), out var rows))
-                        histories.Add(row.Person(5), rows = []);
-                    rows.Add((MemberJson.Read(row), row.Long(6)));
-                }), new(CardsOf.With(ids), row => cards[row.Person(0)] = (NumberOf(row.Text(1)), row.IsNull(2) ? 0 : row.Long(2), row.IsNull(3) ? 0 : row.Long(3))), new(Emails.With(ids), row => emails[row.Person(0)] = row.Text(1)), new(OpenCases.With(ids), row => cases[row.Person(0)] = $"{procedureName(row.Text(1))} {row.Text(2)}")]);
+            void AddHistoryRow(Row row)
+            {
+                if (!histories.TryGetValue(row.Person(5), out var rows))
+                    histories.Add(row.Person(5), rows = []);
+                rows.Add((MemberJson.Read(row), row.Long(6)));
+            }
+            void AddCard(Row row) =>
+                cards[row.Person(0)] = (
+                    NumberOf(row.Text(1)),
+                    row.IsNull(2) ? 0 : row.Long(2),
+                    row.IsNull(3) ? 0 : row.Long(3)
+                );
+            await read([
+                new(Histories.With(ids), AddHistoryRow),
+                new(CardsOf.With(ids), AddCard),
+                new(Emails.With(ids), row => emails[row.Person(0)] = row.Text(1)),
+                new(OpenCases.With(ids), row => cases[row.Person(0)] = $"{procedureName(row.Text(1))} {row.Text(2)}"),
+            ]);
             foreach (var (person, rows) in histories)
             {
                 ImmutableArray<MemberRow> history = [.. rows.Select(row => row.Row)];

@@ -1,6 +1,6 @@
 namespace Procedures.Api.Storage.Leading;
 
-/// <summary>A leader's weekly brief in words. The page, the mail and the Word file all show this. Addresses begin with "/".</summary>
+/// <summary>A leader's weekly brief in words. The page, the email and the Word file all show this. Addresses begin with "/".</summary>
 /// <param name="Week">"Tuần 14/06"</param>
 /// <param name="Headline">the worst news in one sentence; without any, the week's change</param>
 /// <param name="AsOf">"Số liệu lúc 07:45 14/06/2027"</param>
@@ -14,7 +14,7 @@ public sealed record Brief(string Unit, string Week, string Headline, string AsO
     /// <summary>Everything that is wrong, the worst first. The first page has the same lines.</summary>
     public IReadOnlyList<NewsLine> News { get; init; } = [];
 
-    /// <summary>Null if nobody was urged lately.</summary>
+    /// <summary>Null if nobody was followed up recently.</summary>
     public UrgingTally? Urged { get; init; }
 }
 

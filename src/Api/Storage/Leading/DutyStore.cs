@@ -22,7 +22,7 @@ public sealed record SuggestedPeriods(
     IReadOnlyDictionary<string, DateOnly> SuggestedSince
 );
 
-/// <summary>Reads the recurring duties that were not done. Need-to-know cases are never among them.</summary>
+/// <summary>Reads the recurring duties that were not done. Restricted cases are never among them.</summary>
 public sealed class DutyStore(IDatabase database)
 {
     private static readonly Statement ReadLapses = new(

@@ -6,7 +6,7 @@ using Procedures.Deadlines;
 
 namespace Procedures.Api.Storage.Leading;
 
-/// <summary>Somebody who has a work item, and the post through which they have it.</summary>
+/// <summary>Somebody who has a task, and the post through which they have it.</summary>
 public sealed record LateHolder(PersonId Person, string Name, string Role, OrganisationId Organisation, int WorkItem);
 
 /// <summary>A deadline that has passed.</summary>
@@ -30,10 +30,10 @@ public sealed record LateItem(
     /// <summary>The case of the campaign that opened it.</summary>
     public CaseId? Parent { get; init; }
 
-    public bool IsHeldBy(PersonId person) => Holders.Any(holder => holder.Person == person);
+    public bool IsHeldBy(PersonId person) => Holders.Any(assignee => assignee.Person == person);
 }
 
-/// <summary>Defines late work for every figure, list and mail of leaders. Need-to-know cases and steps are never among it.</summary>
+/// <summary>Defines overdue work for every figure, list and email of leaders. Restricted cases and steps are never included.</summary>
 public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referenceData)
 {
     private const string CatchUpRule = "opening.catch-up";
@@ -61,7 +61,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
         KeepsPlan = true,
     };
 
-    private static readonly Statement ReadUrged = new(
+    private static readonly Statement ReadFollowedUp = new(
         Select(
             $"{IsLate} and (d.case_id, d.deadline) in (select case_id, deadline from urged_work where person = $2:int and day = $3:day)"
         )
@@ -71,7 +71,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
         $"select count(*) from deadlines where due < $1:day and not resting and {ByClass.Open}"
     );
 
-    /// <summary>What is late in the cases of a unit and below it, the oldest first.</summary>
+    /// <summary>What is overdue in the cases of a unit and below it, the oldest first.</summary>
     public async Task<List<LateItem>> WithinAsync(string path, DateOnly today, CancellationToken cancel = default)
     {
         var areFew = database is PostgresStore && !await database.AnyAsync(FindManyLate.With(today), cancel);
@@ -79,11 +79,11 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
         return await ReadAsync(read.With(today, path, UnitPaths.EndOf(path)), today, cancel);
     }
 
-    /// <summary>Returns the work of an urging that is still late.</summary>
-    public Task<List<LateItem>> UrgedAsync(Urging urging, DateOnly today) =>
-        ReadAsync(ReadUrged.With(today, urging.Person, urging.Day), today, default);
+    /// <summary>Returns the work of a follow-up that is still overdue.</summary>
+    public Task<List<LateItem>> UrgedAsync(Urging followUp, DateOnly today) =>
+        ReadAsync(ReadFollowedUp.With(today, followUp.Person, followUp.Day), today, default);
 
-    /// <summary>A cheap number that changes when late work ends.</summary>
+    /// <summary>A cheap number that changes when overdue work ends.</summary>
     public Task<long> VersionAsync(DateOnly today) => database.SingleAsync(CountPassed.With(today), row => row.Long(0));
 
     private static string Select(string condition) =>
@@ -104,7 +104,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
 
     /// <summary>
     /// Checks whether work that was already late on arrival is still within its catch-up time. Until then it does not count against its
-    /// holder.
+    /// assignee.
     /// </summary>
     private bool HasJustArrived(LateItem item, DateOnly arrivedOn, DateOnly today)
     {
@@ -118,7 +118,7 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
     private async Task<List<LateItem>> ReadAsync(Call call, DateOnly today, CancellationToken cancel)
     {
         // a span that only watches, or that runs out by itself, is nobody's work
-        var unattended = referenceData
+        var automaticSpans = referenceData
             .Current.Definitions.Published.SelectMany(definition => definition.Spans)
             .Where(span => span.ComesByItself)
             .Select(span => span.Id)
@@ -128,10 +128,10 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
         await database.ReadAsync(cancel, new Query(call, Add));
         return items;
 
-        // a deadline has one row for each holder
+        // a deadline has one row for each assignee
         void Add(Row row)
         {
-            if (row.Flag(12) && unattended.Contains(row.Text(10)))
+            if (row.Flag(12) && automaticSpans.Contains(row.Text(10)))
                 return;
             if (!inUse.At(row.Text(5), row.Organisation(4), today))
                 return;
@@ -144,8 +144,8 @@ public sealed class LateWorkStore(IDatabase database, ReferenceDataCache referen
             var definition = referenceData.Current.Definitions.Find(row.Text(3));
             if (row.Flag(12) && definition?.SpanCovers(row.Text(10), row.Text(19)) == false)
                 return;
-            var holder = new LateHolder(person, row.Text(17), row.Text(14), row.Organisation(15), row.Int(16));
-            items[^1] = items[^1] with { Holders = items[^1].Holders.Add(holder) };
+            var assignee = new LateHolder(person, row.Text(17), row.Text(14), row.Organisation(15), row.Int(16));
+            items[^1] = items[^1] with { Holders = items[^1].Holders.Add(assignee) };
         }
     }
 

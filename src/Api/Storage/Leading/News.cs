@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Api.Storage.Leading;
 
-/// <summary>How a unit stands. A later member is worse, so a unit takes the highest of its signals.</summary>
+/// <summary>The status of a unit. A later member is worse, so a unit takes the highest of its signals.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<Signal>))]
 public enum Signal
 {
@@ -29,7 +29,7 @@ public enum Signal
 /// <param name="Detail">the rest of the sentence, with how long it has lasted; it may be empty</param>
 public sealed record NewsLine(Signal Signal, string Lead, string Detail, string Button, string Address);
 
-/// <summary>What came of the urgings in a unit. It counts people.</summary>
+/// <summary>The results of the follow-ups in a unit. It counts people.</summary>
 /// <param name="Answered">includes those who then missed their promise</param>
 /// <param name="Words">"Đã đôn đốc 11 người, 7 đã trả lời, 1 lỡ hẹn"</param>
 public sealed record UrgingTally(int Urged, int Answered, int Missed, string Words, string Address)

@@ -3,12 +3,12 @@ using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Leading;
 
-/// <summary>An urging, as far as it was about the work of one organisation.</summary>
-/// <param name="Name">of the person who was urged</param>
-/// <param name="IsLate">that work is still late today; always true for figures</param>
+/// <summary>A follow-up, as far as it was about the work of one organisation.</summary>
+/// <param name="Name">of the person who was followed up</param>
+/// <param name="IsLate">that work is still overdue today; always true for figures</param>
 public sealed record UrgedWork(Urging Urging, string Name, string UnitPath, bool IsLate);
 
-/// <summary>Reads urgings by the unit whose work they were about. Need-to-know work is never among it.</summary>
+/// <summary>Reads follow-ups by the unit whose work they were about. Restricted work is never among it.</summary>
 public sealed class UrgedWorkStore(IDatabase database)
 {
     private static readonly string StillLate = $"""
@@ -16,7 +16,7 @@ public sealed class UrgedWorkStore(IDatabase database)
             and d.due < $1:day and not d.resting and d.{ByClass.Open})
         """;
 
-    // "|| ''" makes the database start with the few urgings, not with the many cases of the unit
+    // "|| ''" makes the database start with the few follow-ups, not with the many cases of the unit
     private static readonly Statement ReadWithin = new(
         $"""
         select distinct {UrgingStore.Columns},
@@ -36,11 +36,11 @@ public sealed class UrgedWorkStore(IDatabase database)
         """
     );
 
-    /// <summary>The urgings about figures, in all units, that were sent or are promised from a day on.</summary>
+    /// <summary>The follow-ups about figures, in all units, that were sent or are promised from a date on.</summary>
     public Task<List<(Urging Urging, string Name)>> OfFiguresAsync(DateOnly since) =>
         database.ListAsync(ReadOfFigures.With(since), row => (UrgingStore.Read(row), row.Text(8)));
 
-    /// <summary>The urgings from a day on, and older ones whose work is still late.</summary>
+    /// <summary>The follow-ups from a date on, and older ones whose work is still overdue.</summary>
     public Task<List<UrgedWork>> WithinAsync(string path, DateOnly since, DateOnly today) =>
         database.ListAsync(ReadWithin.With(today, since, path, UnitPaths.EndOf(path)), row => new UrgedWork(
             UrgingStore.Read(row),

@@ -2,7 +2,7 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Leading;
 
-/// <summary>What a leader wants to hear back.</summary>
+/// <summary>The kinds of reply that a leader can ask for.</summary>
 public static class UrgingAsks
 {
     public const string Nothing = "nothing";
@@ -15,22 +15,23 @@ public static class UrgingAsks
 /// <param name="Address">the page that shows it as it is today</param>
 public sealed record UrgedFigure(int Unit, string Words, string Address);
 
-/// <param name="Person">who was urged</param>
+/// <summary>A leader's follow-up. The API and the tables call it an urging.</summary>
+/// <param name="Person">who was followed up</param>
 /// <param name="Asks">nothing, reason or new-day</param>
 public sealed record Urging(PersonId Person, DateOnly Day, string LeaderName, string Asks, string Message)
 {
-    /// <summary>All of one unit. Empty if the urging is about late work.</summary>
+    /// <summary>All of one unit. Empty if the follow-up is about overdue work.</summary>
     public IReadOnlyList<UrgedFigure> Figures { get; init; } = [];
 
     public string? Answer { get; init; }
 
-    /// <summary>When the holder means to be done. The deadline stays as it is.</summary>
+    /// <summary>When the assignee promises to finish. The deadline stays as it is.</summary>
     public DateOnly? PromisedDay { get; init; }
 
     public bool IsAnswered => Answer is not null || PromisedDay is not null;
 }
 
-/// <summary>Who was urged about which deadlines, and what they answered.</summary>
+/// <summary>Who was followed up about which deadlines, and what they answered.</summary>
 public sealed class UrgingStore(IDatabase database)
 {
     internal const string Columns =
@@ -51,7 +52,7 @@ public sealed class UrgingStore(IDatabase database)
         """
     );
 
-    private static readonly ManyStatement ReadUrged = new(
+    private static readonly ManyStatement ReadFollowedUp = new(
         "select person from urgings where day = $1:day and person in ($keys:int)"
     );
 
@@ -82,31 +83,38 @@ public sealed class UrgingStore(IDatabase database)
         return found.ToLookup(pair => pair.Key, pair => pair.Urging);
     }
 
-    /// <summary>A person's urgings about figures, and those whose deadlines have not all ended, the latest first.</summary>
+    /// <summary>A person's follow-ups about figures, and those whose deadlines have not all ended, the latest first.</summary>
     public Task<List<Urging>> OpenAsync(PersonId person) => database.ListAsync(ReadOpen.With(person), Read);
 
-    /// <summary>Those of these people who were urged on the day.</summary>
+    /// <summary>Those of these people who were followed up on the day.</summary>
     public async Task<HashSet<PersonId>> UrgedOnAsync(
         DateOnly day,
         IEnumerable<PersonId> people,
         ITransaction? transaction = null
     )
     {
-        var urged = new HashSet<PersonId>();
-        Query[] queries = [.. ReadUrged.Of(people, row => urged.Add(row.Person(0)), day)];
+        var followedUp = new HashSet<PersonId>();
+        Query[] queries = [.. ReadFollowedUp.Of(people, row => followedUp.Add(row.Person(0)), day)];
         if (queries.Length > 0)
             await (transaction?.ReadAsync(queries) ?? database.ReadAsync(default, queries));
-        return urged;
+        return followedUp;
     }
 
-    public static IEnumerable<Call> Adding(Urging urging, IEnumerable<LateItem> items) =>
+    public static IEnumerable<Call> Adding(Urging followUp, IEnumerable<LateItem> items) =>
         [
-            Insert.With(urging.Person, urging.Day, urging.LeaderName, urging.Asks, urging.Message, FiguresJson(urging)),
-            .. items.Select(item => InsertWork.With(urging.Person, urging.Day, item.Case.Id, item.Deadline)),
+            Insert.With(
+                followUp.Person,
+                followUp.Day,
+                followUp.LeaderName,
+                followUp.Asks,
+                followUp.Message,
+                FiguresJson(followUp)
+            ),
+            .. items.Select(item => InsertWork.With(followUp.Person, followUp.Day, item.Case.Id, item.Deadline)),
         ];
 
-    public static Call Answering(Urging urging) =>
-        SetAnswer.With(urging.Person, urging.Day, urging.Answer, urging.PromisedDay);
+    public static Call Answering(Urging followUp) =>
+        SetAnswer.With(followUp.Person, followUp.Day, followUp.Answer, followUp.PromisedDay);
 
     internal static Urging Read(Row row) =>
         new(row.Person(0), row.Day(1), row.Text(2), row.Text(3), row.Text(4))
@@ -116,6 +124,6 @@ public sealed class UrgingStore(IDatabase database)
             Figures = row.TextOrNull(7) is { } json ? JsonSerializer.Deserialize<UrgedFigure[]>(json)! : [],
         };
 
-    private static string? FiguresJson(Urging urging) =>
-        urging.Figures.Count == 0 ? null : JsonSerializer.Serialize(urging.Figures);
+    private static string? FiguresJson(Urging followUp) =>
+        followUp.Figures.Count == 0 ? null : JsonSerializer.Serialize(followUp.Figures);
 }

@@ -23,7 +23,7 @@ public sealed class WeekFigureStore(IDatabase database)
     public async Task<WeekFigures?> BeforeAsync(OrganisationId unit, DateOnly day) =>
         (await database.ListAsync(ReadBefore.With(unit, day), Read)).SingleOrDefault();
 
-    /// <summary>Returns the last figures of each month from a day on, the latest first.</summary>
+    /// <summary>Returns the last figures of each month from a date on, the latest first.</summary>
     public async Task<IReadOnlyList<WeekFigures>> MonthEndsAsync(OrganisationId unit, DateOnly first)
     {
         var monthEnds = new List<WeekFigures>();
@@ -33,14 +33,16 @@ public sealed class WeekFigureStore(IDatabase database)
         void AddIfLastOfMonth(Row row)
         {
             var day = row.Day(0);
-            if (!monthEnds.Exists(kept => kept.Day.Year == day.Year && kept.Day.Month == day.Month))
+            if (!monthEnds.Exists(figures => figures.Day.Year == day.Year && figures.Day.Month == day.Month))
                 monthEnds.Add(Read(row));
         }
     }
 
     public Task KeepAsync(IEnumerable<(OrganisationId Unit, WeekFigures Week)> units) =>
         database.WriteAsync([
-            .. units.Select(kept => Insert.With(kept.Unit, kept.Week.Day, JsonSerializer.Serialize(kept.Week.Numbers))),
+            .. units.Select(figures =>
+                Insert.With(figures.Unit, figures.Week.Day, JsonSerializer.Serialize(figures.Week.Numbers))
+            ),
         ]);
 
     private static WeekFigures Read(Row row) =>

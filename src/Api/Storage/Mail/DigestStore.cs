@@ -17,7 +17,7 @@ public sealed record OpenItem(DigestItem Item, CaseSummary Case, string Of, int?
 /// <summary>
 /// Reads and writes the data of digests. The reads are not filtered by reader: <see cref="DigestBoard"/> decides who gets what.
 /// </summary>
-public sealed class DigestStore
+public sealed class DigestStore(IDatabase database)
 {
     // a span belongs to everybody who currently has work that it covers
     private const string Items = $"""
@@ -50,7 +50,7 @@ public sealed class DigestStore
     private static readonly Statement ReadParked = new(
         $"select id, number, subject_name, definition_version, organisation, unit_path, class, opened_at from {CaseRows.ForSystem} where faults > 0 and status in ('running', 'suspended') and (unit_path || '') >= $1:text and (unit_path || '') < $2:text"
     );
-    private static readonly ManyStatement ReadHeads = new(
+    private static readonly ManyStatement ReadSummaries = new(
         $"select id, number, subject_name, definition_version, organisation from {CaseRows.ForSystem} where id in ($keys:case)"
     );
     private static readonly Statement ReadLines = new(
@@ -73,10 +73,6 @@ public sealed class DigestStore
         """
     );
 
-    private readonly IDatabase database;
-
-    public DigestStore(IDatabase database) => this.database = database;
-
     /// <summary>Deadlines that are late or fall due until a day, and parked cases, within a unit ("/": everywhere).</summary>
     public async Task<List<OpenItem>> ItemsAsync(
         string path,
@@ -86,14 +82,14 @@ public sealed class DigestStore
         CancellationToken cancel = default
     )
     {
-        var gathering = new Gathering(referenceData, today);
-        var end = string.Concat(path.AsSpan(0, path.Length - 1), "0");
+        var collector = new ItemCollector(referenceData, today);
+        var end = UnitPaths.EndOf(path);
         await database.ReadAsync(
             cancel,
-            new Query(ReadItems.With(until, path, end), gathering.Add),
-            new Query(ReadParked.With(path, end), gathering.AddParked)
+            new Query(ReadItems.With(until, path, end), collector.Add),
+            new Query(ReadParked.With(path, end), collector.AddParked)
         );
-        return gathering.Found;
+        return collector.Found;
     }
 
     /// <summary>The deadlines that can concern the leaders of one unit. It does not read all that is due in the province.</summary>
@@ -105,26 +101,26 @@ public sealed class DigestStore
         CancellationToken cancel
     )
     {
-        var gathering = new Gathering(referenceData, today);
+        var collector = new ItemCollector(referenceData, today);
         var path = referenceData.Directory.PathAt(unit, today);
         var call =
             unit == referenceData.Directory.Root
                 ? ReadOfProvince.With(until, today, unit, path)
                 : ReadOfUnit.With(until, path, UnitPaths.EndOf(path));
-        await database.ReadAsync(cancel, new Query(call, gathering.Add));
-        return gathering.Found;
+        await database.ReadAsync(cancel, new Query(call, collector.Add));
+        return collector.Found;
     }
 
     /// <summary>The parked cases of the whole province.</summary>
     public async Task<List<OpenItem>> ParkedAsync(ReferenceData referenceData, DateOnly today, CancellationToken cancel)
     {
         const string Everywhere = OrganisationDirectory.Everywhere;
-        var gathering = new Gathering(referenceData, today);
+        var collector = new ItemCollector(referenceData, today);
         await database.ReadAsync(
             cancel,
-            new Query(ReadParked.With(Everywhere, UnitPaths.EndOf(Everywhere)), gathering.AddParked)
+            new Query(ReadParked.With(Everywhere, UnitPaths.EndOf(Everywhere)), collector.AddParked)
         );
-        return gathering.Found;
+        return collector.Found;
     }
 
     /// <summary>Returns the deadlines of a person's own work, in any unit.</summary>
@@ -136,9 +132,9 @@ public sealed class DigestStore
         CancellationToken cancel = default
     )
     {
-        var gathering = new Gathering(referenceData, today);
-        await database.ReadAsync(cancel, new Query(ReadOwn.With(until, person), gathering.Add));
-        return gathering.Found;
+        var collector = new ItemCollector(referenceData, today);
+        await database.ReadAsync(cancel, new Query(ReadOwn.With(until, person), collector.Add));
+        return collector.Found;
     }
 
     public async Task<Dictionary<CaseId, CaseSummary>> HeadsAsync(
@@ -146,20 +142,20 @@ public sealed class DigestStore
         CancellationToken cancel = default
     )
     {
-        var heads = new Dictionary<CaseId, CaseSummary>();
-        Query[] queries = [.. ReadHeads.Of(cases, Add)];
+        var summaries = new Dictionary<CaseId, CaseSummary>();
+        Query[] queries = [.. ReadSummaries.Of(cases, Add)];
         if (queries.Length > 0)
             await database.ReadAsync(cancel, queries);
-        return heads;
+        return summaries;
 
         void Add(Row row) =>
-            heads.Add(
+            summaries.Add(
                 row.Case(0),
                 new(row.Case(0), row.Text(1), row.DecryptedText(2), row.Text(3), row.Organisation(4))
             );
     }
 
-    /// <summary>Returns the lines already mailed to each person, and who has switched the digest off.</summary>
+    /// <summary>Returns the lines already emailed to each person, and who has switched the digest off.</summary>
     public async Task<(ILookup<PersonId, ToldLine> Lines, HashSet<PersonId> Off)> MailedLinesAsync(
         CancellationToken cancel = default
     )
@@ -175,7 +171,7 @@ public sealed class DigestStore
     }
 
     /// <summary>
-    /// Returns the lines already mailed to a person, whether their digest is off, and when the mail with this key was queued.
+    /// Returns the lines already emailed to a person, whether their digest is off, and when the email with this key was queued.
     /// </summary>
     public async Task<(List<ToldLine> Lines, bool Off, Instant? Queued)> MailedLinesAsync(
         PersonId person,
@@ -200,7 +196,7 @@ public sealed class DigestStore
     public Task SwitchAsync(PersonId person, bool on, CancellationToken cancel = default) =>
         database.WriteAsync([(on ? SwitchOn : SwitchOff).With(person)], cancel);
 
-    /// <summary>Records what was mailed to a person about a deadline.</summary>
+    /// <summary>Records what was emailed to a person about a deadline.</summary>
     internal static Call RememberMailed(PersonId person, ToldLine line) =>
         InsertLine.With(person, line.Case, line.Deadline, NameOf(line.Consequence), line.Due, line.On);
 
@@ -220,9 +216,9 @@ public sealed class DigestStore
         };
 
     /// <summary>Merges the rows of a deadline, one for each assignee, into one item.</summary>
-    private sealed class Gathering(ReferenceData referenceData, DateOnly today)
+    private sealed class ItemCollector(ReferenceData referenceData, DateOnly today)
     {
-        private readonly Dictionary<(string, string), (bool IsWork, int Every)> drawn = [];
+        private readonly Dictionary<(string, string), (bool IsWork, int Every)> schedules = [];
 
         public List<OpenItem> Found { get; } = [];
 
@@ -230,9 +226,9 @@ public sealed class DigestStore
         {
             var id = row.Case(0);
             var deadline = row.Int(1);
-            var isHolder = !row.Flag(7) || IsCovered(row.Text(10), row.Text(2), row.TextOrNull(18));
-            var person = isHolder ? row.PersonOrNull(14) : null;
-            var place = isHolder ? row.OrganisationOrNull(15) : null;
+            var isAssignee = !row.Flag(7) || IsCovered(row.Text(10), row.Text(2), row.TextOrNull(18));
+            var person = isAssignee ? row.PersonOrNull(14) : null;
+            var place = isAssignee ? row.OrganisationOrNull(15) : null;
             if (Found.Count > 0 && Found[^1] is { } last && last.Item.Case == id && last.Item.Deadline == deadline)
             {
                 if (person is not null)
@@ -248,33 +244,33 @@ public sealed class DigestStore
                     };
                 return;
             }
-            var head = new CaseSummary(id, row.Text(8), row.DecryptedText(9), row.Text(10), row.Organisation(11));
+            var summary = new CaseSummary(id, row.Text(8), row.DecryptedText(9), row.Text(10), row.Organisation(11));
             var of = row.Text(2);
             var due = row.Day(5);
-            var (isWork, every) = Drawn(head.DefinitionVersion, of, due);
-            if (!isWork || !referenceData.InUse.At(row.Text(17), head.Organisation, today))
+            var (isWork, every) = ScheduleOf(summary.DefinitionVersion, of, due);
+            if (!isWork || !referenceData.InUse.At(row.Text(17), summary.Organisation, today))
                 return;
             var secret = ((Confidentiality)row.Int(3)).IsNeedToKnow() || ((Confidentiality)row.Int(13)).IsNeedToKnow();
             Found.Add(
                 new OpenItem(
                     new DigestItem(
                         id,
-                        head.Number,
+                        summary.Number,
                         deadline,
                         IsParked: false,
                         row.Flag(4),
                         due,
                         secret,
                         row.Text(12),
-                        place is { } at ? [at] : [head.Organisation],
-                        person is { } otherPerson ? [otherPerson] : [],
-                        referenceData.CalendarOf(head.Organisation, today),
+                        place is { } at ? [at] : [summary.Organisation],
+                        person is { } assignee ? [assignee] : [],
+                        referenceData.CalendarOf(summary.Organisation, today),
                         every
                     )
                     {
                         ComesRound = !row.Flag(4) && row.TextOrNull(16) is not null,
                     },
-                    head,
+                    summary,
                     of,
                     row.Flag(7) ? null : row.IntOrNull(6)
                 )
@@ -286,7 +282,7 @@ public sealed class DigestStore
 
         public void AddParked(Row row)
         {
-            var head = new CaseSummary(
+            var summary = new CaseSummary(
                 row.Case(0),
                 row.Text(1),
                 row.DecryptedText(2),
@@ -296,8 +292,8 @@ public sealed class DigestStore
             Found.Add(
                 new OpenItem(
                     new DigestItem(
-                        head.Id,
-                        head.Number,
+                        summary.Id,
+                        summary.Number,
                         0,
                         IsParked: true,
                         Statutory: false,
@@ -306,10 +302,10 @@ public sealed class DigestStore
                         row.Text(5),
                         [],
                         [],
-                        referenceData.CalendarOf(head.Organisation, today),
+                        referenceData.CalendarOf(summary.Organisation, today),
                         Every([], today)
                     ),
-                    head,
+                    summary,
                     "",
                     null
                 )
@@ -317,29 +313,30 @@ public sealed class DigestStore
         }
 
         /// <summary>
-        /// Returns whether a deadline is somebody's work, and how often its ladder repeats it. A span that only watches, or that runs out
+        /// Returns whether a deadline is somebody's work, and how often its reminder schedule repeats it. A span that only watches, or that runs out
         /// by itself, is nobody's work.
         /// </summary>
-        private (bool IsWork, int Every) Drawn(string version, string of, DateOnly due)
+        private (bool IsWork, int Every) ScheduleOf(string version, string of, DateOnly due)
         {
-            if (drawn.TryGetValue((version, of), out var known))
+            if (schedules.TryGetValue((version, of), out var known))
                 return known;
             var definition = referenceData.Definitions.Find(version);
-            var span = definition?.Spans.FirstOrDefault(otherSpan => otherSpan.Id == of);
+            var span = definition?.Spans.FirstOrDefault(candidate => candidate.Id == of);
             var ofStep = (definition?.Nodes.GetValueOrDefault(of) as HumanStep)?.Deadline;
             var rows = span is not null
                 ? span.Schedule ?? RowsOf(span.Ladder, due)
                 : ofStep?.Schedule ?? RowsOf(ofStep?.Ladder, due);
-            return drawn[(version, of)] = (span is not { ComesByItself: true }, Every(rows, due));
+            return schedules[(version, of)] = (span is not { ComesByItself: true }, Every(rows, due));
         }
 
-        private ImmutableArray<LadderRung> RowsOf(string? ladder, DateOnly on) =>
-            ladder is not null && referenceData.Rules.TryAt(ladder, on, out var value, referenceData.Province)
+        private ImmutableArray<LadderRung> RowsOf(string? scheduleRule, DateOnly on) =>
+            scheduleRule is not null
+            && referenceData.Rules.TryAt(scheduleRule, on, out var value, referenceData.Province)
                 ? value.Ladder.Rungs
                 : [];
 
         private int Every(ImmutableArray<LadderRung> rows, DateOnly on) =>
-            rows.Select(rung => rung.Again).FirstOrDefault(again => again?.Channel == "digest") is { } repeat
+            rows.Select(reminder => reminder.Again).FirstOrDefault(again => again?.Channel == "digest") is { } repeat
                 ? repeat.Every.Amount
                 : referenceData.Rules.At("digest.repeat", on, referenceData.Province).Duration.Duration.Amount;
     }

@@ -4,8 +4,8 @@ namespace Procedures.Api.Storage.Mail;
 
 /// <summary>How the last sending went. It is stored as JSON: its names never change.</summary>
 /// <param name="At">when it ended, in real time</param>
-/// <param name="Offered">how many mails were offered to the server since the last minute without any</param>
-/// <param name="Paused">the server took no more mail</param>
+/// <param name="Offered">how many emails were offered to the server since the last minute without any</param>
+/// <param name="Paused">the server took no more email</param>
 /// <param name="Fault">the server's answer, when an administrator has to look into it</param>
 public sealed record MailServerState(DateTimeOffset At, int Offered, bool Paused, string? Fault)
 {

@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Mail;
 
-/// <summary>The current state of a case, and the entry that caused a mail.</summary>
+/// <summary>The current state of a case, and the entry that caused an email.</summary>
 public sealed record MailSource(CaseState? Case, CaseEntry? Entry);
 
 /// <summary>Reads what emails are written from. The reads are not filtered by reader.</summary>
@@ -14,7 +14,7 @@ public sealed class MailSourceStore(IDatabase database)
         $"select {Entries.Columns} from case_events where case_id = $1:case and number = $2:int"
     );
 
-    /// <summary>Returns the source data of these mails, by mail id.</summary>
+    /// <summary>Returns the source data of these emails, by email id.</summary>
     public async Task<Dictionary<long, MailSource>> SourcesAsync(
         IReadOnlyCollection<OutboxMail> mails,
         CancellationToken cancel = default

@@ -25,11 +25,11 @@ public static class MailKinds
         CampaignWeek = "campaign-week";
 }
 
-/// <summary>What a mail says.</summary>
+/// <summary>The content of an email.</summary>
 public abstract record MailModel;
 
-/// <summary>A rung of a deadline's ladder. The mail's text is built when it is sent, from this and the case's state at that time.</summary>
-/// <param name="As">handler, head, or the role and place of the ladder</param>
+/// <summary>One reminder of a deadline's schedule. The email's text is built when it is sent, from this and the case's state at that time.</summary>
+/// <param name="As">handler, head, or the role and place that the schedule names</param>
 public sealed record ReminderMail(int Deadline, string Of, int Rung, DateOnly On, DateOnly Due, int DaysLeft, string As)
     : MailModel
 {
@@ -47,7 +47,7 @@ public sealed record ReminderMail(int Deadline, string Of, int Rung, DateOnly On
         };
 }
 
-/// <summary>The key that makes a reminder go out once per rung and person. If the deadline moves to another day, it goes out again.</summary>
+/// <summary>The key that makes a reminder go out once per schedule row and person. If the deadline moves to another day, it goes out again.</summary>
 internal static class ReminderKey
 {
     public static string Of(CaseId @case, Reminded reminded, PersonId to)
@@ -60,7 +60,7 @@ internal static class ReminderKey
         );
     }
 
-    /// <summary>Returns a SQL pattern that matches all reminders, to anybody, about one due day of a deadline.</summary>
+    /// <summary>Returns a SQL pattern that matches all reminders, to anybody, about one due date of a deadline.</summary>
     public static string Any(CaseId @case, int deadline, DateOnly due) =>
         string.Create(CultureInfo.InvariantCulture, $"{@case}/{deadline}/%/{due:yyyyMMdd}/%");
 }
@@ -68,7 +68,7 @@ internal static class ReminderKey
 /// <summary>A notice of a step; its text was filled when the step was taken.</summary>
 public sealed record NoticeMail(string Step, string As, Text Subject, Text Body) : MailModel;
 
-/// <summary>News of a meeting to come. It goes out at once: a calendar does not wait for the morning's mail.</summary>
+/// <summary>News of a meeting to come. It goes out at once: a calendar does not wait for the morning's email.</summary>
 /// <param name="Sequence">grows with each update of the same meeting</param>
 public sealed record InvitationMail(MeetingCalled Called, int Sequence, Instant SentAt) : MailModel;
 
@@ -78,12 +78,12 @@ public sealed record QuestionMail(string? Step, string From, bool IsAnswer) : Ma
 
 /// <summary>A leader's digest of a morning. Names are put in when it is sent.</summary>
 /// <param name="More">lines that did not fit</param>
-/// <param name="Known">lines that were mailed before and are not due to be repeated</param>
+/// <param name="Known">lines that were emailed before and are not due to be repeated</param>
 public sealed record DigestMail(DateOnly Day, ImmutableArray<DigestMailLine> Lines, int More, int Known) : MailModel;
 
 /// <param name="Of">step or span; empty for a parked case</param>
 /// <param name="Days">working days late, or left</param>
-/// <param name="Secret">the mail says the number of the case and nothing else</param>
+/// <param name="Secret">the email says the number of the case and nothing else</param>
 public sealed record DigestMailLine(
     CaseId Case,
     int Deadline,
@@ -95,12 +95,12 @@ public sealed record DigestMailLine(
     bool Secret
 );
 
-/// <summary>The one mail of a working morning. Names are put in when it is sent, and what is done by then is left out.</summary>
+/// <summary>The one email of a working morning. Names are put in when it is sent, and what is done by then is left out.</summary>
 /// <param name="Tasks">the receiver's own work, the most urgent first</param>
 /// <param name="MoreTasks">the number of the receiver's own tasks that did not fit</param>
-/// <param name="Units">the late work below the receiver, by unit, the most overdue first</param>
+/// <param name="Units">the overdue work below the receiver, by unit, the most overdue first</param>
 /// <param name="Notices">what the receiver must know but need not act on</param>
-/// <param name="Parked">cases in trouble, for administrators</param>
+/// <param name="Parked">cases stopped by a fault, for administrators</param>
 public sealed record MorningMail(
     DateOnly Day,
     ImmutableArray<MorningTask> Tasks,
@@ -110,7 +110,7 @@ public sealed record MorningMail(
     ImmutableArray<CaseId> Parked
 ) : MailModel
 {
-    /// <summary>Late work in all units, also in those that did not fit. Null in mails of earlier releases.</summary>
+    /// <summary>Overdue work in all units, also in those that did not fit. Null in emails of earlier releases.</summary>
     public int? LateInAll { get; init; }
 
     /// <summary>At the beginning of a week, a leader reads this in place of the tasks and the units.</summary>
@@ -123,7 +123,7 @@ public sealed record MorningMail(
 /// <param name="News">"Vừa quá hạn"</param>
 public sealed record MorningCause(CaseId Case, Text News);
 
-/// <summary>A leader urges the receiver about some late work.</summary>
+/// <summary>A leader follows up with the receiver about some overdue work.</summary>
 public sealed record UrgingMail(Urging Urging, int Count) : MailModel;
 
 /// <param name="News">whether the task is new or returned; null if the receiver already knows of it</param>
@@ -143,7 +143,7 @@ public sealed record MorningTask(
     public IReadOnlyList<Text> Notes { get; init; } = [];
 }
 
-/// <summary>Why a mail mentions a work item.</summary>
+/// <summary>Why an email mentions a task.</summary>
 [System.Text.Json.Serialization.JsonConverter(typeof(System.Text.Json.Serialization.JsonStringEnumConverter<WorkNews>))]
 public enum WorkNews
 {
@@ -155,7 +155,7 @@ public enum WorkNews
 /// <param name="Holders">who has most of it</param>
 public sealed record MorningUnit(OrganisationId Unit, int Late, int Days, ImmutableArray<PersonId> Holders)
 {
-    /// <summary>How many the holder has. Null in mails of earlier releases.</summary>
+    /// <summary>How many the assignee has. Null in emails of earlier releases.</summary>
     public int? Held { get; init; }
 
     /// <summary>Only the unit's own cases are counted.</summary>
@@ -181,14 +181,14 @@ public sealed record MorningNotice(CaseId Case, Text Title, Text Words, bool Pas
     /// <summary>For a reminder: the office's own sentences.</summary>
     public IReadOnlyList<Text> Notes { get; init; } = [];
 
-    /// <summary>The receiver's own work item that it is about.</summary>
+    /// <summary>The receiver's own task that it is about.</summary>
     public int? Item { get; init; }
 
     /// <summary>The receiver holds no post, so the page of the case may be closed to them.</summary>
     public bool IsToMember { get; init; }
 }
 
-/// <summary>Work of a need-to-know case: its mail says how much there is and nothing else.</summary>
+/// <summary>Work of a restricted case: its email says how much there is and nothing else.</summary>
 public sealed record RestrictedMail(DateOnly Day, int Count) : MailModel
 {
     /// <summary>The number of reminders and notices about cases in which the receiver has no task.</summary>
@@ -198,11 +198,11 @@ public sealed record RestrictedMail(DateOnly Day, int Count) : MailModel
 /// <summary>A request waits for a second person, or has its answer.</summary>
 public sealed record AccessRequestMail(int Number, Text News, Text Title) : MailModel;
 
-/// <summary>A one-time password. It is made when the mail leaves, so the outbox never holds it.</summary>
-/// <param name="Stamp">the account's stamp; the mail is not sent once the account has another</param>
+/// <summary>A one-time password. It is made when the email is sent, so the outbox never holds it.</summary>
+/// <param name="Stamp">the account's stamp; the email is not sent once the account has another</param>
 public sealed record PasswordMail(string Stamp, DateOnly LastDay) : MailModel;
 
-/// <summary>Checks of the installation have turned bad.</summary>
+/// <summary>Checks of the installation have begun to fail.</summary>
 public sealed record HealthMail(ImmutableArray<HealthMailLine> Lines) : MailModel;
 
 public sealed record HealthMailLine(Text State, Text Remedy);
@@ -221,8 +221,8 @@ public sealed record CampaignMail(
 
 public sealed record CampaignMailLine(Text Words, int Count, DateOnly? Due);
 
-/// <summary>What has changed in a campaign since the last weekly mail.</summary>
-/// <param name="Units">all units, because the next mail is compared with them</param>
+/// <summary>What has changed in a campaign since the last weekly email.</summary>
+/// <param name="Units">all units, because the next email is compared with them</param>
 public sealed record CampaignWeekMail(
     CaseId Id,
     string Campaign,
@@ -236,10 +236,10 @@ public sealed record CampaignWeekMail(
 
 public sealed record CampaignWeekUnit(OrganisationId Unit, string Name, int Scope, int Done, int Late);
 
-/// <summary>Converts a mail's content to and from JSON. The outbox stores it for mails that no entry of a case describes.</summary>
+/// <summary>Converts an email's content to and from JSON. The outbox stores it for emails that no entry of a case describes.</summary>
 public static class MailJson
 {
-    public static string Write(MailModel says) => JsonSerializer.Serialize<object>(says, CaseJson.Options);
+    public static string Write(MailModel content) => JsonSerializer.Serialize<object>(content, CaseJson.Options);
 
     public static MailModel? Read(string kind, string json) =>
         kind switch

@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Mail;
 
-/// <summary>Puts mails that have failed back into the queue.</summary>
+/// <summary>Puts emails that have failed back into the queue.</summary>
 public static class MailsAgain
 {
     private const string Queue =
@@ -22,11 +22,11 @@ public static class MailsAgain
         $"{Queue} where {Failed} and {ByClass.NeedToKnow} and due_at >= $2:long"
     );
 
-    /// <summary>A restricted mail is treated like one that does not exist.</summary>
+    /// <summary>A restricted email is treated like one that does not exist.</summary>
     public static Call One(long id, Instant now) => ById.With(now, id);
 
     public static Call OrdinarySince(Instant since, Instant now) => Ordinary.With(now, since);
 
-    /// <summary>Queues failed restricted mails again. They keep their addresses, so whoever resends them cannot redirect them.</summary>
+    /// <summary>Queues failed restricted emails again. They keep their addresses, so whoever resends them cannot redirect them.</summary>
     public static Call RestrictedSince(Instant since, Instant now) => Restricted.With(now, since);
 }

@@ -7,10 +7,10 @@ using Procedures.Digests;
 
 namespace Procedures.Api.Storage.Mail;
 
-/// <summary>A mail that a step caused and that waits for the morning.</summary>
+/// <summary>An email that a step caused and that waits for the morning.</summary>
 public sealed record WaitingMail(OutboxMail Mail, MailSource Source);
 
-/// <summary>The data of morning mails: who has work, what was already mailed to them, and what waits in the outbox.</summary>
+/// <summary>The data of morning emails: who has work, what was already emailed to them, and what waits in the outbox.</summary>
 public sealed class MorningStore(
     IDatabase database,
     TimeProvider time,
@@ -20,7 +20,7 @@ public sealed class MorningStore(
 {
     private const int MostOwnWork = 500;
 
-    // people who can be contacted and can open the mail's links
+    // people who can be contacted and can open the email's links
     private static readonly Statement ReadReaders = new(
         """
         select p.id, p.name from persons p
@@ -29,8 +29,8 @@ public sealed class MorningStore(
         """
     );
 
-    // Work counts as mailed once the mail has left the queue, not while it waits for an unavailable server. A person whose own step opened
-    // the work already knows of it. "+ 0" keeps PostgreSQL from reading the index of all times once for each work item.
+    // Work counts as emailed once the email has left the queue, not while it waits for an unavailable server. A person whose own step opened
+    // the work already knows of it. "+ 0" keeps PostgreSQL from reading the index of all times once for each task.
     private const string WasMailed = """
         (exists (select 1 from told_work t left join outbox o on o.key = t.mail where t.person = a.person and t.case_id = a.case_id and t.item = a.item and (o.state is null or o.state <> 'queued'))
         or exists (select 1 from case_events e where e.case_id = a.case_id and e.at + 0 = w.opened_at and e.person = a.person))
@@ -121,7 +121,7 @@ public sealed class MorningStore(
         return readers;
     }
 
-    /// <summary>Returns each person's work that no mail has mentioned yet, with its organisation and due day.</summary>
+    /// <summary>Returns each person's work that no email has mentioned yet, with its organisation and due date.</summary>
     public async Task<ILookup<PersonId, (OrganisationId Place, DateOnly? Due)>> UnmailedAsync(
         CancellationToken cancel = default
     )
@@ -135,7 +135,7 @@ public sealed class MorningStore(
         return unmailed.ToLookup(line => line.Person, line => (line.Place, limits.Of(line.Listed).Binding?.Due));
     }
 
-    /// <summary>A person's open work, the most urgent first; need-to-know work is marked and never named.</summary>
+    /// <summary>A person's open work, the most urgent first; restricted work is marked and never named.</summary>
     public async Task<List<OwnWork>> OwnAsync(PersonId person, CancellationToken cancel = default)
     {
         var rows = await database.ListAsync(
@@ -193,14 +193,14 @@ public sealed class MorningStore(
         return mails.ConvertAll(mail => new WaitingMail(mail, sources[mail.Id]));
     }
 
-    /// <summary>Returns the mails of earlier mornings that no server has accepted. Their content is out of date.</summary>
+    /// <summary>Returns the emails of earlier mornings that no server has accepted. Their content is out of date.</summary>
     public async Task<ILookup<PersonId, OutboxMail>> UnsentAsync(CancellationToken cancel = default)
     {
         var mails = await database.ListAsync(ReadUnsent.With(), Outbox.Read, cancel);
         return mails.ToLookup(mail => mail.Person);
     }
 
-    /// <summary>Returns those of these people who already have a mail with one of three keys.</summary>
+    /// <summary>Returns those of these people who already have an email with one of three keys.</summary>
     public async Task<HashSet<PersonId>> WrittenAsync(
         IEnumerable<PersonId> people,
         Func<PersonId, string[]> keys,
@@ -215,7 +215,7 @@ public sealed class MorningStore(
         return written;
     }
 
-    /// <summary>Returns the tasks named in mails that their receivers still have.</summary>
+    /// <summary>Returns the tasks named in emails that their receivers still have.</summary>
     public async Task<HashSet<(PersonId, CaseId, int)>> StillOpenAsync(
         IEnumerable<(PersonId Person, CaseId Case, int Item)> tasks,
         CancellationToken cancel = default
@@ -236,7 +236,7 @@ public sealed class MorningStore(
         database.WriteAsync([ForgetWork.With(), ForgetLines.With()], cancel);
 
     /// <summary>Writes it in one transaction. For the same keys, only the first writer succeeds.</summary>
-    /// <returns>false if the mail already existed; then nothing was written</returns>
+    /// <returns>false if the email already existed; then nothing was written</returns>
     public async Task<bool> WriteAsync(MorningWriting writing, Instant now, CancellationToken cancel = default)
     {
         Call[] calls = [.. CallsOf(writing, now)];
@@ -255,7 +255,7 @@ public sealed class MorningStore(
     private IEnumerable<Call> CallsOf(MorningWriting writing, Instant now)
     {
         var person = writing.Person;
-        var real = Instant.From(time.GetUtcNow());
+        var realNow = Instant.From(time.GetUtcNow());
         foreach (var mail in writing.Mails)
         {
             yield return Queue.With(
@@ -266,7 +266,7 @@ public sealed class MorningStore(
                 writing.Name,
                 MailJson.Write(mail.Says),
                 now,
-                real
+                realNow
             );
             foreach (var task in mail.Tasks)
                 yield return InsertMailedWork.With(person, task.Case, task.Item, now.Day, mail.Key);

@@ -63,10 +63,10 @@ public static class NewAddresses
         """
     );
 
-    internal static async Task FollowAsync(ITransaction session, CaseClock clock)
+    internal static async Task FollowAsync(ITransaction transaction, CaseClock clock)
     {
         var since = clock.Now + TimeSpan.FromDays(-RecentDays);
-        var addressed = await session.ListAsync(Address.With(since), row =>
+        var addressed = await transaction.ListAsync(Address.With(since), row =>
             (Id: row.Long(0), Kind: row.Text(1), State: row.Text(2))
         );
         List<Call> calls = [DropPasswords.With()];
@@ -74,10 +74,10 @@ public static class NewAddresses
         {
             if (mail.State == "queued")
                 calls.Add(SendNow.With(mail.Id, clock.Now, clock.Real, HasWaited));
-            // the next look at the checks writes a new email about those that are still bad
+            // the next run of the health checks writes a new email about those that are still bad
             if (mail.Kind == MailKinds.Health)
                 calls.AddRange(FreeKey.With(mail.Id), ReportedChecks.Saving([]));
         }
-        await session.WriteAsync(calls);
+        await transaction.WriteAsync(calls);
     }
 }

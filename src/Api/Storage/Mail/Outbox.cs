@@ -7,8 +7,8 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Mail;
 
-/// <summary>A mail that is to be sent now.</summary>
-/// <param name="Entry">the case's entry that holds the mail's content</param>
+/// <summary>An email that is to be sent now.</summary>
+/// <param name="Entry">the case's entry that holds the email's content</param>
 /// <param name="Model">JSON whose type depends on <paramref name="Kind"/>, when no entry holds the content</param>
 /// <param name="MessageId">the id of an earlier try, which a retry keeps</param>
 public sealed record OutboxMail(
@@ -35,7 +35,7 @@ public sealed record OutboxMail(
     internal Instant ClaimedUntil { get; init; }
 }
 
-/// <summary>The envelope of a mail, for an administrator: receiver, times and result, but no content.</summary>
+/// <summary>The envelope of an email, for an administrator: receiver, times and result, but no content.</summary>
 public sealed record OutboxEnvelope(
     long Id,
     string Kind,
@@ -57,7 +57,7 @@ public sealed record OutboxSearch(string? Receiver, string? Kind, DateOnly? Day)
 
 public sealed record OutboxListing(ImmutableArray<OutboxEnvelope> Items, string? Next);
 
-/// <summary>The queue of mails that steps caused. The times of tries and of sending are real time.</summary>
+/// <summary>The queue of emails that steps caused. The times of tries and of sending are real time.</summary>
 public sealed class Outbox
 {
     private static readonly Statement ReadWritten = new(
@@ -66,7 +66,7 @@ public sealed class Outbox
     private static readonly Statement ReadModel = new("select model from outbox where key = $1:text");
     private static readonly Statement CountWaiting = new("select count(*) from outbox where state = 'queued'");
 
-    // No mail is put off for so long. One that is due later was written before the clock was set back.
+    // No email is postponed for so long. One that is due later was written before the clock was set back.
     private const long LongestWait = 65 * 60_000;
 
     // What somebody waits for goes first, and summaries go last.
@@ -85,7 +85,7 @@ public sealed class Outbox
     private static readonly Statement Retry = new(
         "update outbox set due_at = $4:long, message_id = $2:text, last_answer = $3:text, attempts = attempts - $5:int where id = $1:long and state = 'queued'"
     );
-    private static readonly Statement GiveBack = new(
+    private static readonly Statement Release = new(
         "update outbox set due_at = $2:long, last_answer = coalesce(last_answer, $3:text), attempts = attempts - 1 where id = $1:long and state = 'queued' and due_at = $4:long"
     );
     private static readonly Statement Renew = new(
@@ -97,7 +97,7 @@ public sealed class Outbox
     private static readonly Statement End = new(
         "update outbox set state = $2:text, last_answer = $3:text where id = $1:long and state = 'queued'"
     );
-    private static readonly Statement KeepAll = new(
+    private static readonly Statement MarkNotConfigured = new(
         $"update outbox set state = 'not-configured' where state = 'queued' and kind <> '{MailKinds.Message}'"
     );
     private static readonly Statement ById = new($"select {Columns} from outbox where id = $1:long");
@@ -115,7 +115,8 @@ public sealed class Outbox
 
     public Outbox(IDatabase database, TimeProvider time)
     {
-        (this.database, this.time) = (database, time);
+        this.database = database;
+        this.time = time;
         // With open ranges, PostgreSQL reads the whole table. Without the state beside each range, SQLite reads the whole queue.
         claim = new Statement(
             $"""
@@ -133,10 +134,10 @@ public sealed class Outbox
     private Instant Now => Instant.From(time.GetUtcNow());
 
     /// <summary>
-    /// Claims the due mails, the most urgent first. Unless <see cref="Hold"/> keeps them, they are due again in half a minute.
-    /// The try is counted before it is made, so a mail that crashes hosts is not tried for ever.
+    /// Claims the due emails, the most urgent first. Unless <see cref="Hold"/> keeps them, they are due again in half a minute.
+    /// The try is counted before it is made, so an email that crashes hosts is not tried for ever.
     /// </summary>
-    /// <param name="messages">short messages, not mails</param>
+    /// <param name="messages">short messages, not emails</param>
     public async Task<ImmutableArray<OutboxMail>> ClaimAsync(
         int limit,
         bool messages = false,
@@ -146,13 +147,13 @@ public sealed class Outbox
         var now = Now;
         var until = now + Lease.Length;
         return await database.RunAsync(
-            async session =>
+            async transaction =>
             {
-                var mails = await session.ListAsync<(OutboxMail Mail, int Urgency)>(
+                var mails = await transaction.ListAsync<(OutboxMail Mail, int Urgency)>(
                     claim.With(now, until, limit, messages),
                     row => (Read(row) with { ClaimedUntil = until }, row.Int(15))
                 );
-                await session.CommitAsync([]);
+                await transaction.CommitAsync([]);
                 return mails
                     .OrderBy(claimed => (claimed.Urgency, claimed.Mail.Id))
                     .Select(claimed => claimed.Mail)
@@ -163,7 +164,7 @@ public sealed class Outbox
         );
     }
 
-    /// <summary>Keeps the mails of one claim from other hosts.</summary>
+    /// <summary>Keeps the emails of one claim from other hosts.</summary>
     public Lease<long> Hold(ImmutableArray<OutboxMail> claimed) =>
         new(
             database,
@@ -173,15 +174,15 @@ public sealed class Outbox
             (id, from, to) => Renew.With(id, from, to)
         );
 
-    /// <summary>Records that the server has accepted the mail.</summary>
+    /// <summary>Records that the server has accepted the email.</summary>
     public Task AcceptedAsync(long id, string messageId, string answer, CancellationToken cancel = default)
     {
         Measures.MailSent();
-        return database.WriteAsync([Accepted.With(id, messageId, Short(answer), Now)], cancel);
+        return database.WriteAsync([Accepted.With(id, messageId, Truncate(answer), Now)], cancel);
     }
 
-    /// <summary>Postpones the mail to a later try.</summary>
-    /// <param name="counts">false if the delay has nothing to do with this mail itself, so no try is counted</param>
+    /// <summary>Postpones the email to a later try.</summary>
+    /// <param name="counts">false if the delay has nothing to do with this email itself, so no try is counted</param>
     public Task RetryAsync(
         long id,
         string messageId,
@@ -193,46 +194,48 @@ public sealed class Outbox
     {
         if (counts)
             Measures.MailPostponed();
-        return database.WriteAsync([Retry.With(id, messageId, Short(answer), nextAt, counts ? 0 : 1)], cancel);
+        return database.WriteAsync([Retry.With(id, messageId, Truncate(answer), nextAt, counts ? 0 : 1)], cancel);
     }
 
-    /// <summary>Ends a lease, and releases its mails that were not offered to the server. No try is counted.</summary>
-    /// <param name="why">the answer to store for mails that have none yet</param>
+    /// <summary>Ends a lease, and releases its emails that were not offered to the server. No try is counted.</summary>
+    /// <param name="why">the answer to store for emails that have none yet</param>
     public async Task GiveBackAsync(IEnumerable<OutboxMail> mails, Lease<long> lease, string? why)
     {
         await lease.DisposeAsync();
         var now = Now;
-        var kept = mails.Where(mail => lease.HasKept(mail.Id));
-        await database.WriteAsync([.. kept.Select(mail => GiveBack.With(mail.Id, now, Short(why), lease.Until))]);
+        var stillClaimed = mails.Where(mail => lease.HasKept(mail.Id));
+        await database.WriteAsync([
+            .. stillClaimed.Select(mail => Release.With(mail.Id, now, Truncate(why), lease.Until)),
+        ]);
     }
 
-    /// <summary>Records that the server has rejected the mail permanently.</summary>
+    /// <summary>Records that the server has rejected the email permanently.</summary>
     public Task BouncedAsync(long id, string answer, CancellationToken cancel = default)
     {
         Measures.MailFailed();
-        return database.WriteAsync([End.With(id, OutboxRow.Bounced, Short(answer))], cancel);
+        return database.WriteAsync([End.With(id, OutboxRow.Bounced, Truncate(answer))], cancel);
     }
 
-    /// <summary>Records that the mail's content is out of date, so it is not sent.</summary>
+    /// <summary>Records that the email's content is out of date, so it is not sent.</summary>
     public Task OutdatedAsync(long id, CancellationToken cancel = default) =>
         database.WriteAsync([End.With(id, OutboxRow.Outdated, null)], cancel);
 
-    /// <summary>Gives up on a mail that has been tried long enough.</summary>
+    /// <summary>Gives up on an email that has been tried long enough.</summary>
     public Task GivenUpAsync(long id, string answer, CancellationToken cancel = default)
     {
         Measures.MailFailed();
-        return database.WriteAsync([End.With(id, OutboxRow.GivenUp, Short(answer))], cancel);
+        return database.WriteAsync([End.With(id, OutboxRow.GivenUp, Truncate(answer))], cancel);
     }
 
-    /// <summary>Keeps the waiting mails readable on the outbox page, when there is no mail server. Returns their count.</summary>
+    /// <summary>Keeps the waiting emails readable on the outbox page, when there is no mail server. Returns their count.</summary>
     public async Task<int> KeepAllAsync(CancellationToken cancel = default) =>
-        (await database.WriteAsync([KeepAll.With()], cancel))[0];
+        (await database.WriteAsync([MarkNotConfigured.With()], cancel))[0];
 
-    /// <summary>Returns the call that queues a mail about no case, for the commit of the act that causes it.</summary>
-    public Call Queuing(string key, string kind, PersonId person, string name, MailModel says, Instant queuedAt) =>
-        Put.With(key, kind, null, Confidentiality.B, person, name, MailJson.Write(says), queuedAt, Now);
+    /// <summary>Returns the call that queues an email about no case, for the commit of the act that causes it.</summary>
+    public Call Queuing(string key, string kind, PersonId person, string name, MailModel content, Instant queuedAt) =>
+        Put.With(key, kind, null, Confidentiality.B, person, name, MailJson.Write(content), queuedAt, Now);
 
-    /// <summary>Queues a mail that no step causes (a digest). The same key is queued only once.</summary>
+    /// <summary>Queues an email that no step causes (a digest). The same key is queued only once.</summary>
     /// <returns>false when it was queued before</returns>
     public async Task<bool> QueueAsync(
         string key,
@@ -248,7 +251,7 @@ public sealed class Outbox
         (await database.WriteAsync([Put.With(key, kind, @case, @class, person, name, model, queuedAt, Now)], cancel))[0]
         > 0;
 
-    /// <summary>Envelopes, newest first; for administrators alone. Mails of secret cases and steps are not among them.</summary>
+    /// <summary>Envelopes, newest first; for administrators alone. Emails of secret cases and steps are not among them.</summary>
     public async Task<OutboxListing> ListAsync(
         ReadScope scope,
         string? state = null,
@@ -261,7 +264,7 @@ public sealed class Outbox
         if (!scope.Administrator)
             return new([], null);
         await using var db = database.Open();
-        // only the number of a case is read, and only for a mail that is listed
+        // only the number of a case is read, and only for an email that is listed
         var cases = db.CasesVisibleTo(ReadScope.ForSystem);
         var rows = db.Outbox.Where(row => row.Class < NeedToKnow.From || scope.IsHost);
         if (state is not null)
@@ -303,20 +306,7 @@ public sealed class Outbox
         return new([.. page.Take(size)], page.Count > size ? Cursor.Write(page[size - 1].Id) : null);
     }
 
-    /// <summary>How many there are of each state.</summary>
-    public async Task<IReadOnlyDictionary<string, int>> CountsAsync(ReadScope scope, CancellationToken cancel = default)
-    {
-        if (!scope.Administrator)
-            return new Dictionary<string, int>();
-        await using var db = database.Open();
-        return await db
-            .Outbox.Where(row => row.Class < NeedToKnow.From || scope.IsHost)
-            .GroupBy(row => row.State)
-            .Select(group => new { group.Key, Count = group.Count() })
-            .ToDictionaryAsync(group => group.Key, group => group.Count, cancel);
-    }
-
-    /// <summary>A mail with what it says, for an administrator of an installation without a mail server; null for secret ones.</summary>
+    /// <summary>An email with what it says, for an administrator of an installation without a mail server; null for secret ones.</summary>
     public async Task<OutboxMail?> FindAsync(ReadScope scope, long id, CancellationToken cancel = default)
     {
         if (!scope.Administrator)
@@ -325,7 +315,7 @@ public sealed class Outbox
         return mail?.Class.IsNeedToKnow() == true && !scope.IsHost ? null : mail;
     }
 
-    private static string? Short(string? answer) => answer is { Length: > 500 } ? answer[..500] : answer;
+    private static string? Truncate(string? answer) => answer is { Length: > 500 } ? answer[..500] : answer;
 
     internal static OutboxMail Read(Row row) =>
         new(
@@ -346,15 +336,15 @@ public sealed class Outbox
             row.TextOrNull(14)
         );
 
-    /// <summary>Whether a mail with one of these keys was ever queued.</summary>
+    /// <summary>Whether an email with one of these keys was ever queued.</summary>
     public Task<bool> HasEitherAsync(string key, string otherKey, CancellationToken cancel) =>
         database.AnyAsync(ReadWritten.With(key, otherKey), cancel);
 
-    /// <summary>What the mail with this key is about, as JSON; null when there is none.</summary>
+    /// <summary>What the email with this key is about, as JSON; null when there is none.</summary>
     public async Task<string?> ModelAsync(string key, CancellationToken cancel) =>
         (await database.ListAsync(ReadModel.With(key), row => row.TextOrNull(0), cancel)).FirstOrDefault();
 
-    /// <summary>Whether a mail waits that an administrator may know of.</summary>
+    /// <summary>Whether an email waits that an administrator may know of.</summary>
     public Task<bool> HasOrdinaryWaitingAsync() => database.AnyAsync(AnyOrdinaryWaiting.With(), default);
 
     public Task<long> CountWaitingAsync() => database.SingleAsync(CountWaiting.With(), row => row.Long(0));

@@ -6,7 +6,7 @@ namespace Procedures.Api.Storage.Mail;
 /// <summary>The whole content of a short message: how many things wait, and the earliest day that binds.</summary>
 public sealed record ShortMessage(int Count, DateOnly? Due = null) : MailModel;
 
-/// <summary>Rows of the outbox that go to the office's gateway, each beside a mail.</summary>
+/// <summary>Rows of the outbox that go to the office's gateway, each beside an email.</summary>
 public static class ShortMessages
 {
     private static readonly Statement OutdateEarlier = new(
@@ -23,7 +23,7 @@ public static class ShortMessages
     );
 
     /// <summary>
-    /// Returns the calls that queue a short message after the mail's own row, in the same commit. It replaces a message that still waits. A
+    /// Returns the calls that queue a short message after the email's own row, in the same commit. It replaces a message that still waits. A
     /// person without a phone gets none.
     /// </summary>
     public static IEnumerable<Call> Beside(

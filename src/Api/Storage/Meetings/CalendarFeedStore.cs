@@ -18,11 +18,13 @@ public sealed record CalledMeeting(CaseId Case, Text Title, EntryStamp Entry, Me
 /// <summary>The tokens of calendar feeds, and the meetings that a feed shows.</summary>
 public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache referenceData)
 {
-    private const string Working =
+    private const string ActiveFeeds =
         "calendar_feeds f join accounts a on a.person = f.person and coalesce(a.stamp, '') = f.stamp and a.enabled";
 
-    private static readonly Statement ReadOwner = new($"select f.person from {Working} where f.token_hash = $1:text");
-    private static readonly Statement ReadOwn = new($"select 1 from {Working} where f.person = $1:int");
+    private static readonly Statement ReadOwner = new(
+        $"select f.person from {ActiveFeeds} where f.token_hash = $1:text"
+    );
+    private static readonly Statement ReadOwn = new($"select 1 from {ActiveFeeds} where f.person = $1:int");
     private static readonly Statement Delete = new("delete from calendar_feeds where person = $1:int");
 
     private static readonly Statement Put = new(
@@ -89,7 +91,7 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
             )
         )
         {
-            if (referenceData.Current.Definitions.Find(version) is not { } drawing)
+            if (referenceData.Current.Definitions.Find(version) is not { } definition)
                 continue;
             var entries = await database.ListAsync(StoredCases.ReadEntries.With(id, int.MaxValue), row =>
                 Entries.Read(row)
@@ -104,9 +106,9 @@ public sealed class CalendarFeedStore(IDatabase database, ReferenceDataCache ref
                     called.To.Any(invited => invited.Person == person)
                     || ofStep.Any(call => call.Entry.Person == person);
                 var isOrdinary =
-                    drawing.Nodes.GetValueOrDefault(ofStep.Key) is HumanStep step && !step.Class.IsNeedToKnow();
+                    definition.Nodes.GetValueOrDefault(ofStep.Key) is HumanStep step && !step.Class.IsNeedToKnow();
                 if (isOwn && isOrdinary && called.News != MeetingNews.CalledOff)
-                    meetings.Add(new(id, drawing.Name, new(entry.Number, entry.At), called));
+                    meetings.Add(new(id, definition.Name, new(entry.Number, entry.At), called));
             }
         }
         return meetings;

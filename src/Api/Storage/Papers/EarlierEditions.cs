@@ -10,7 +10,7 @@ namespace Procedures.Api.Storage.Papers;
 internal static class EarlierEditions
 {
     /// <param name="Name">the last commit that shipped these templates, and their folder in the archive</param>
-    /// <param name="Drawings">versions of drawings that came with this edition and with no other in this list</param>
+    /// <param name="Drawings">versions of workflows that came with this edition and with no other in this list</param>
     public sealed record Edition(string Name, ImmutableArray<string> Drawings);
 
     /// <summary>Oldest first.</summary>

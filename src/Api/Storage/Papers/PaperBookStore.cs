@@ -19,7 +19,7 @@ public sealed class PaperBookStore(IDatabase database)
     /// <summary>Checks whether any office has entered its last number or has issued a paper.</summary>
     public async Task<bool> AnyAsync() => await database.AnyAsync(Any.With(), default);
 
-    /// <summary>The book of a series that is open on a day, and the last number used in it.</summary>
+    /// <summary>The book of a series that is open on a date, and the last number used in it.</summary>
     /// <param name="term">first day of the committee's term, as the register has it</param>
     public static async Task<(PaperBook Book, int Last)> OpenAsync(
         Func<Query[], Task> read,
@@ -29,13 +29,13 @@ public sealed class PaperBookStore(IDatabase database)
         DateOnly? term
     )
     {
-        int? begun = null;
+        int? latestBook = null;
         await read([
             new Query(StepStatements.ReadPaperBook.With(issuer, series, PaperBook.Of(on)), row =>
-                begun = row.IntOrNull(0)
+                latestBook = row.IntOrNull(0)
             ),
         ]);
-        var book = new PaperBook(issuer, series, PaperBook.On(on, begun, term));
+        var book = new PaperBook(issuer, series, PaperBook.On(on, latestBook, term));
         return (book, await LastAsync(read, book));
     }
 

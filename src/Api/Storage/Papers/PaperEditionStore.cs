@@ -23,7 +23,7 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
     private static readonly Statement ReadEditions = new(
         $"select value from settings where name like '{EditionSetting}%'"
     );
-    private static readonly Statement ReadShippedDrawings = new(
+    private static readonly Statement ReadShippedDefinitions = new(
         "select version_id, created_at from definitions where author is null"
     );
     private static readonly Statement ReadLastEntry = new("select coalesce(max(at), 0) from case_events")
@@ -50,8 +50,8 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
     }
 
     /// <summary>
-    /// Adds this program's edition, unless it is the last one already. Call it before this program's drawings are imported, because the
-    /// stored drawings tell which releases ran here before.
+    /// Adds this program's edition, unless it is the last one already. Call it before this program's workflows are imported, because the
+    /// stored workflows tell which releases ran here before.
     /// </summary>
     internal async Task LoadAsync(CancellationToken cancel)
     {
@@ -85,11 +85,11 @@ public sealed class PaperEditionStore(IDatabase database, SettingStore settings,
         return files;
     }
 
-    /// <summary>A release imported its drawings at its first start, so their time is the time of that upgrade.</summary>
+    /// <summary>A release imported its workflows at its first start, so their time is the time of that upgrade.</summary>
     private async Task<List<PaperEdition>> FindEarlierAsync(CancellationToken cancel)
     {
         var imports = await database.ListAsync(
-            ReadShippedDrawings.With(),
+            ReadShippedDefinitions.With(),
             row => (Drawing: row.Text(0), At: row.Instant(1)),
             cancel
         );

@@ -47,7 +47,7 @@ public sealed record UnsummarisedPaper(
 /// <summary>Reads registers of papers for lists, in the order of their numbers.</summary>
 public sealed class PaperLineStore(IDatabase database, ReferenceDataCache referenceData)
 {
-    private const int Block = 500;
+    private const int BlockSize = 500;
 
     private static readonly Statement ReadBooks = new(
         "select series, book, count(*) from papers where issuer = $1:int group by series, book union all select series, book, 0 from paper_books where issuer = $1"
@@ -157,10 +157,10 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
         (int, string)? last = null;
         while (true)
         {
-            var lines = await ReadAsync(scope, book, filter, last, descending, Block, cancel);
+            var lines = await ReadAsync(scope, book, filter, last, descending, BlockSize, cancel);
             foreach (var line in Visible(lines, filter))
                 yield return line;
-            if (lines.Length < Block)
+            if (lines.Length < BlockSize)
                 yield break;
             last = (lines[^1].Row.Serial, lines[^1].Row.Number);
         }
@@ -270,7 +270,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
                 row.DefinitionVersion,
             })
             .ToDictionaryAsync(row => row.Id, cancel);
-        var seen = (
+        var visibleIds = (
             await db.CasesVisibleTo(scope).Where(row => ids.Contains(row.Id)).Select(row => row.Id).ToListAsync(cancel)
         ).ToHashSet();
         return
@@ -282,7 +282,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache refere
                 var restricted = Projection
                     .ClassOf(row.Step, found.Class, referenceData.Current.Definitions.Find(found.DefinitionVersion))
                     .IsNeedToKnow();
-                return new BookLine(row, !restricted && seen.Contains(id) ? (id, found.Number) : null, restricted)
+                return new BookLine(row, !restricted && visibleIds.Contains(id) ? (id, found.Number) : null, restricted)
                 {
                     Scan = restricted ? null : ScanOf(row),
                 };

@@ -8,7 +8,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Projecting;
 
-/// <summary>The SQL that writes circles with a step, and the one condition that decides whether a person may know of a case.</summary>
+/// <summary>The SQL that writes circles (the people with access to a case) with a step, and the one condition that decides whether a person may know of a case.</summary>
 internal static class CircleStatements
 {
     /// <summary>
@@ -30,14 +30,14 @@ internal static class CircleStatements
         PutsRow = true,
     };
 
-    // with a drawn circle, past work gives nobody continued access
+    // with an explicit circle, past work gives nobody continued access
     public static readonly Statement DropAssignee = new(
         "delete from work_item_assignees where case_id = $1:case and item = $2:int and person = $3:int"
     );
     private static readonly Statement DropPast = new(
         $"delete from work_item_assignees where case_id = $1:case and box = '{WorkItemAssigneeRow.Past}'"
     );
-    private static readonly Statement ForgetDoers = new("update work_items set done_by = null where case_id = $1:case");
+    private static readonly Statement ClearDoneBy = new("update work_items set done_by = null where case_id = $1:case");
 
     private static readonly Statement RenameInvolved = new(
         $"update circle set person = $3:int where case_id = $1:case and person = $2:int and part = '{Knower.Involved}'"
@@ -66,7 +66,7 @@ internal static class CircleStatements
         if (!rows.DrawsCircle)
             yield break;
         yield return DropPast.With(@case);
-        yield return ForgetDoers.With(@case);
+        yield return ClearDoneBy.With(@case);
     }
 
     /// <summary>A case that is no longer restricted names its subject. Its rows must not show the alias of that person.</summary>

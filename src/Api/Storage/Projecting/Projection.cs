@@ -30,17 +30,17 @@ internal sealed record ProjectedRows(
     /// <summary>The lapsed paper whose line in the book goes to the only one of <see cref="Papers"/>.</summary>
     public IssuedPaper? ReplacedPaper { get; init; }
 
-    /// <summary>A circle was drawn around a case that had none.</summary>
+    /// <summary>The entry gives the case its first list of people with access.</summary>
     public bool DrawsCircle { get; init; }
 
-    /// <summary>The first entry that was taken back, and all after it.</summary>
+    /// <summary>The first entry that was undone, and all after it.</summary>
     public int? TakenBack { get; init; }
 
-    /// <summary>Deadlines whose due day has changed since somebody was reminded.</summary>
+    /// <summary>Deadlines whose due date has changed since somebody was reminded.</summary>
     public ImmutableArray<Deadline> Moved { get; init; } = [];
 }
 
-/// <summary>A mail that an entry causes. Its address comes from the register.</summary>
+/// <summary>An email that an entry causes. Its address comes from the register.</summary>
 /// <param name="Says">the content; it is not stored, because the entry holds it</param>
 public sealed record MailRow(
     string Key,
@@ -70,34 +70,41 @@ public static class Projection
         // another version may have made a step more secret, so the case's rows are written again
         moved |=
             before is not null && (before.DefinitionVersion != after.DefinitionVersion || before.Class != after.Class);
-        var gone = new List<(int, PersonId)>();
-        var back = TakenBackBy(entry);
+        var formerAssignees = new List<(int, PersonId)>();
+        var firstUndone = TakenBackBy(entry);
         var items = new List<WorkItemRow>();
         var assignees = new List<WorkItemAssigneeRow>();
-        foreach (var (id, item) in Touched(before, after, entry))
+        foreach (var (id, item) in AffectedItems(before, after, entry))
         {
-            var now = after.WorkItems.GetValueOrDefault(id);
-            if (now is not null && !moved && before is not null && Unchanged(before, after, now))
+            var current = after.WorkItems.GetValueOrDefault(id);
+            if (current is not null && !moved && before is not null && IsUnchanged(before, after, current))
                 continue;
-            var row = RowOf(after, item, now is not null, entry, definition, unitPath);
+            var row = RowOf(after, item, current is not null, entry, definition, unitPath);
             items.Add(row);
             if (after.Circle is not null)
             {
-                assignees.AddRange(now is null ? [] : AssigneesOf(after.Id, item, open: true));
-                gone.AddRange(
+                assignees.AddRange(current is null ? [] : AssigneesOf(after.Id, item, open: true));
+                formerAssignees.AddRange(
                     (before?.WorkItems.GetValueOrDefault(id)?.Assignees ?? [])
-                        .Where(assignee => now?.Assignees.Any(still => still.Person == assignee.Person) != true)
+                        .Where(assignee =>
+                            current?.Assignees.Any(remaining => remaining.Person == assignee.Person) != true
+                        )
                         .Select(assignee => (id, assignee.Person))
                         .Distinct()
                 );
                 continue;
             }
-            assignees.AddRange(AssigneesOf(after.Id, item, now is not null));
-            if (now is not null && before?.WorkItems.GetValueOrDefault(id) is { } was && was.Assignees != now.Assignees)
+            assignees.AddRange(AssigneesOf(after.Id, item, current is not null));
+            if (
+                current is not null
+                && before?.WorkItems.GetValueOrDefault(id) is { } previous
+                && previous.Assignees != current.Assignees
+            )
                 assignees.AddRange(
-                    was.Assignees.Where(left => now.Assignees.All(assignee => assignee.Person != left.Person))
-                        .DistinctBy(left => left.Person)
-                        .Select(left => AssigneeOf(after.Id, was, left, WorkItemAssigneeRow.Past))
+                    previous
+                        .Assignees.Where(former => current.Assignees.All(assignee => assignee.Person != former.Person))
+                        .DistinctBy(former => former.Person)
+                        .Select(former => AssigneeOf(after.Id, previous, former, WorkItemAssigneeRow.Past))
                 );
         }
         var deadlines = ImmutableArray.CreateBuilder<DeadlineRow>(after.Deadlines.Count);
@@ -121,15 +128,15 @@ public static class Projection
         )
         {
             Knowers = (before?.Circle ?? after.Circle) is null ? [] : [.. Knowers(before, after, entry)],
-            Left = [.. gone],
+            Left = [.. formerAssignees],
             ReplacedPaper = entry.Events.Only<PaperIssued>() is [var only] ? only.Replaces : null,
             DrawsCircle = before is { Circle: null } && after.Circle is not null,
-            TakenBack = back,
-            Moved = [.. Moved(before, after, back is not null)],
+            TakenBack = firstUndone,
+            Moved = [.. Moved(before, after, firstUndone is not null)],
         };
     }
 
-    /// <summary>A vote that was taken back or voided was no meeting.</summary>
+    /// <summary>A vote that was undone or voided does not count as a meeting.</summary>
     private static int? VoidMeetingsFrom(CaseState? before, CaseEntry entry)
     {
         foreach (var @event in entry.Events)
@@ -145,7 +152,7 @@ public static class Projection
         return null;
     }
 
-    /// <summary>The first entry that this one takes back.</summary>
+    /// <summary>The first entry that this one undoes.</summary>
     private static int? TakenBackBy(CaseEntry entry) =>
         entry.Events.FirstOrDefault(@event => BeforeOf(@event) is not null) is { } first
             ? BeforeOf(first)!.Version + 1
@@ -154,7 +161,7 @@ public static class Projection
     private static CaseState? BeforeOf(CaseEvent @event) =>
         @event switch
         {
-            TakenBack taken => taken.Before,
+            TakenBack takenBack => takenBack.Before,
             MigrationUndone undone => undone.Before,
             CaseRewound rewound => rewound.Before,
             _ => null,
@@ -166,39 +173,53 @@ public static class Projection
     private static IEnumerable<Deadline> Moved(CaseState? before, CaseState after, bool isTakenBack) =>
         before is null
             ? []
-            : before.Deadlines.Values.Where(was =>
-                !was.Sent.IsEmpty
-                && (after.Deadlines.GetValueOrDefault(was.Id) is { } now ? now.Due != was.Due : isTakenBack)
+            : before.Deadlines.Values.Where(previous =>
+                !previous.Sent.IsEmpty
+                && (
+                    after.Deadlines.GetValueOrDefault(previous.Id) is { } current
+                        ? current.Due != previous.Due
+                        : isTakenBack
+                )
             );
 
-    /// <summary>How secret a step is: as drawn, but never less than its case.</summary>
-    public static Confidentiality ClassOf(string step, Confidentiality @case, Definition? definition) =>
-        definition?.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } own } && own > @case ? own
+    /// <summary>How secret a step is: as the workflow defines it, but never less than its case.</summary>
+    public static Confidentiality ClassOf(string step, Confidentiality @case, Definition? definition)
+    {
+        if (definition?.Nodes.GetValueOrDefault(step) is HumanStep { Class: { } own } && own > @case)
+            return own;
         // a span reveals the step that began it
-        : definition?.Spans.FirstOrDefault(span => span.Id == step)?.StartsAt is { } began
-        && definition.Nodes.GetValueOrDefault(began) is HumanStep { Class: { } first }
-        && first > @case
-            ? first
-        : @case;
+        if (definition?.Spans.FirstOrDefault(span => span.Id == step)?.StartsAt is not { } startStep)
+            return @case;
+        var start = definition.Nodes.GetValueOrDefault(startStep);
+        return start is HumanStep { Class: { } startClass } && startClass > @case ? startClass : @case;
+    }
 
     /// <summary>
     /// Returns the circle's rows that the entry changed. A removed row ends at the entry's time, unless it had expired earlier.
     /// </summary>
     private static IEnumerable<KnowerRow> Knowers(CaseState? before, CaseState after, CaseEntry entry)
     {
-        var was = before?.Circle ?? CircleChanged.NoCircle;
-        var @is = after.Circle ?? CircleChanged.NoCircle;
-        if (ReferenceEquals(was, @is))
+        var previous = before?.Circle ?? CircleChanged.NoCircle;
+        var circle = after.Circle ?? CircleChanged.NoCircle;
+        if (ReferenceEquals(previous, circle))
             yield break;
-        foreach (var row in @is.Values)
-            if (was.GetValueOrDefault(row.Id) != row)
+        foreach (var row in circle.Values)
+            if (previous.GetValueOrDefault(row.Id) != row)
                 yield return KnowerRow.Of(after.Id, row, row.Until);
-        foreach (var row in was.Values)
-            if (!@is.ContainsKey(row.Id))
-                yield return KnowerRow.Of(after.Id, row, row.Until is { } over && over < entry.At ? over : entry.At);
+        foreach (var row in previous.Values)
+            if (!circle.ContainsKey(row.Id))
+                yield return KnowerRow.Of(
+                    after.Id,
+                    row,
+                    row.Until is { } expiry && expiry < entry.At ? expiry : entry.At
+                );
     }
 
-    private static IEnumerable<(int Id, WorkItem Item)> Touched(CaseState? before, CaseState after, CaseEntry entry)
+    private static IEnumerable<(int Id, WorkItem Item)> AffectedItems(
+        CaseState? before,
+        CaseState after,
+        CaseEntry entry
+    )
     {
         foreach (var (id, item) in after.WorkItems)
             yield return (id, item);
@@ -212,10 +233,10 @@ public static class Projection
                 yield return (opened.Item.Id, opened.Item);
     }
 
-    private static bool Unchanged(CaseState before, CaseState after, WorkItem now) =>
-        ReferenceEquals(before.WorkItems.GetValueOrDefault(now.Id), now)
+    private static bool IsUnchanged(CaseState before, CaseState after, WorkItem current) =>
+        ReferenceEquals(before.WorkItems.GetValueOrDefault(current.Id), current)
         && (
-            now.Deadline is not { } deadline
+            current.Deadline is not { } deadline
             || ReferenceEquals(
                 before.Deadlines.GetValueOrDefault(deadline),
                 after.Deadlines.GetValueOrDefault(deadline)
@@ -280,14 +301,14 @@ public static class Projection
             Returned = item.Returned is not null,
         };
 
-    private static string BoxOf(WorkItem item, Assignee assignee) =>
-        item.ClaimedBy is { } by
-            ? by == assignee.Person
-                ? WorkItemAssigneeRow.Mine
-                : WorkItemAssigneeRow.Taken
-            : item.Assignees.All(other => other.Person == assignee.Person)
-                ? WorkItemAssigneeRow.Mine
-                : WorkItemAssigneeRow.Queue;
+    private static string BoxOf(WorkItem item, Assignee assignee)
+    {
+        if (item.ClaimedBy is { } by)
+            return by == assignee.Person ? WorkItemAssigneeRow.Mine : WorkItemAssigneeRow.Taken;
+        return item.Assignees.All(other => other.Person == assignee.Person)
+            ? WorkItemAssigneeRow.Mine
+            : WorkItemAssigneeRow.Queue;
+    }
 
     private static DeadlineRow RowOf(CaseState after, Deadline deadline, Definition? definition, string unitPath) =>
         new()
@@ -415,7 +436,7 @@ public static class Projection
             _ => [],
         };
 
-    /// <summary>Returns the mail that tells the colleague of a question, or the asker of its answer.</summary>
+    /// <summary>Returns the email that tells the colleague of a question, or the asker of its answer.</summary>
     private static MailRow MailOf(TalkEvent talk, CaseState after, CaseEntry entry, Definition? definition)
     {
         var question = talk.Question;

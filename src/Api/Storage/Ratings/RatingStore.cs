@@ -50,21 +50,21 @@ public sealed record MemberRatings(ILookup<OrganisationId, RatingCount> ByPlace,
 public sealed class RatingStore(IDatabase database)
 {
     // the cache also expires, because moving a unit or undoing an import changes rows without adding one
-    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan CacheLifetime = TimeSpan.FromMinutes(1);
 
-    private const string Standing =
+    private const string IsValidRating =
         "r.kind = 'rating' and (r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.replaces = r.id)";
 
     private static readonly Statement ReadCounts = new(
         $"""
         select r.unit_path, coalesce(r.object, 'member'), r.grade, count(*), sum(case when r.state is null then 0 else 1 end) from records r
-        where {Standing} and r.year = $1:int and r.grade is not null group by r.unit_path, coalesce(r.object, 'member'), r.grade
+        where {IsValidRating} and r.year = $1:int and r.grade is not null group by r.unit_path, coalesce(r.object, 'member'), r.grade
         """
     );
 
     private const string Rated = $"""
         select r.id, r.person, r.organisation, coalesce(p.name, o.name, ''), coalesce(r.object, 'member'), r.grade, r.data, r.state, r.unit_path from records r left join persons p on p.id = r.person left join organisations o on o.id = r.organisation
-        where {Standing} and r.year = $1:int and coalesce(r.object, 'member') = $2:text and ($3:text is null or r.grade = $3) and (r.state is not null or not $4:flag)
+        where {IsValidRating} and r.year = $1:int and coalesce(r.object, 'member') = $2:text and ($3:text is null or r.grade = $3) and (r.state is not null or not $4:flag)
         """;
 
     private static readonly Statement ReadPlace = new(
@@ -75,7 +75,7 @@ public sealed class RatingStore(IDatabase database)
     private static readonly ManyStatement ReadPlaces = new($"{Rated} and r.unit_path in ($keys:text)");
 
     private static readonly ManyStatement ReadYears = new(
-        $"select r.person, r.year, r.grade, r.data, r.state, r.id from records r where r.person in ($keys:int) and {Standing} and r.year is not null and coalesce(r.object, 'member') <> 'leader'"
+        $"select r.person, r.year, r.grade, r.data, r.state, r.id from records r where r.person in ($keys:int) and {IsValidRating} and r.year is not null and coalesce(r.object, 'member') <> 'leader'"
     );
     private static readonly ManyStatement ReadAwards = new(
         """
@@ -87,7 +87,7 @@ public sealed class RatingStore(IDatabase database)
     );
 
     private static readonly Statement ReadGroups = new(
-        $"select r.grade, r.data from records r where {Standing} and r.year = $1:int and coalesce(r.object, 'member') = $2:text and r.unit_path >= $3:text and r.unit_path < $4:text and r.grade is not null"
+        $"select r.grade, r.data from records r where {IsValidRating} and r.year = $1:int and coalesce(r.object, 'member') = $2:text and r.unit_path >= $3:text and r.unit_path < $4:text and r.grade is not null"
     );
 
     private static readonly Statement ReadPerson = new(
@@ -99,7 +99,7 @@ public sealed class RatingStore(IDatabase database)
 
     private static readonly Statement ReadLast = new("select coalesce(max(id), 0) from records");
 
-    private ImmutableDictionary<int, CountedYear> kept = ImmutableDictionary<int, CountedYear>.Empty;
+    private ImmutableDictionary<int, CountedYear> cache = ImmutableDictionary<int, CountedYear>.Empty;
 
     /// <summary>Returns all counts of a year, by the path of the organisation where the rating was decided.</summary>
     public async Task<ImmutableArray<(string Path, RatingCount Count)>> OfAsync(
@@ -113,17 +113,17 @@ public sealed class RatingStore(IDatabase database)
     private async Task<CountedYear> CountAsync(int year, CancellationToken cancel)
     {
         var last = await database.OneAsync(ReadLast.With(), row => row.Long(0), cancel);
-        if (kept.TryGetValue(year, out var known) && known.Last == last)
+        if (cache.TryGetValue(year, out var cached) && cached.Last == last)
         {
-            if (Stopwatch.GetElapsedTime(known.At) < Longest)
-                return known;
-            // this reader counts anew, and the others take the old counts meanwhile
-            kept = kept.SetItem(year, known with { At = Stopwatch.GetTimestamp() });
+            if (Stopwatch.GetElapsedTime(cached.At) < CacheLifetime)
+                return cached;
+            // this reader counts again, and the others take the old counts meanwhile
+            cache = cache.SetItem(year, cached with { At = Stopwatch.GetTimestamp() });
         }
         var counts = ImmutableArray.CreateBuilder<(string Path, RatingCount Count)>();
         await database.ReadAsync(cancel, new Query(ReadCounts.With(year), row =>
             {
-                if (PlaceIn(row.Text(0)) is { } place)
+                if (UnitPaths.LastOrNull(row.Text(0)) is { } place)
                     counts.Add((row.Text(0), new(place, row.Text(1), row.Text(2), (int)row.Long(3), (int)row.Long(4))));
             }));
         RatingCount[] ofMembers = [.. counts.Select(row => row.Count).Where(count => count.Object == "member")];
@@ -132,7 +132,7 @@ public sealed class RatingStore(IDatabase database)
             ofMembers.Select(count => count.Grade).ToHashSet()
         );
         var counted = new CountedYear(last, Stopwatch.GetTimestamp(), counts.ToImmutable(), members);
-        kept = kept.SetItem(year, counted);
+        cache = cache.SetItem(year, counted);
         return counted;
     }
 
@@ -177,7 +177,7 @@ public sealed class RatingStore(IDatabase database)
         return new(
             row.Long(0),
             row.PersonOrNull(1),
-            row.OrganisationOrNull(2) ?? PlaceIn(row.Text(8))!.Value,
+            row.OrganisationOrNull(2) ?? UnitPaths.LastOrNull(row.Text(8))!.Value,
             row.Text(3),
             row.Text(4),
             row.Text(5),
@@ -215,10 +215,10 @@ public sealed class RatingStore(IDatabase database)
         CancellationToken cancel = default
     )
     {
-        PersonId[] asked = [.. persons.Distinct()];
+        PersonId[] ids = [.. persons.Distinct()];
         var years = new List<(PersonId Person, long Id, RatedYear Year)>();
         var awards = new Dictionary<PersonId, int>();
-        Query[] queries = [.. ReadYears.Of(asked, row =>
+        Query[] queries = [.. ReadYears.Of(ids, row =>
             {
                 using var data = JsonDocument.Parse(row.Text(3));
                 years.Add(
@@ -232,7 +232,7 @@ public sealed class RatingStore(IDatabase database)
                         )
                     )
                 );
-            }), .. ReadAwards.Of(asked, row =>
+            }), .. ReadAwards.Of(ids, row =>
             {
                 using var data = JsonDocument.Parse(row.Text(2));
                 if (Value.At(data.RootElement, "kind").Print() == "five-years")
@@ -244,7 +244,7 @@ public sealed class RatingStore(IDatabase database)
             .OrderBy(year => year.Year.Year)
             .ThenBy(year => year.Id)
             .ToLookup(year => year.Person, year => year.Year);
-        return asked.ToDictionary(
+        return ids.ToDictionary(
             person => person,
             person => (rated[person].ToList(), awards.TryGetValue(person, out var last) ? last : (int?)null)
         );
@@ -253,23 +253,23 @@ public sealed class RatingStore(IDatabase database)
     /// <summary>Returns every rating row of a person, the latest year first. Within a year the rows are in writing order.</summary>
     public async Task<List<NotedRating>> OfPersonAsync(PersonId person, CancellationToken cancel = default)
     {
-        var noted = new List<NotedRating>();
+        var history = new List<NotedRating>();
         await database.ReadAsync(cancel, new Query(ReadPerson.With(person), row =>
             {
                 using var data = JsonDocument.Parse(row.Text(3));
-                string? Word(string name) =>
+                string? TextAt(string name) =>
                     Value.At(data.RootElement, name).Print() is { Length: > 0 } word ? word : null;
-                noted.Add(
+                history.Add(
                     new(
                         row.Int(0),
                         row.Text(1),
                         row.Text(2),
-                        Word("grade") is null,
-                        Word("self"),
-                        Word("cell"),
-                        Word("how"),
+                        TextAt("grade") is null,
+                        TextAt("self"),
+                        TextAt("cell"),
+                        TextAt("how"),
                         Value.At(data.RootElement, "points").Number,
-                        Word("decisionNo"),
+                        TextAt("decisionNo"),
                         Value.At(data.RootElement, "decisionDate").Day,
                         row.TextOrNull(4),
                         row.Instant(5).Day,
@@ -277,14 +277,8 @@ public sealed class RatingStore(IDatabase database)
                     )
                 );
             }));
-        return noted;
+        return history;
     }
-
-    private static OrganisationId? PlaceIn(string path) =>
-        path.Split('/', StringSplitOptions.RemoveEmptyEntries) is [.., var last]
-        && int.TryParse(last, NumberStyles.None, CultureInfo.InvariantCulture, out var id)
-            ? new OrganisationId(id)
-            : null;
 
     /// <param name="Last">the newest record when it was counted</param>
     private sealed record CountedYear(

@@ -21,10 +21,10 @@ public sealed record RegisterSeed(
     DateOnly Today
 )
 {
-    /// <summary>What is noted of organisations: their last congress.</summary>
+    /// <summary>The records of organisations: their last congress.</summary>
     public IEnumerable<(OrganisationId Organisation, RegisterRecord Record)> Records { get; init; } = [];
 
-    /// <summary>What is noted of members: how they were rated.</summary>
+    /// <summary>The records of members: how they were rated.</summary>
     public IEnumerable<(MemberRecord Member, RegisterRecord Record)> MemberRecords { get; init; } = [];
 }
 
@@ -33,11 +33,8 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
 {
     private static readonly Statement AnyOrganisation = new("select 1 from organisations limit 1");
 
-    public async Task<bool> IsEmptyAsync(CancellationToken cancel = default)
-    {
-        var any = await database.AnyAsync(AnyOrganisation.With(), cancel);
-        return !any;
-    }
+    public async Task<bool> IsEmptyAsync(CancellationToken cancel = default) =>
+        !await database.AnyAsync(AnyOrganisation.With(), cancel);
 
     /// <summary>Writes the register. It refuses if organisations already exist, because keys would collide.</summary>
     public async Task WriteAsync(RegisterSeed seed, CancellationToken cancel = default)
@@ -59,235 +56,11 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
             .ToDictionary(account => account.Person, account => account.Email);
         await database.ImportAsync(
             [
-                new(
-                    "organisations",
-                    [
-                        "id",
-                        "code",
-                        "name",
-                        "name_en",
-                        "search",
-                        "area",
-                        "founded",
-                        "dissolved",
-                        "kind",
-                        "place",
-                        "symbol",
-                        "term_from",
-                        "term_name",
-                        "provisional_code",
-                        "successor",
-                    ],
-                    [Int, Str, Str, Str, Str, Str, Day, Day, Str, Str, Str, Day, Str, Flag, Int],
-                    seed.Organisations.Select(organisation =>
-                        new object?[]
-                        {
-                            organisation.Id,
-                            organisation.Code,
-                            organisation.Name,
-                            organisation.NameEn,
-                            Folded.Of($"{organisation.Name} {organisation.NameEn} {organisation.Code}"),
-                            organisation.Area,
-                            organisation.Founded,
-                            organisation.Dissolved,
-                            organisation.Kind,
-                            organisation.Place,
-                            organisation.Symbol,
-                            organisation.Term?.From,
-                            organisation.Term?.Name,
-                            organisation.ProvisionalCode,
-                            organisation.Successor,
-                        }
-                    )
-                ),
-                new(
-                    "organisation_parents",
-                    ["organisation", "valid_from", "valid_to", "parent"],
-                    [Int, Day, Day, Int],
-                    seed.Organisations.SelectMany(organisation =>
-                        organisation.Parents.Select(row =>
-                            new object?[] { organisation.Id, row.From, row.To, row.Value }
-                        )
-                    )
-                ),
-                new(
-                    "organisation_types",
-                    ["organisation", "valid_from", "valid_to", "type"],
-                    [Int, Day, Day, Str],
-                    seed.Organisations.SelectMany(organisation =>
-                        organisation.Types.Select(row => new object?[] { organisation.Id, row.From, row.To, row.Value })
-                    )
-                ),
-                new(
-                    "organisation_flags",
-                    ["organisation", "flag", "valid_from", "valid_to"],
-                    [Int, Str, Day, Day],
-                    seed.Organisations.SelectMany(organisation =>
-                        organisation.Flags.Select(row => new object?[] { organisation.Id, row.Value, row.From, row.To })
-                    )
-                ),
-                new(
-                    "positions",
-                    ["id", "person", "name", "organisation", "role", "valid_from", "valid_to"],
-                    [Int, Int, Str, Int, Str, Day, Day],
-                    seed.Positions.Select(post =>
-                        new object?[]
-                        {
-                            post.Id,
-                            post.Person,
-                            post.Name,
-                            post.Organisation,
-                            post.Role,
-                            post.From,
-                            post.To,
-                        }
-                    )
-                ),
-                new(
-                    "absences",
-                    ["person", "first_day", "last_day", "substitute"],
-                    [Int, Day, Day, Int],
-                    seed.Absences.Select(absence =>
-                        new object?[] { absence.Person, absence.From, absence.To, absence.Substitute }
-                    )
-                ),
-                new(
-                    "body_members",
-                    ["organisation", "body", "person", "name", "valid_from", "valid_to"],
-                    [Int, Str, Int, Str, Day, Day],
-                    seed.BodyMembers.Select(seat =>
-                        new object?[] { seat.Organisation, seat.Body, seat.Person, seat.Name, seat.From, seat.To }
-                    )
-                ),
-                new(
-                    "persons",
-                    [
-                        "id",
-                        "name",
-                        "search",
-                        "sorted",
-                        "birth_date",
-                        "email",
-                        "state",
-                        "cell",
-                        "unit_path",
-                        "join_date",
-                        "probation_end",
-                        "birth_known",
-                        "join_known",
-                    ],
-                    [Int, Str, Str, Str, Day, Str, Str, Int, Str, Day, Day, Int, Int],
-                    Newest(seed.Members())
-                        .Select(member =>
-                            new object?[]
-                            {
-                                member.Id,
-                                member.Name,
-                                Folded.Of(member.Name),
-                                NameOrder.Of(member.Name),
-                                member.BirthDate,
-                                emails.GetValueOrDefault(member.Id),
-                                Concealed.StateFor(database.Cipher, member.State),
-                                member.Cell,
-                                paths[member.Cell],
-                                member.JoinDate,
-                                member.ProbationEnd,
-                                member.BirthKnown,
-                                member.JoinKnown,
-                            }
-                        )
-                ),
-                new(
-                    "member_rows",
-                    [
-                        "person",
-                        "organisation",
-                        "valid_from",
-                        "valid_to",
-                        "recorded_at",
-                        "cause",
-                        "state",
-                        "voting_from",
-                        "record",
-                    ],
-                    [Int, Int, Day, Day, Long, Str, Str, Day, Str],
-                    seed.Members()
-                        .Select(row =>
-                            new object?[]
-                            {
-                                row.Person,
-                                row.Cell,
-                                row.ValidFrom,
-                                row.ValidTo,
-                                row.RecordedAt,
-                                Concealed.Stored(Concealed.Cause(row.Cause), database.Cipher),
-                                Concealed.StateFor(database.Cipher, row.Record.State),
-                                row.Record.VotingFrom,
-                                MemberJson.Stored(row.Record).For(database.Cipher),
-                            }
-                        )
-                ),
-                new(
-                    "records",
-                    ["kind", "organisation", "unit_path", "valid_from", "recorded_at", "cause", "data"],
-                    [Str, Int, Str, Day, Long, Str, Str],
-                    seed.Records.Select(record =>
-                        new object?[]
-                        {
-                            record.Record.Kind,
-                            record.Organisation,
-                            paths[record.Organisation],
-                            record.Record.From,
-                            Instant.StartOf(record.Record.From),
-                            "seed",
-                            record.Record.Data.GetRawText(),
-                        }
-                    )
-                ),
-                new(
-                    "records",
-                    ["kind", "person", "unit_path", "valid_from", "valid_to", "recorded_at", "cause", "data"],
-                    [Str, Int, Str, Day, Day, Long, Str, Str],
-                    seed.MemberRecords.Select(memberRecord =>
-                        new object?[]
-                        {
-                            memberRecord.Record.Kind,
-                            Concealed.Stored(
-                                Concealed.PersonOf(memberRecord.Record.Kind, memberRecord.Member.Id),
-                                database.Cipher
-                            ),
-                            paths[memberRecord.Member.Cell],
-                            memberRecord.Record.From,
-                            memberRecord.Record.To,
-                            Instant.StartOf(memberRecord.Record.From),
-                            "seed",
-                            // without white space, as cases write it: the keeper is searched for as text
-                            Concealed.Stored(
-                                Concealed.DataOf(
-                                    memberRecord.Record.Kind,
-                                    JsonSerializer.Serialize(memberRecord.Record.Data)
-                                ),
-                                database.Cipher
-                            ),
-                        }
-                    )
-                ),
-                new(
-                    "accounts",
-                    ["user_name", "password_hash", "person", "enabled", "place"],
-                    [Str, Str, Int, Flag, Int],
-                    seed.Accounts.Select(
-                        (account, index) =>
-                            new object?[]
-                            {
-                                AccountStore.Key(account.UserName),
-                                account.PasswordHash,
-                                account.Person,
-                                true,
-                                index + 1,
-                            }
-                    )
-                ),
+                .. TreeTables(seed),
+                .. PostTables(seed),
+                .. MemberTables(seed, paths, emails),
+                .. RecordTables(seed, paths),
+                AccountTable(seed),
             ],
             cancel
         );
@@ -295,6 +68,227 @@ public sealed class BulkRegister(IDatabase database, ReferenceDataCache referenc
         await database.WriteAsync([ReferenceDataCache.MoveVersion.With()], cancel);
         await referenceData.RefreshAsync(cancel);
     }
+
+    private static ImportTable[] TreeTables(RegisterSeed seed) =>
+        [
+            new(
+                "organisations",
+                [
+                    "id",
+                    "code",
+                    "name",
+                    "name_en",
+                    "search",
+                    "area",
+                    "founded",
+                    "dissolved",
+                    "kind",
+                    "place",
+                    "symbol",
+                    "term_from",
+                    "term_name",
+                    "provisional_code",
+                    "successor",
+                ],
+                [Int, Str, Str, Str, Str, Str, Day, Day, Str, Str, Str, Day, Str, Flag, Int],
+                seed.Organisations.Select(OrganisationRows.ValuesOf)
+            ),
+            new(
+                "organisation_parents",
+                ["organisation", "valid_from", "valid_to", "parent"],
+                [Int, Day, Day, Int],
+                seed.Organisations.SelectMany(organisation =>
+                    organisation.Parents.Select(row => new object?[] { organisation.Id, row.From, row.To, row.Value })
+                )
+            ),
+            new(
+                "organisation_types",
+                ["organisation", "valid_from", "valid_to", "type"],
+                [Int, Day, Day, Str],
+                seed.Organisations.SelectMany(organisation =>
+                    organisation.Types.Select(row => new object?[] { organisation.Id, row.From, row.To, row.Value })
+                )
+            ),
+            new(
+                "organisation_flags",
+                ["organisation", "flag", "valid_from", "valid_to"],
+                [Int, Str, Day, Day],
+                seed.Organisations.SelectMany(organisation =>
+                    organisation.Flags.Select(row => new object?[] { organisation.Id, row.Value, row.From, row.To })
+                )
+            ),
+        ];
+
+    private static ImportTable[] PostTables(RegisterSeed seed) =>
+        [
+            new(
+                "positions",
+                ["id", "person", "name", "organisation", "role", "valid_from", "valid_to"],
+                [Int, Int, Str, Int, Str, Day, Day],
+                seed.Positions.Select(post =>
+                    new object?[] { post.Id, post.Person, post.Name, post.Organisation, post.Role, post.From, post.To }
+                )
+            ),
+            new(
+                "absences",
+                ["person", "first_day", "last_day", "substitute"],
+                [Int, Day, Day, Int],
+                seed.Absences.Select(absence =>
+                    new object?[] { absence.Person, absence.From, absence.To, absence.Substitute }
+                )
+            ),
+            new(
+                "body_members",
+                ["organisation", "body", "person", "name", "valid_from", "valid_to"],
+                [Int, Str, Int, Str, Day, Day],
+                seed.BodyMembers.Select(seat =>
+                    new object?[] { seat.Organisation, seat.Body, seat.Person, seat.Name, seat.From, seat.To }
+                )
+            ),
+        ];
+
+    private ImportTable[] MemberTables(
+        RegisterSeed seed,
+        Dictionary<OrganisationId, string> paths,
+        Dictionary<PersonId, string?> emails
+    ) =>
+        [
+            new(
+                "persons",
+                [
+                    "id",
+                    "name",
+                    "search",
+                    "sorted",
+                    "birth_date",
+                    "email",
+                    "state",
+                    "cell",
+                    "unit_path",
+                    "join_date",
+                    "probation_end",
+                    "birth_known",
+                    "join_known",
+                ],
+                [Int, Str, Str, Str, Day, Str, Str, Int, Str, Day, Day, Int, Int],
+                Newest(seed.Members())
+                    .Select(member =>
+                        new object?[]
+                        {
+                            member.Id,
+                            member.Name,
+                            Folded.Of(member.Name),
+                            NameOrder.Of(member.Name),
+                            member.BirthDate,
+                            emails.GetValueOrDefault(member.Id),
+                            Concealed.StateFor(database.Cipher, member.State),
+                            member.Cell,
+                            paths[member.Cell],
+                            member.JoinDate,
+                            member.ProbationEnd,
+                            member.BirthKnown,
+                            member.JoinKnown,
+                        }
+                    )
+            ),
+            new(
+                "member_rows",
+                [
+                    "person",
+                    "organisation",
+                    "valid_from",
+                    "valid_to",
+                    "recorded_at",
+                    "cause",
+                    "state",
+                    "voting_from",
+                    "record",
+                ],
+                [Int, Int, Day, Day, Long, Str, Str, Day, Str],
+                seed.Members()
+                    .Select(row =>
+                        new object?[]
+                        {
+                            row.Person,
+                            row.Cell,
+                            row.ValidFrom,
+                            row.ValidTo,
+                            row.RecordedAt,
+                            Concealed.Stored(Concealed.Cause(row.Cause), database.Cipher),
+                            Concealed.StateFor(database.Cipher, row.Record.State),
+                            row.Record.VotingFrom,
+                            MemberJson.Stored(row.Record).For(database.Cipher),
+                        }
+                    )
+            ),
+        ];
+
+    private ImportTable[] RecordTables(RegisterSeed seed, Dictionary<OrganisationId, string> paths) =>
+        [
+            new(
+                "records",
+                ["kind", "organisation", "unit_path", "valid_from", "recorded_at", "cause", "data"],
+                [Str, Int, Str, Day, Long, Str, Str],
+                seed.Records.Select(record =>
+                    new object?[]
+                    {
+                        record.Record.Kind,
+                        record.Organisation,
+                        paths[record.Organisation],
+                        record.Record.From,
+                        Instant.StartOf(record.Record.From),
+                        "seed",
+                        record.Record.Data.GetRawText(),
+                    }
+                )
+            ),
+            new(
+                "records",
+                ["kind", "person", "unit_path", "valid_from", "valid_to", "recorded_at", "cause", "data"],
+                [Str, Int, Str, Day, Day, Long, Str, Str],
+                seed.MemberRecords.Select(memberRecord =>
+                    new object?[]
+                    {
+                        memberRecord.Record.Kind,
+                        Concealed.Stored(
+                            Concealed.PersonOf(memberRecord.Record.Kind, memberRecord.Member.Id),
+                            database.Cipher
+                        ),
+                        paths[memberRecord.Member.Cell],
+                        memberRecord.Record.From,
+                        memberRecord.Record.To,
+                        Instant.StartOf(memberRecord.Record.From),
+                        "seed",
+                        // without white space, as cases write it: the keeper is searched for as text
+                        Concealed.Stored(
+                            Concealed.DataOf(
+                                memberRecord.Record.Kind,
+                                JsonSerializer.Serialize(memberRecord.Record.Data)
+                            ),
+                            database.Cipher
+                        ),
+                    }
+                )
+            ),
+        ];
+
+    private static ImportTable AccountTable(RegisterSeed seed) =>
+        new(
+            "accounts",
+            ["user_name", "password_hash", "person", "enabled", "place"],
+            [Str, Str, Int, Flag, Int],
+            seed.Accounts.Select(
+                (account, index) =>
+                    new object?[]
+                    {
+                        AccountStore.Key(account.UserName),
+                        account.PasswordHash,
+                        account.Person,
+                        true,
+                        index + 1,
+                    }
+            )
+        );
 
     /// <summary>The last row of each person; a person's rows follow each other.</summary>
     private static IEnumerable<MemberRecord> Newest(IEnumerable<MemberRow> rows)

@@ -14,8 +14,8 @@ public static class EarlierRecordStore
     private const string Entered = "entered";
     private const string Seeded = "seed";
 
-    private static readonly ManyStatement OfPeople = Counting("person");
-    private static readonly ManyStatement OfOrganisations = Counting("organisation");
+    private static readonly ManyStatement OfPeople = ValidRecordsOf("person");
+    private static readonly ManyStatement OfOrganisations = ValidRecordsOf("organisation");
 
     /// <summary>The records of a kind that count, the latest first.</summary>
     public static async Task<List<StoredRecord>> ReadAsync(
@@ -59,7 +59,7 @@ public static class EarlierRecordStore
             Concealed.DataOf(record.Kind, record.Data.GetRawText())
         );
 
-    private static ManyStatement Counting(string subject) =>
+    private static ManyStatement ValidRecordsOf(string subject) =>
         new(
             $"""
             select r.{subject}, r.id, r.valid_from, r.valid_to, r.data, r.cause from records r

@@ -8,24 +8,30 @@ namespace Procedures.Api.Storage.Register;
 /// <summary>Reads the records of the kinds that an office defines. The caller decides who may know them.</summary>
 public sealed class KeptRecordStore(IDatabase database)
 {
-    /// <summary>The records that an organisation keeps, with their members as they were on a day.</summary>
+    /// <summary>The records that an organisation keeps, with their members as they were on a date.</summary>
     public Task<ImmutableArray<KeptRecord>> KeptAsync(
-        KeptRecordsFact of,
+        KeptRecordsFact query,
         DateOnly on,
         Instant now,
         CancellationToken cancel
-    ) => KeptRecordQueries.KeptAsync(queries => database.ReadAsync(cancel, queries), of, on, now);
+    ) => KeptRecordQueries.KeptAsync(queries => database.ReadAsync(cancel, queries), query, on, now);
 
-    /// <summary>The records about an organisation, those below it and their members, that begin on a day or later.</summary>
+    /// <summary>The records about an organisation, those below it and their members, that begin on a date or later.</summary>
     public Task<ImmutableArray<KeptRecord>> WithinAsync(
-        RecordsWithin of,
+        RecordsWithin query,
         DateOnly on,
         Instant now,
         CancellationToken cancel
     )
     {
-        var call = KeptRecordQueries.ReadWithin.With(of.Kind, of.Since, of.Path, UnitPaths.EndOf(of.Path));
-        return KeptRecordQueries.ReadAsync(queries => database.ReadAsync(cancel, queries), call, of.EndedBy, on, now);
+        var call = KeptRecordQueries.ReadWithin.With(query.Kind, query.Since, query.Path, UnitPaths.EndOf(query.Path));
+        return KeptRecordQueries.ReadAsync(
+            queries => database.ReadAsync(cancel, queries),
+            call,
+            query.EndedBy,
+            on,
+            now
+        );
     }
 }
 

@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Register;
 /// <param name="Card">the number of the member's card</param>
 public sealed record ListedMemberRow(MemberRecord Record, string? Card, string? Email);
 
-/// <summary>Reads what the register says of many people on a day.</summary>
+/// <summary>Reads what the register says of many people on a date.</summary>
 public sealed class ListedMemberStore(IDatabase database)
 {
     /// <summary>The most people that one query reads.</summary>
@@ -40,13 +40,12 @@ public sealed class ListedMemberStore(IDatabase database)
         var cards = new Dictionary<PersonId, string?>();
         var emails = new Dictionary<PersonId, string>();
         var history = new List<MemberRow>();
-        Query[] queries = [.. Histories.Of(people, row =>
-            {
-                var read = MemberJson.Read(row);
-                if (history.Count > 0 && history[0].Person != read.Person)
-                    FinishPerson();
-                history.Add(read);
-            }), .. Cards.Of(people, row => cards[row.Person(0)] = row.TextOrNull(1)), .. Emails.Of(people, row => emails[row.Person(0)] = row.Text(1))];
+        Query[] queries =
+        [
+            .. Histories.Of(people, AddHistoryRow),
+            .. Cards.Of(people, row => cards[row.Person(0)] = row.TextOrNull(1)),
+            .. Emails.Of(people, row => emails[row.Person(0)] = row.Text(1)),
+        ];
         if (queries.Length > 0)
             await database.ReadAsync(cancel, queries);
         if (history.Count > 0)
@@ -61,6 +60,14 @@ public sealed class ListedMemberStore(IDatabase database)
                     emails.GetValueOrDefault(person)
                 )),
         ];
+
+        void AddHistoryRow(Row row)
+        {
+            var read = MemberJson.Read(row);
+            if (history.Count > 0 && history[0].Person != read.Person)
+                FinishPerson();
+            history.Add(read);
+        }
 
         // a person whose history begins later is shown with their first record
         void FinishPerson()

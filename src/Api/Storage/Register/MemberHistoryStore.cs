@@ -18,8 +18,8 @@ public sealed class MemberHistoryStore(IDatabase database)
     );
     private static readonly Statement ReadName = new("select name from persons where id = $1:int");
 
-    /// <summary>Gives each person's cells and states to <paramref name="look"/>. The list is used again for the next person.</summary>
-    public async Task ForEachAsync(Action<List<MemberRow>> look, CancellationToken cancel)
+    /// <summary>Gives each person's cells and states to <paramref name="onHistory"/>. The list is used again for the next person.</summary>
+    public async Task ForEachAsync(Action<List<MemberRow>> onHistory, CancellationToken cancel)
     {
         var history = new List<MemberRow>();
         var after = 0;
@@ -39,7 +39,7 @@ public sealed class MemberHistoryStore(IDatabase database)
         void EndPerson()
         {
             if (history.Count > 0)
-                look(history);
+                onHistory(history);
             history.Clear();
         }
     }

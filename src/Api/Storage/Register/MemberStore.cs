@@ -50,7 +50,12 @@ public sealed record MemberListing(ImmutableArray<MemberListRow> Items, string? 
 public sealed record FoundMember(MemberRecord Record, ImmutableArray<MemberRow> History);
 
 /// <summary>Reads the register's people, within the reader's units.</summary>
-public sealed class MemberStore
+public sealed class MemberStore(
+    IDatabase database,
+    ReferenceDataCache referenceData,
+    CaseClock clock,
+    IDataProtectionProvider? protection = null
+)
 {
     private static readonly PageCache<(PersonId Person, Instant KnownAt), string> NamesThen = new();
 
@@ -75,17 +80,7 @@ public sealed class MemberStore
         $"select cell, sum(case when state = '{MemberStates.Official}' then 1 else 0 end), sum(case when state = '{MemberStates.Probationary}' then 1 else 0 end) from persons where state in ('{MemberStates.Official}', '{MemberStates.Probationary}') group by cell"
     );
 
-    private readonly IDatabase database;
-    private readonly ReferenceDataCache register;
-    private readonly CaseClock clock;
-    private readonly SealedCursor cursors;
-
-    public MemberStore(
-        IDatabase database,
-        ReferenceDataCache register,
-        CaseClock clock,
-        IDataProtectionProvider? protection = null
-    ) => (this.database, this.register, this.clock, cursors) = (database, register, clock, new(protection));
+    private readonly SealedCursor cursors = new(protection);
 
     /// <summary>Checks whether the register now gives a different base for a cell's vote than the one counted on its day.</summary>
     public async Task<bool> HasBaseChangedAsync(
@@ -98,7 +93,7 @@ public sealed class MemberStore
     {
         var roll = await RollAsync(cell, on, cancel);
         return VoteBase.HasChanged(
-            WhoCounts.By(register.Current.Rules.At("vote.base.cell", on, register.Current.Province)),
+            WhoCounts.By(referenceData.Current.Rules.At("vote.base.cell", on, referenceData.Current.Province)),
             counted,
             excluded,
             roll,
@@ -106,7 +101,7 @@ public sealed class MemberStore
         );
     }
 
-    /// <summary>Returns a cell's roll on a day. The caller checks who may read it.</summary>
+    /// <summary>Returns a cell's roll on a date. The caller checks who may read it.</summary>
     public async Task<ImmutableArray<RollMember>> RollAsync(
         OrganisationId cell,
         DateOnly on,
@@ -156,13 +151,13 @@ public sealed class MemberStore
     public async Task<MemberListing> ListAsync(ReadScope scope, MemberFilter filter, CancellationToken cancel = default)
     {
         await using var db = database.Open();
-        var (rows, expelled) = await FoundAsync(db, scope, filter);
+        var (rows, expelled) = await FilterAsync(db, scope, filter);
         if (
             cursors.Read(filter.Cursor, 2) is [var name, var number]
-            && int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var shown)
+            && int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var lastId)
         )
         {
-            var last = new PersonId(shown);
+            var last = new PersonId(lastId);
 #pragma warning disable CA1309 // becomes SQL, where the column's collation compares byte by byte
             rows = rows.Where(row =>
                 string.Compare(row.Sorted, name) >= 0
@@ -206,11 +201,11 @@ public sealed class MemberStore
         );
     }
 
-    /// <summary>All whom a filter finds, in the order of the list.</summary>
+    /// <summary>Everybody who matches a filter, in the order of the list.</summary>
     public async Task<PersonId[]> AllAsync(ReadScope scope, MemberFilter filter, CancellationToken cancel = default)
     {
         await using var db = database.Open();
-        var (rows, _) = await FoundAsync(db, scope, filter);
+        var (rows, _) = await FilterAsync(db, scope, filter);
         return await rows.OrderBy(row => row.Sorted).ThenBy(row => row.Id).Select(row => row.Id).ToArrayAsync(cancel);
     }
 
@@ -218,12 +213,12 @@ public sealed class MemberStore
     public async Task<int> CountAsync(ReadScope scope, MemberFilter filter, CancellationToken cancel = default)
     {
         await using var db = database.Open();
-        var (rows, _) = await FoundAsync(db, scope, filter);
+        var (rows, _) = await FilterAsync(db, scope, filter);
         return await rows.CountAsync(cancel);
     }
 
     /// <returns>the rows, and those among them whose stored state conceals an expulsion that the reader may know of</returns>
-    private async Task<(IQueryable<PersonRow> Rows, PersonId[] Expelled)> FoundAsync(
+    private async Task<(IQueryable<PersonRow> Rows, PersonId[] Expelled)> FilterAsync(
         ProceduresDb db,
         ReadScope scope,
         MemberFilter filter
@@ -235,26 +230,26 @@ public sealed class MemberStore
         if (!db.Cipher.IsOn || !asksForExpelled)
             return (Named(InState(rows, scope, filter), db, scope, filter), []);
 
-        var gone = rows.Where(row => row.State == MemberStates.Out);
-        var expelled = await ExpelledAmongAsync(gone.Matching(filter.Query, row => row.Search), scope);
+        var formerMembers = rows.Where(row => row.State == MemberStates.Out);
+        var expelled = await ExpelledAmongAsync(formerMembers.Matching(filter.Query, row => row.Search), scope);
         rows = filter.State switch
         {
-            MemberStates.Out => gone.Where(row => !expelled.Contains(row.Id)),
-            MemberStates.Expelled => gone.Where(row => expelled.Contains(row.Id)),
-            _ => rows.Where(PersonRow.IsMember).Concat(gone.Where(row => expelled.Contains(row.Id))),
+            MemberStates.Out => formerMembers.Where(row => !expelled.Contains(row.Id)),
+            MemberStates.Expelled => formerMembers.Where(row => expelled.Contains(row.Id)),
+            _ => rows.Where(PersonRow.IsMember).Concat(formerMembers.Where(row => expelled.Contains(row.Id))),
         };
         return (Named(rows, db, scope, filter), expelled);
     }
 
     /// <summary>With Database:Key, only the encrypted record tells an expelled member from others who are out.</summary>
-    private async Task<PersonId[]> ExpelledAmongAsync(IQueryable<PersonRow> gone, ReadScope scope)
+    private async Task<PersonId[]> ExpelledAmongAsync(IQueryable<PersonRow> formerMembers, ReadScope scope)
     {
         if (!scope.IsHost)
         {
             var visibleCells = CellsWithVisibleSanctions(scope);
-            gone = gone.Where(row => visibleCells.Contains(row.Cell));
+            formerMembers = formerMembers.Where(row => visibleCells.Contains(row.Cell));
         }
-        var people = await gone.Select(row => row.Id).ToListAsync();
+        var people = await formerMembers.Select(row => row.Id).ToListAsync();
         var records = await FactQueries.ReadAsync(
             queries => database.ReadAsync(CancellationToken.None, queries),
             [.. people.Select(person => new MemberFact(person, clock.Today))],
@@ -274,7 +269,7 @@ public sealed class MemberStore
         var rows = db.Persons.Where(Gate.WithinAny<PersonRow>(scope.UnitPaths, row => row.UnitPath));
         if (filter.Organisation is { } organisation)
         {
-            var directory = register.Current.Directory;
+            var directory = referenceData.Current.Directory;
             rows = directory.Find(organisation) is null
                 ? rows.Where(_ => false)
                 : rows.Where(Gate.Within<PersonRow>(directory.ReachAt(organisation, clock.Today), row => row.UnitPath));
@@ -322,7 +317,7 @@ public sealed class MemberStore
     /// <summary>Returns the cells whose members' sanctions the reader may see.</summary>
     private OrganisationId[] CellsWithVisibleSanctions(ReadScope scope)
     {
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         var today = clock.Today;
         return
         [
@@ -347,14 +342,14 @@ public sealed class MemberStore
             .ToLookup(entry => entry.Case!.Value, entry => entry.Cause);
         if (causes.Count == 0 || scope.IsHost)
             return [];
-        CaseId[] ids = [.. causes.Select(of => of.Key)];
+        CaseId[] ids = [.. causes.Select(ofCase => ofCase.Key)];
         await using var db = database.Open();
-        var known = Gate.Circle(db, scope);
+        var accessible = Gate.Circle(db, scope);
         return
         [
             .. (
                 await db.CasesVisibleTo(ReadScope.ForSystem)
-                    .Where(row => ids.Contains(row.Id) && row.Class >= NeedToKnow.From && !known.Contains(row.Id))
+                    .Where(row => ids.Contains(row.Id) && row.Class >= NeedToKnow.From && !accessible.Contains(row.Id))
                     .Select(row => row.Id)
                     .ToListAsync(cancel)
             ).SelectMany(id => causes[id]),
@@ -382,7 +377,7 @@ public sealed class MemberStore
     /// <summary>How many members are counted in an organisation and below, today.</summary>
     public async Task<int> CountAsync(OrganisationId organisation, CancellationToken cancel = default)
     {
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         if (directory.Find(organisation) is null)
             return 0;
         await using var db = database.Open();
@@ -405,7 +400,7 @@ public sealed class MemberStore
         var history = await HistoryAsync(person, cancel);
         if (MemberHistory.AsOf(history, on, clock.Now) is not { } record)
             return null;
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         var path = directory.Find(record.Cell) is null ? "/" : directory.PathAt(record.Cell, on);
         return scope.IsHost || scope.Covers(path) || person == scope.Person
             ? new FoundMember(record, [.. history])

@@ -54,25 +54,29 @@ internal static class OrganisationRows
     public static IEnumerable<Call> Undated(Organisation organisation) =>
         [
             KeepTerm.With(organisation.Id),
-            Put.With(
-                organisation.Id,
-                organisation.Code,
-                organisation.Name,
-                organisation.NameEn,
-                Folded.Of($"{organisation.Name} {organisation.NameEn} {organisation.Code}"),
-                organisation.Area,
-                organisation.Founded,
-                organisation.Dissolved,
-                organisation.Kind,
-                organisation.Place,
-                organisation.Symbol,
-                organisation.Term?.From,
-                organisation.Term?.Name,
-                organisation.ProvisionalCode,
-                organisation.Successor
-            ),
+            Put.With(ValuesOf(organisation)),
             .. organisation.FormerNames.Select(name =>
                 PutName.With(organisation.Id, name.Until, name.Name, name.NameEn, name.Place)
             ),
+        ];
+
+    /// <summary>The values of its own row, in the order of the columns of <see cref="Put"/>.</summary>
+    public static object?[] ValuesOf(Organisation organisation) =>
+        [
+            organisation.Id,
+            organisation.Code,
+            organisation.Name,
+            organisation.NameEn,
+            Folded.Of($"{organisation.Name} {organisation.NameEn} {organisation.Code}"),
+            organisation.Area,
+            organisation.Founded,
+            organisation.Dissolved,
+            organisation.Kind,
+            organisation.Place,
+            organisation.Symbol,
+            organisation.Term?.From,
+            organisation.Term?.Name,
+            organisation.ProvisionalCode,
+            organisation.Successor,
         ];
 }

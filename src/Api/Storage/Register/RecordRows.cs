@@ -38,15 +38,17 @@ public static class RecordRows
     public static async Task<List<Call>> JoiningAsync(
         FactLoader loader,
         PersonId person,
-        PersonId kept,
+        PersonId survivor,
         Instant now,
         string cause
     )
     {
         var calls = new List<Call>();
-        foreach (var row in Standing(await OfAsync(loader, person)).Where(row => row.State != RegisterRecord.Annulled))
+        foreach (
+            var row in Unreplaced(await OfAsync(loader, person)).Where(row => row.State != RegisterRecord.Annulled)
+        )
         {
-            calls.Add(Copy.With(row.Id, kept, now, cause, Concealed.Alias(kept)));
+            calls.Add(Copy.With(row.Id, survivor, now, cause, Concealed.Alias(survivor)));
             calls.Add(Replace.With(row.Id, now, cause, RegisterRecord.Annulled, row.Id));
         }
         return calls;
@@ -54,7 +56,7 @@ public static class RecordRows
 
     /// <summary>Whether any record of a person counts.</summary>
     public static async Task<bool> AnyAsync(FactLoader loader, PersonId person) =>
-        Standing(await OfAsync(loader, person)).Any(row => row.State != RegisterRecord.Annulled);
+        Unreplaced(await OfAsync(loader, person)).Any(row => row.State != RegisterRecord.Annulled);
 
     internal static Task<List<RecordLink>> OfAsync(FactLoader loader, PersonId person) =>
         ReadAsync(loader, ReadOfPerson.With(person, Concealed.Alias(person)));
@@ -69,7 +71,7 @@ public static class RecordRows
     internal static IEnumerable<Call> Undoing(List<RecordLink> rows, HashSet<string> undone, Instant now, string cause)
     {
         var byId = rows.ToDictionary(row => row.Id);
-        foreach (var row in Standing(rows).Where(row => undone.Contains(row.Cause)))
+        foreach (var row in Unreplaced(rows).Where(row => undone.Contains(row.Cause)))
         {
             var earlier = row;
             while (earlier is not null && undone.Contains(earlier.Cause))
@@ -80,7 +82,7 @@ public static class RecordRows
         }
     }
 
-    private static IEnumerable<RecordLink> Standing(List<RecordLink> rows) =>
+    private static IEnumerable<RecordLink> Unreplaced(List<RecordLink> rows) =>
         rows.ExceptBy(rows.Select(row => row.Replaces), row => row.Id);
 
     private static async Task<List<RecordLink>> ReadAsync(FactLoader loader, Call call)

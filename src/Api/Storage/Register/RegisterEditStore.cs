@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Register;
 
 /// <summary>What an organisation contains, as far as an act on it must know.</summary>
 /// <param name="Others">applicants and sympathisers</param>
-/// <param name="VisibleCases">the open cases that are not need-to-know; only this count is ever shown</param>
+/// <param name="VisibleCases">the open cases that are not restricted; only this count is ever shown</param>
 public readonly record struct OrganisationContents(int Members, int Others, int OpenCases, int VisibleCases);
 
 /// <summary>What an edit of the register by hand reads before it decides.</summary>
@@ -19,7 +19,7 @@ public sealed class RegisterEditStore(IDatabase database)
         $"select number from {CaseRows.ForAnybody} c where subject_person = $1:int and parent is null and status in ('running', 'suspended') order by opened_at limit 1"
     );
 
-    // the number of need-to-know cases is never shown
+    // the number of restricted cases is never shown
     private static readonly Statement OpenCasesAt = new(
         $"select count(*), coalesce(sum(case when {ByClass.Open} then 1 else 0 end), 0) from {CaseRows.ForSystem} where organisation = $1:int and status in ('running', 'suspended')"
     );
@@ -52,11 +52,11 @@ public sealed class RegisterEditStore(IDatabase database)
         return same;
     }
 
-    /// <summary>The number of the oldest open case about a person that is not need-to-know.</summary>
+    /// <summary>The number of the oldest open case about a person that is not restricted.</summary>
     public static async Task<string?> OpenCaseAsync(ITransaction transaction, PersonId person) =>
         (await transaction.ListAsync(OpenCaseOf.With(person), row => row.Text(0))).FirstOrDefault();
 
-    /// <summary>Whether a need-to-know case about a person is open.</summary>
+    /// <summary>Whether a restricted case about a person is open.</summary>
     public static async Task<bool> IsUnderReviewAsync(ITransaction transaction, PersonId person) =>
         (await transaction.ListAsync(StepStatements.ReadRestricted.With(person), _ => true)).Count > 0;
 

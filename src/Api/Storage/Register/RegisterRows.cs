@@ -78,7 +78,7 @@ public static class RegisterRows
         var today = MemberHistory.AsOf(all, now.Day, now) ?? all[^1].Record;
         List<Call> calls = [.. added.Select(MemberCall), PersonCall(today, directory, now.Day)];
         calls.AddRange(MemberConsequences.Of(MemberHistory.AsOf(history, now.Day, now), today, directory, now.Day));
-        if (directory.NameOf(today.Id) is { } known && known != today.Name)
+        if (directory.NameOf(today.Id) is { } storedName && storedName != today.Name)
             calls.AddRange([RenameHolder.With(today.Id, today.Name), RenameSeat.With(today.Id, today.Name)]);
         return calls;
     }
@@ -122,11 +122,7 @@ public static class RegisterRows
 
     /// <summary>Updates the paths below a moved organisation. Cases, work, deadlines and people follow in the same commit.</summary>
     public static IEnumerable<Call> Moving(string from, string to) =>
-        from == to
-            ? []
-            : MovePaths.Select(move =>
-                move.With(from, string.Concat(from.AsSpan(0, from.Length - 1), "0"), to, from.Length + 1)
-            );
+        from == to ? [] : MovePaths.Select(move => move.With(from, UnitPaths.EndOf(from), to, from.Length + 1));
 
     /// <summary>The cause of a row that an act by hand has added.</summary>
     public static string CauseOf(int act) => string.Create(CultureInfo.InvariantCulture, $"{ActPrefix}{act}");

@@ -63,23 +63,28 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
             );
         return cases.Union(persons).Count();
 
-        async Task<HashSet<OrganisationId>> MovedAsync(Statement ways, Statement on)
+        async Task<HashSet<OrganisationId>> MovedAsync(Statement readPaths, Statement readOrganisations)
         {
-            var old = new List<string>();
+            var outdatedPaths = new List<string>();
             var moved = new HashSet<OrganisationId>();
-            await database.ReadAsync(cancel, new Query(ways.With(), row =>
+            await database.ReadAsync(cancel, new Query(readPaths.With(), row =>
                 {
-                    if (!Leads(row.Text(0)))
-                        old.Add(row.Text(0));
+                    if (!IsCurrent(row.Text(0)))
+                        outdatedPaths.Add(row.Text(0));
                 }));
-            foreach (var way in old)
-                await database.ReadAsync(cancel, new Query(on.With(way), row => moved.Add(row.Organisation(0))));
+            foreach (var storedPath in outdatedPaths)
+                await database.ReadAsync(
+                    cancel,
+                    new Query(readOrganisations.With(storedPath), row => moved.Add(row.Organisation(0)))
+                );
             moved.RemoveWhere(id => directory.Find(id) is null);
             return moved;
         }
 
-        bool Leads(string way) =>
-            EndOf(way) is { } id && directory.Find(id) is not null && directory.PathAt(id, today) == way;
+        bool IsCurrent(string storedPath) =>
+            UnitPaths.LastOrNull(storedPath) is { } id
+            && directory.Find(id) is not null
+            && directory.PathAt(id, today) == storedPath;
     }
 
     /// <summary>Jumps through the index from one path to the next. "select distinct" would read the rows of all years.</summary>
@@ -93,10 +98,6 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
             """
         );
 
-    /// <summary>Returns the organisation at the end of a path.</summary>
-    private static OrganisationId? EndOf(string path) =>
-        int.TryParse(path.TrimEnd('/').Split('/')[^1], out var id) ? new OrganisationId(id) : null;
-
     /// <summary>Moves the sub-cases of campaigns. Each keeps its row and is counted in its new unit.</summary>
     private async Task MoveSubCasesAsync(OrganisationDirectory directory, DateOnly today, CancellationToken cancel)
     {
@@ -104,7 +105,11 @@ public sealed class UnitPathStore(IDatabase database, ReferenceDataCache referen
         await database.ReadAsync(cancel, new Query(OfSubCases.With(), row =>
             {
                 var from = row.Text(1);
-                if (EndOf(from) is { } id && directory.Find(id) is not null && directory.PathAt(id, today) != from)
+                if (
+                    UnitPaths.LastOrNull(from) is { } id
+                    && directory.Find(id) is not null
+                    && directory.PathAt(id, today) != from
+                )
                     moved.Add((row.Case(0), from, id));
             }));
         foreach (var (campaign, from, organisation) in moved)

@@ -36,8 +36,8 @@ public sealed record CalendarEntry(
         new(Organisation, Day, new CalendarRow(Day, Kind, Vi, En, Source, State, Provisional: false));
 }
 
-/// <summary>A deadline whose due day under a calendar differs from the stored one.</summary>
-/// <param name="IsHidden">need-to-know, or a timer that no page shows: it moves, but is shown to nobody here</param>
+/// <summary>A deadline whose due date under a calendar differs from the stored one.</summary>
+/// <param name="IsHidden">restricted, or a timer that no page shows: it moves, but is shown to nobody here</param>
 public sealed record DeadlineMove(
     CaseId Case,
     int Deadline,
@@ -75,7 +75,7 @@ public sealed record CalendarChange(
 }
 
 /// <summary>Stores the days that override the calendar files, and finds the deadlines that they move.</summary>
-public sealed class CalendarStore
+public sealed class CalendarStore(IDatabase database)
 {
     private const string ChangeColumns = "id, organisation, day, vi, en, reason, name, at, total, recounted, state";
 
@@ -92,7 +92,7 @@ public sealed class CalendarStore
     );
     private static readonly Statement ReadAllCounting = new(InWorkingDays);
 
-    // both conditions use the index of due days: deadlines that count forward across the day, and those that count backward
+    // both conditions use the index of due dates: deadlines that count forward across the day, and those that count backward
     private static readonly Statement ReadCounting = new(
         $"""
         {InWorkingDays} and ((d.due >= $3:day and d.start < $3) or (d.due <= $3 and d.start > $3))
@@ -131,11 +131,7 @@ public sealed class CalendarStore
         "select kind, vi, en, document_type, issuer, number, document_date, state, reason, source from calendar_days where organisation = $1:int and day = $2:day"
     );
 
-    private readonly IDatabase database;
-
-    public CalendarStore(IDatabase database) => this.database = database;
-
-    /// <summary>Returns a unit's deadlines with a length in working days that get a different due day from these calendars.</summary>
+    /// <summary>Returns a unit's deadlines with a length in working days that get a different due date from these calendars.</summary>
     /// <param name="day">only those that count across this day; null: all</param>
     internal async Task<List<DeadlineMove>> MovesAsync(
         OrganisationId? organisation,
@@ -204,7 +200,7 @@ public sealed class CalendarStore
         DateOnly today
     ) => PathsBelow(organisation is { } unit && tree.Find(unit) is not null ? tree.PathAt(unit, today) : "/");
 
-    private static (string From, string Until) PathsBelow(string path) => (path, $"{path[..^1]}0");
+    private static (string From, string Until) PathsBelow(string path) => (path, UnitPaths.EndOf(path));
 
     private static DeadlineMove Unmoved(Row row) =>
         new(

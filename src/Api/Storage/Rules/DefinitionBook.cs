@@ -5,8 +5,8 @@ using Procedures.Steps;
 namespace Procedures.Api.Storage.Rules;
 
 /// <summary>
-/// The versions of all procedures. Each is parsed once, on first use. A procedure that is switched off is visible only to those who draw
-/// it, try it or switch it on.
+/// The versions of all procedures. Each is parsed once, on first use. A procedure that is switched off is visible only to those who design
+/// it, simulate it or switch it on.
 /// </summary>
 public sealed class DefinitionBook
 {
@@ -49,7 +49,7 @@ public sealed class DefinitionBook
         ImmutableDictionary<string, SwitchOrder?> switches
     ) => (this.versions, this.latest, this.numbers, Switches) = (versions, latest, numbers, switches);
 
-    /// <summary>The book as it would be if these versions were published too.</summary>
+    /// <summary>The catalogue as it would be if these versions were published too.</summary>
     public DefinitionBook With(IEnumerable<Definition> added)
     {
         var allVersions = versions.ToBuilder();
@@ -74,32 +74,32 @@ public sealed class DefinitionBook
     public bool IsOff(string procedure) => Switches.TryGetValue(procedure, out var order) && order is null;
 
     /// <summary>The latest published version of each procedure that can be begun, by id.</summary>
-    public IEnumerable<Definition> Published => field ??= [.. In(latest.Where(pair => !IsOff(pair.Key)))];
+    public IEnumerable<Definition> Published => field ??= [.. DefinitionsOf(latest.Where(pair => !IsOff(pair.Key)))];
 
     /// <summary>Returns the version for a new case of the procedure, or null if none can be opened.</summary>
     public Definition? Latest(string procedure) => IsOff(procedure) ? null : LatestDrawn(procedure);
 
-    /// <summary>The latest published versions, including procedures that are switched off. Checks, trials and scenarios use these.</summary>
-    public IEnumerable<Definition> Drawn => In(latest);
+    /// <summary>The latest published versions, including procedures that are switched off. Checks, simulations and scenarios use these.</summary>
+    public IEnumerable<Definition> Drawn => DefinitionsOf(latest);
 
     /// <summary>As <see cref="Latest"/>, also of a procedure that is switched off.</summary>
     public Definition? LatestDrawn(string procedure) =>
         latest.TryGetValue(procedure, out var version)
             ? versions[version].Value
-            : Within(procedure, LatestDrawn) ?? Within(procedure, Find);
+            : FindEmbedded(procedure, LatestDrawn) ?? FindEmbedded(procedure, Find);
 
     /// <summary>
-    /// Finds the small procedure drawn inside a step of another: "consultation~ask" in the latest version, "consultation-1~ask" in that
+    /// Finds the small procedure embedded in a step of another: "consultation~ask" in the latest version, "consultation-1~ask" in that
     /// version.
     /// </summary>
-    private static Definition? Within(string id, Func<string, Definition?> of) =>
+    private static Definition? FindEmbedded(string id, Func<string, Definition?> find) =>
         id.IndexOf(ProcedureHead.Within, StringComparison.Ordinal) is > 0 and var at
-        && of(id[..at])?.Nodes.GetValueOrDefault(id[(at + 1)..])?.Campaign?.Opens is [{ Drawn: { } drawn }]
-            ? drawn
+        && find(id[..at])?.Nodes.GetValueOrDefault(id[(at + 1)..])?.Campaign?.Opens is [{ Drawn: { } embedded }]
+            ? embedded
             : null;
 
-    private IEnumerable<Definition> In(IEnumerable<KeyValuePair<string, string>> some) =>
-        some.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => versions[pair.Value].Value);
+    private IEnumerable<Definition> DefinitionsOf(IEnumerable<KeyValuePair<string, string>> versionIds) =>
+        versionIds.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => versions[pair.Value].Value);
 
     /// <summary>Every version that was ever published: cases may still run on it.</summary>
     public IEnumerable<Definition> All => versions.Values.Select(version => version.Value);
@@ -113,7 +113,7 @@ public sealed class DefinitionBook
         ];
 
     public Definition? Find(string versionId) =>
-        versions.TryGetValue(versionId, out var found) ? found.Value : Within(versionId, Find);
+        versions.TryGetValue(versionId, out var found) ? found.Value : FindEmbedded(versionId, Find);
 
     /// <summary>Checks whether a version exists, without parsing it.</summary>
     public bool Has(string versionId) => versions.ContainsKey(versionId);

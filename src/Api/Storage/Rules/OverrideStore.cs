@@ -20,7 +20,7 @@ public static class OverrideStore
     );
 
     /// <summary>Reads the entries after a given number.</summary>
-    public static Query After(int last, Action<OwnEntry> each) => new(Read.With(last), row => each(
+    public static Query After(int last, Action<OwnEntry> onEntry) => new(Read.With(last), row => onEntry(
                 new(row.Int(0), row.Text(1), row.Text(2), row.Day(3), row.DayOrNull(4), Json(row.TextOrNull(5)))
                 {
                     Basis = row.TextOrNull(6) is { } basis

@@ -5,7 +5,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Storage.Rules;
 
 /// <summary>
-/// Answers whether a procedure is in use at an organisation on a day. Starting a case, openings, suggestions, campaigns, mails, late work,
+/// Answers whether a procedure is in use at an organisation on a date. Starting a case, openings, suggestions, campaigns, emails, overdue work,
 /// the menu, the figures and the leaders' pages all ask here.
 /// </summary>
 public sealed class ProcedureUse(
@@ -27,12 +27,12 @@ public sealed class ProcedureUse(
     {
         if (definitions.IsOff(procedure))
             return false;
-        if (board.IsUntouched || DrawingOf(procedure) is not { } drawing)
+        if (board.IsUntouched || DefinitionOf(procedure) is not { } definition)
             return true;
         // The province must be able to launch a campaign for the units that use its group.
-        if (drawing.Start.For is [OrganisationTypes.Province])
-            return Within(drawing.Topic, organisation, day);
-        return board.Of(drawing.Topic).Of(Switchboard.UnitOf(organisation, directory, day)).IsOnAt(day);
+        if (definition.Start.For is [OrganisationTypes.Province])
+            return Within(definition.Topic, organisation, day);
+        return board.Of(definition.Topic).Of(Switchboard.UnitOf(organisation, directory, day)).IsOnAt(day);
     }
 
     /// <summary>Whether a group is in use at the organisation, or anywhere below it.</summary>
@@ -49,7 +49,7 @@ public sealed class ProcedureUse(
     {
         if (board.IsUntouched)
             return true;
-        var groups = definitions.Published.Where(isChosen).Select(drawing => drawing.Topic).Distinct();
+        var groups = definitions.Published.Where(isChosen).Select(definition => definition.Topic).Distinct();
         return groups.Any(group => Within(group, organisation, day));
     }
 
@@ -60,7 +60,7 @@ public sealed class ProcedureUse(
     public bool Feeds(string feed, OrganisationId organisation, DateOnly day)
     {
         var feeding = definitions.ProceduresFeeding(feed);
-        return AnyWithin(drawing => feeding.Contains(drawing.Id), organisation, day);
+        return AnyWithin(definition => feeding.Contains(definition.Id), organisation, day);
     }
 
     public OrganisationId[] UnitsWithout(string procedure, DateOnly day) =>
@@ -105,10 +105,10 @@ public sealed class ProcedureUse(
             || directory.WithinAt(unit, today).Any(below => FirstDayHasCome(procedure, below, by));
     }
 
-    /// <summary>A procedure that is drawn inside another one belongs to that one's group. A retired one stays in its last group.</summary>
-    private Definition? DrawingOf(string procedure)
+    /// <summary>A procedure that is embedded in another one belongs to that one's group. A retired one stays in its last group.</summary>
+    private Definition? DefinitionOf(string procedure)
     {
         var outer = procedure.Split(ProcedureHead.Within)[0];
-        return definitions.LatestDrawn(outer) ?? definitions.AllOf(outer).MaxBy(drawing => drawing.Version);
+        return definitions.LatestDrawn(outer) ?? definitions.AllOf(outer).MaxBy(definition => definition.Version);
     }
 }

@@ -37,7 +37,7 @@ public sealed record ReferenceData(
 
     public ProcedureUse InUse => new(Switchboard, FirstDays, Definitions, Directory);
 
-    /// <summary>The register as it would be with more entries of the office.</summary>
+    /// <summary>This data as it would be with more overrides.</summary>
     public ReferenceData With(params IEnumerable<OwnEntry> entries)
     {
         var own = Own.With(entries);
@@ -71,7 +71,7 @@ public sealed record ReferenceData(
             ? kind.NameOf(name, thing.Laid[^1].Content)
             : null;
 
-    /// <summary>Returns an organisation's working calendar, for its place in the tree on a day.</summary>
+    /// <summary>Returns an organisation's working calendar, for its place in the tree on a date.</summary>
     public WorkingCalendar CalendarOf(OrganisationId organisation, DateOnly on) =>
         Calendars.Of(organisation, Directory, on);
 

@@ -17,7 +17,7 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     public ReferenceData Current =>
         current ?? throw new InvalidOperationException("The register is read when the host has prepared its storage.");
 
-    /// <summary>Reads the version row, and reloads the data if the version has changed. A page has done so with its account.</summary>
+    /// <summary>Reads the version row, and reloads the data if the version has changed. A page has already done this when it read the account.</summary>
     public Task<ReferenceData> RefreshAsync(CancellationToken cancel = default) =>
         PageReads.AreCached ? Task.FromResult(Current) : RefreshAsync([], cancel);
 
@@ -30,16 +30,16 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
     {
         Account? account = null;
         Session? session = null;
-        Query[] beside =
+        Query[] otherQueries =
         [
             AccountStore.Reading(userName, found => account ??= found),
             SessionStore.Reading(sessionId, found => session = found),
         ];
-        var now = await RefreshAsync(beside, cancel);
-        return (now, account, session);
+        var latest = await RefreshAsync(otherQueries, cancel);
+        return (latest, account, session);
     }
 
-    /// <summary>Reads the register after this host has stored these definitions. They are not parsed a second time.</summary>
+    /// <summary>Reads the reference data after this host has stored these definitions. They are not parsed a second time.</summary>
     internal Task ReloadAsync(DefinitionBook stored, CancellationToken cancel) =>
         database.WithReaderAsync(read => ReloadAsync(stored, read, cancel), cancel);
 
@@ -60,24 +60,24 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
         }
     }
 
-    /// <param name="beside">what else is read in the same round trip</param>
-    private async Task<ReferenceData> RefreshAsync(Query[] beside, CancellationToken cancel = default)
+    /// <param name="otherQueries">what else is read in the same round trip</param>
+    private async Task<ReferenceData> RefreshAsync(Query[] otherQueries, CancellationToken cancel = default)
     {
         long version = 0;
         await database.ReadAsync(
             cancel,
-            [new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)), .. beside]
+            [new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)), .. otherQueries]
         );
-        if (current is { } now && now.Version >= version)
-            return now;
+        if (current is { } latest && latest.Version >= version)
+            return latest;
         return await database.WithReaderAsync(read => AtAsync(version, read), cancel);
     }
 
-    /// <summary>The register of a version that a step has read.</summary>
+    /// <summary>The reference data of a version that a step has read.</summary>
     public async Task<ReferenceData> AtAsync(long version, Func<Query[], Task> read)
     {
-        if (current is { } now && now.Version >= version)
-            return now;
+        if (current is { } latest && latest.Version >= version)
+            return latest;
         await loading.WaitAsync();
         try
         {
@@ -91,24 +91,24 @@ public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) :
         }
     }
 
-    /// <summary>Returns the facts for the checks of a drawing. Posts and their holders are included only if a day is given.</summary>
+    /// <summary>Returns the facts for the checks of a workflow. Posts and their holders are included only if a day is given.</summary>
     public CheckFacts CheckFacts(DateOnly? today = null) => CheckFacts(Current, today);
 
     /// <summary>Returns the check facts for data that is not in force, to preview what an override would cause.</summary>
-    public static CheckFacts CheckFacts(ReferenceData of, DateOnly? today) =>
-        CheckFacts(of, today, TemplateTexts.On(of.Shipped, of.Own, today ?? DateOnly.MaxValue));
+    public static CheckFacts CheckFacts(ReferenceData data, DateOnly? today) =>
+        CheckFacts(data, today, TemplateTexts.On(data.Shipped, data.Own, today ?? DateOnly.MaxValue));
 
-    private static CheckFacts CheckFacts(ReferenceData of, DateOnly? today, TemplateTexts templates) =>
-        new(of.Rules, of.Competence, today is null ? null : of.Directory, today)
+    private static CheckFacts CheckFacts(ReferenceData data, DateOnly? today, TemplateTexts templates) =>
+        new(data.Rules, data.Competence, today is null ? null : data.Directory, today)
         {
-            Known = of.Directory.Known,
+            Known = data.Directory.Known,
             Templates = templates.ReadAll(),
             TemplateTexts = templates,
-            TemplateName = of.TemplateName,
-            Procedures = of.Definitions.LatestDrawn,
+            TemplateName = data.TemplateName,
+            Procedures = data.Definitions.LatestDrawn,
             Sheets =
             [
-                .. of.Definitions.Drawn.SelectMany(definition =>
+                .. data.Definitions.Drawn.SelectMany(definition =>
                     definition
                         .Nodes.Values.OfType<HumanStep>()
                         .Select(step => step.Together)

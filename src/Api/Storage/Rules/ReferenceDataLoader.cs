@@ -10,7 +10,7 @@ using Procedures.Rules;
 
 namespace Procedures.Api.Storage.Rules;
 
-/// <summary>Reads the register's rows into memory, all of one version.</summary>
+/// <summary>Reads the reference data into memory, all of one version.</summary>
 internal static class ReferenceDataLoader
 {
     private static readonly Statement Organisations = new(
@@ -43,7 +43,7 @@ internal static class ReferenceDataLoader
     private static readonly Statement Definitions = new(
         "select version_id, procedure, version, published from definitions where published_at is not null"
     );
-    private static readonly ManyStatement Drawings = new(
+    private static readonly ManyStatement DefinitionJson = new(
         "select version_id, json from definitions where version_id in ($keys:text)"
     );
 
@@ -52,7 +52,7 @@ internal static class ReferenceDataLoader
 
     public static async Task<ReferenceData> LoadAsync(
         ShippedFiles files,
-        ReferenceData? known,
+        ReferenceData? previous,
         Func<Query[], Task> read
     )
     {
@@ -71,11 +71,11 @@ internal static class ReferenceDataLoader
         var switches = new Dictionary<string, SwitchOrder?>();
         var switchboard = Switchboard.Untouched;
         var firstDays = new Dictionary<string, FirstDay>();
-        var entered = new List<OwnEntry>();
+        var overrides = new List<OwnEntry>();
         // The version is read first, so the data is at least as new. The data is read again when the version changes.
         await read([
             new(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)),
-            new(Organisations.With(), row => organisations.Add(Bare(row))),
+            new(Organisations.With(), row => organisations.Add(OrganisationOf(row))),
             new(Names.With(), row =>
                 names.Add((row.Organisation(0), new(row.Instant(1), row.Text(2), row.Text(3), row.TextOrNull(4))))
             ),
@@ -84,22 +84,7 @@ internal static class ReferenceDataLoader
             ),
             new(Types.With(), row => types.Add((row.Organisation(0), new(row.Text(1), row.Day(2), row.DayOrNull(3))))),
             new(Flags.With(), row => flags.Add((row.Organisation(0), new(row.Text(1), row.Day(2), row.DayOrNull(3))))),
-            new(Positions.With(), row =>
-                positions.Add(
-                    new(
-                        row.Int(0),
-                        row.Person(1),
-                        row.Text(2),
-                        row.Organisation(3),
-                        row.Text(4),
-                        row.Day(5),
-                        row.DayOrNull(6)
-                    )
-                    {
-                        OnPaper = row.Flag(7),
-                    }
-                )
-            ),
+            new(Positions.With(), row => positions.Add(PostOf(row))),
             new(Absences.With(), row =>
                 absences.Add(new(row.Person(0), row.Day(1), row.Day(2), row.PersonOrNull(3), row.TextOrNull(4)))
             ),
@@ -108,24 +93,15 @@ internal static class ReferenceDataLoader
                     new(row.Organisation(0), row.Text(1), row.Person(2), row.Text(3), row.Day(4), row.DayOrNull(5))
                 )
             ),
-            new(Days.With(), row => days.Add(Day(row))),
+            new(Days.With(), row => days.Add(CalendarEditOf(row))),
             CalendarNotice.Reading(notice => confirmedYears.Add(notice.Year)),
             new(Definitions.With(), row => definitions.Add((row.Text(0), row.Text(1), row.Int(2), row.Flag(3)))),
             SwitchStore.All(switches),
             Switchboard.Reading(found => switchboard = found),
             FirstDayStore.Reading(firstDays),
-            OverrideStore.After(known?.Own.Last ?? 0, entered.Add),
+            OverrideStore.After(previous?.Own.Last ?? 0, overrides.Add),
         ]);
-        var drawings = await DrawingsAsync(
-            [.. definitions.Select(row => row.VersionId)],
-            known?.Definitions ?? DefinitionBook.Empty,
-            read
-        );
-        // a version without cases may have been deleted between the two reads
-        var versions = definitions
-            .Where(row => drawings.ContainsKey(row.VersionId))
-            .Select(row => (row.VersionId, row.Procedure, row.Version, row.Published, drawings[row.VersionId]));
-        var book = new DefinitionBook(versions, switches.ToImmutableDictionary());
+        var catalogue = await DefinitionsAsync(definitions, switches, previous, read);
         var parentsOf = parents.ToLookup(row => row.Of, row => row.Row);
         var typesOf = types.ToLookup(row => row.Of, row => row.Row);
         var flagsOf = flags.ToLookup(row => row.Of, row => row.Row);
@@ -143,43 +119,68 @@ internal static class ReferenceDataLoader
             .ToArray();
         // An empty register still needs a root, so that the host can start before the first import.
         if (tree.Length == 0)
-            tree = [Nothing];
-        var (rules, competence) = known is null
+            tree = [PlaceholderRoot];
+        var (rules, competence) = previous is null
             ? (files.Shipped.Rules, files.Shipped.Competence)
-            : (known.Rules, known.Competence);
+            : (previous.Rules, previous.Competence);
         var loaded = new ReferenceData(
             version,
-            new OrganisationDirectory(version, tree, positions, absences, seats, known?.Directory.Known),
+            new OrganisationDirectory(version, tree, positions, absences, seats, previous?.Directory.Known),
             new Calendars(files.Calendar.Confirmed(confirmedYears), days),
             rules,
             competence,
-            book,
+            catalogue,
             files.Province
         )
         {
             Shipped = files.Shipped,
             Switchboard = switchboard,
             FirstDays = firstDays.ToImmutableDictionary(),
-            Own = known?.Own ?? OwnLayer.Empty,
+            Own = previous?.Own ?? OwnLayer.Empty,
         };
-        return entered.Count == 0 ? loaded : loaded.With(entered);
+        return overrides.Count == 0 ? loaded : loaded.With(overrides);
     }
 
-    /// <summary>A published version never changes, and all of them are megabytes: only the unknown ones are read.</summary>
-    private static async Task<Dictionary<string, Lazy<Definition>>> DrawingsAsync(
-        string[] versionIds,
-        DefinitionBook known,
+    private static async Task<DefinitionBook> DefinitionsAsync(
+        List<(string VersionId, string Procedure, int Version, bool Published)> definitions,
+        Dictionary<string, SwitchOrder?> switches,
+        ReferenceData? previous,
         Func<Query[], Task> read
     )
     {
-        var drawings = versionIds.Where(known.Has).ToDictionary(id => id, id => known.Known(id)!);
-        string[] unknown = [.. versionIds.Where(id => !known.Has(id))];
-        if (unknown.Length > 0)
-            await read([.. Drawings.Of(unknown, row => drawings[row.Text(0)] = Lazily(row.Text(1)))]);
-        return drawings;
+        var parsed = await ReadDefinitionsAsync(
+            [.. definitions.Select(row => row.VersionId)],
+            previous?.Definitions ?? DefinitionBook.Empty,
+            read
+        );
+        // a version without cases may have been deleted between the two reads
+        var versions = definitions
+            .Where(row => parsed.ContainsKey(row.VersionId))
+            .Select(row => (row.VersionId, row.Procedure, row.Version, row.Published, parsed[row.VersionId]));
+        return new DefinitionBook(versions, switches.ToImmutableDictionary());
     }
 
-    private static Organisation Bare(Row row) =>
+    /// <summary>A published version never changes, and all of them are megabytes: only the unknown ones are read.</summary>
+    private static async Task<Dictionary<string, Lazy<Definition>>> ReadDefinitionsAsync(
+        string[] versionIds,
+        DefinitionBook previous,
+        Func<Query[], Task> read
+    )
+    {
+        var parsed = versionIds.Where(previous.Has).ToDictionary(id => id, id => previous.Known(id)!);
+        string[] unknown = [.. versionIds.Where(id => !previous.Has(id))];
+        if (unknown.Length > 0)
+            await read([.. DefinitionJson.Of(unknown, row => parsed[row.Text(0)] = ParseLazily(row.Text(1)))]);
+        return parsed;
+    }
+
+    private static Position PostOf(Row row) =>
+        new(row.Int(0), row.Person(1), row.Text(2), row.Organisation(3), row.Text(4), row.Day(5), row.DayOrNull(6))
+        {
+            OnPaper = row.Flag(7),
+        };
+
+    private static Organisation OrganisationOf(Row row) =>
         new(
             row.Organisation(0),
             row.Text(1),
@@ -201,7 +202,7 @@ internal static class ReferenceDataLoader
             Successor = row.OrganisationOrNull(13),
         };
 
-    private static Organisation Nothing =>
+    private static Organisation PlaceholderRoot =>
         new(
             new OrganisationId(1),
             "000",
@@ -214,7 +215,7 @@ internal static class ReferenceDataLoader
             new DateOnly(2000, 1, 1)
         );
 
-    private static CalendarEdit Day(Row row) =>
+    private static CalendarEdit CalendarEditOf(Row row) =>
         new(
             row.Int(0) == 0 ? null : row.Organisation(0),
             row.Day(1),
@@ -231,6 +232,6 @@ internal static class ReferenceDataLoader
                 )
         );
 
-    private static Lazy<Definition> Lazily(string json) =>
+    private static Lazy<Definition> ParseLazily(string json) =>
         Parsed.GetOrAdd(json, _ => new(() => WorkflowDocument.Parse(json).ToDefinition()));
 }

@@ -10,7 +10,7 @@ public sealed record ShippedFiles(string Folder, string? Province)
 {
     private static readonly string[] Folders = ["rules", "regulations", "templates", "posts", "mails"];
 
-    /// <summary>What an office may write over, and the regulations that papers cite.</summary>
+    /// <summary>What an office may override, and the regulations that papers cite.</summary>
     public Shipped Shipped { get; } =
         new(
             Folders

@@ -5,7 +5,7 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Rules;
 
-/// <summary>One switch of the switchboard: off, on from a day, or on.</summary>
+/// <summary>One switch of the switchboard: off, on from a date, or on.</summary>
 /// <param name="From">null: it needs no day</param>
 public sealed record UnitSwitch(bool IsOn, DateOnly? From = null)
 {

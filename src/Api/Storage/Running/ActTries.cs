@@ -2,7 +2,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>The state that the tries of one act share.</summary>
+/// <summary>The state that the attempts at one transaction share.</summary>
 internal sealed class ActTries
 {
     private readonly Dictionary<(int Position, CaseId Case, int WorkItem), int> seenVersions = [];
@@ -21,8 +21,8 @@ internal sealed class ActTries
         Sent.Forget();
     }
 
-    /// <summary>Ties the command to the work item's version that the first try saw, so a retry fails if the item has changed.</summary>
-    /// <param name="position">of the command in its act; one act may complete a work item twice, to enter and to confirm</param>
+    /// <summary>Ties the command to the task's version that the first try saw, so a retry fails if the item has changed.</summary>
+    /// <param name="position">of the command in its act; one act may complete a task twice, to enter and to confirm</param>
     public Command HeldToSeenVersion(Command command, CaseState @case, int position)
     {
         if (command is not CompleteWorkItem { Version: null } completion)
@@ -30,6 +30,6 @@ internal sealed class ActTries
         var key = (position, @case.Id, completion.WorkItem);
         if (@case.WorkItems.GetValueOrDefault(completion.WorkItem) is { } item)
             seenVersions.TryAdd(key, item.Version);
-        return seenVersions.TryGetValue(key, out var seen) ? completion with { Version = seen } : command;
+        return seenVersions.TryGetValue(key, out var seenVersion) ? completion with { Version = seenVersion } : command;
     }
 }

@@ -21,11 +21,11 @@ internal sealed class BlockOpener(
         "select last from case_numbers where prefix = $1:text and year = $2:int"
     );
 
-    /// <param name="known">the register facts that the caller has already read for all subjects</param>
+    /// <param name="knownFacts">the register facts that the caller has already read for all subjects</param>
     public Task<ImmutableArray<RunResult>> OpenManyAsync(
         string procedure,
         IReadOnlyList<OpenCase> commands,
-        IReadOnlyDictionary<FactKey, object?>? known,
+        IReadOnlyDictionary<FactKey, object?>? knownFacts,
         CancellationToken cancel
     ) =>
         database.RetryAsync(
@@ -34,12 +34,12 @@ internal sealed class BlockOpener(
                 var openings = new List<OpenCase>(commands.Count);
                 foreach (var command in commands)
                     openings.Add((await Subjects.PrepareAsync(database, command, samePerson: true, cancel)).Command);
-                var plan = new RememberedPlan(openings) { Noted = known };
+                var plan = new RememberedPlan(openings) { Noted = knownFacts };
                 await WriteAsync(
                     procedure,
                     null,
                     _ => Task.FromResult<OpeningPlan>(plan),
-                    (session, block) => block.WriteAsync(session.CommitAsync),
+                    (transaction, block) => block.WriteAsync(transaction.CommitAsync),
                     cancel
                 );
                 return plan.Results.ToImmutableArray();
@@ -48,26 +48,29 @@ internal sealed class BlockOpener(
         );
 
     /// <summary>Decides a block of cases on its own thread, while earlier blocks are being written. Writes nothing.</summary>
-    /// <param name="asks">whether to check who already has such a case. Without the check, the key of that case makes the commit fail, and
+    /// <param name="checksExisting">whether to check who already has such a case. Without the check, the key of that case makes the commit fail, and
     /// the block is decided again</param>
     public Task<OpeningBlock> DecideAheadAsync(
         string procedure,
         OpeningPlan plan,
-        Preceding before,
-        bool asks,
+        Preceding preceding,
+        bool checksExisting,
         CancellationToken cancel
     )
     {
         // a case that determines its own period has a different key from the one that is looked up
-        asks |=
+        checksExisting |=
             referenceData.Current.Definitions.Latest(procedure)?.Start.Every is not null
             && plan.Openings.Any(opening => opening.Occasion is null);
         var now = clock.Now;
-        return Task.Run(() => DecideAsync(ReadAsync, FreeAsync, procedure, plan, now, before, asks), cancel);
+        return Task.Run(
+            () => DecideAsync(ReadAsync, NextFreeNumberAsync, procedure, plan, now, preceding, checksExisting),
+            cancel
+        );
 
         Task ReadAsync(params Query[] queries) => database.ReadAsync(cancel, queries);
 
-        async Task<int> FreeAsync(string prefix, int year)
+        async Task<int> NextFreeNumberAsync(string prefix, int year)
         {
             var last = 0;
             await ReadAsync(new Query(ReadNumber.With(prefix, year), row => last = row.Int(0)));
@@ -103,25 +106,26 @@ internal sealed class BlockOpener(
         CancellationToken cancel
     ) =>
         database.RunRepeatableAsync(
-            async session =>
+            async transaction =>
             {
-                if (ahead is null || !await ahead.StandsAsync(session))
+                if (ahead is null || !await ahead.StandsAsync(transaction))
                 {
                     // taking the procedure's numbers makes other openers wait
-                    Task<int> FreeAsync(string prefix, int year) => session.TakeNumbersAsync(prefix, year, 0);
+                    Task<int> NextFreeNumberAsync(string prefix, int year) =>
+                        transaction.TakeNumbersAsync(prefix, year, 0);
                     if ((await referenceData.RefreshAsync(cancel)).Definitions.Latest(procedure) is { } definition)
-                        await FreeAsync(definition.Prefix, clock.Today.Year);
+                        await NextFreeNumberAsync(definition.Prefix, clock.Today.Year);
                     ahead = await DecideAsync(
-                        session.ReadAsync,
-                        FreeAsync,
+                        transaction.ReadAsync,
+                        NextFreeNumberAsync,
                         procedure,
-                        await plan(session.ReadAsync),
+                        await plan(transaction.ReadAsync),
                         clock.Now,
                         Preceding.None,
-                        asks: true
+                        checksExisting: true
                     );
                 }
-                await commit(session, ahead);
+                await commit(transaction, ahead);
                 return ahead;
             },
             cancel
@@ -129,23 +133,23 @@ internal sealed class BlockOpener(
 
     private async Task<OpeningBlock> DecideAsync(
         Func<Query[], Task> read,
-        Func<string, int, Task<int>> free,
+        Func<string, int, Task<int>> nextFreeNumber,
         string procedure,
         OpeningPlan plan,
         Instant now,
-        Preceding before,
-        bool asks
+        Preceding preceding,
+        bool checksExisting
     )
     {
-        var block = await OpeningBlock.ReadAsync(read, free, plan, settings.SubjectKey, now, before);
-        if (asks)
+        var block = await OpeningBlock.ReadAsync(read, nextFreeNumber, plan, settings.SubjectKey, now, preceding);
+        if (checksExisting)
             await block.AskWhoHasOneAsync(read, procedure);
         // Runs in order on one thread: passing a case to another thread costs about as much as building its rows.
         var calls = new JoinedCalls();
-        Func<string, int, Task<int>> number = block.TakeNumberAsync;
+        Func<string, int, Task<int>> takeNumber = block.TakeNumberAsync;
         foreach (var (index, opening) in plan.Openings.Index())
         {
-            var (result, rows) = await planner.PlanAsync(read, number, procedure, opening, null, block);
+            var (result, rows) = await planner.PlanAsync(read, takeNumber, procedure, opening, null, block);
             await plan.NoteAsync(read, index, result);
             if (rows is null)
                 continue;

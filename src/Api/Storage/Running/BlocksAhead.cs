@@ -21,14 +21,14 @@ internal sealed record Preceding(
 /// <summary>
 /// Decides blocks of openings ahead of the writer. A block is plain if every subject got a case and nothing else changed. After a plain
 /// block, two blocks are decided at once. The second assumes that the first is plain too, and is decided again if it is not. The work ends
-/// at the last block, at a block that leaves room for other users, or at a block that fails.
+/// at the last block, at a block that yields to other users, or at a block that fails.
 /// </summary>
 internal sealed class BlocksAhead : IAsyncDisposable
 {
     // enough blocks to keep working while a large commit waits for the disk
-    private const int Most = 16;
+    private const int MostBlocks = 16;
 
-    private readonly Channel<OpeningBlock> decided = Channel.CreateBounded<OpeningBlock>(Most);
+    private readonly Channel<OpeningBlock> decidedBlocks = Channel.CreateBounded<OpeningBlock>(MostBlocks);
     private readonly string procedure;
     private readonly Func<OpeningPlan?, Task<OpeningPlan>> plan;
     private readonly Func<OpeningPlan, Preceding, Task<OpeningBlock>> decide;
@@ -47,7 +47,9 @@ internal sealed class BlocksAhead : IAsyncDisposable
         ILogger log
     )
     {
-        (this.procedure, this.plan, this.decide) = (procedure, plan, decide);
+        this.procedure = procedure;
+        this.plan = plan;
+        this.decide = decide;
         this.log = log;
         deciding = Task.Run(() => DecideAsync(after));
     }
@@ -58,17 +60,18 @@ internal sealed class BlocksAhead : IAsyncDisposable
     /// <returns>null if the block must be decided inside its commit</returns>
     public async Task<OpeningBlock?> TakeAsync()
     {
-        var block = await decided.Reader.WaitToReadAsync() && decided.Reader.TryRead(out var first) ? first : null;
+        var block =
+            await decidedBlocks.Reader.WaitToReadAsync() && decidedBlocks.Reader.TryRead(out var first) ? first : null;
         IsOver = block is null || IsLast(block.Plan);
         return block;
     }
 
     /// <summary>Returns the next block without taking it, or null if none arrives in time.</summary>
-    public async Task<OpeningBlock?> PeekAsync(TimeSpan patience)
+    public async Task<OpeningBlock?> PeekAsync(TimeSpan timeout)
     {
-        if (decided.Reader.Count == 0)
-            await Task.WhenAny(decided.Reader.WaitToReadAsync().AsTask(), Task.Delay(patience));
-        return decided.Reader.TryPeek(out var block) ? block : null;
+        if (decidedBlocks.Reader.Count == 0)
+            await Task.WhenAny(decidedBlocks.Reader.WaitToReadAsync().AsTask(), Task.Delay(timeout));
+        return decidedBlocks.Reader.TryPeek(out var block) ? block : null;
     }
 
     /// <summary>Records that this many more blocks are committed and readable by everybody.</summary>
@@ -76,7 +79,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        decided.Writer.TryComplete();
+        decidedBlocks.Writer.TryComplete();
         await deciding;
     }
 
@@ -84,9 +87,9 @@ internal sealed class BlocksAhead : IAsyncDisposable
 
     private async Task DecideAsync(OpeningPlan? after)
     {
-        var unread = new List<Unwritten>();
+        var uncommitted = new List<Unwritten>();
         var last = default(OpeningBlock);
-        Begun? first = null,
+        PendingBlock? first = null,
             second = null;
         try
         {
@@ -96,11 +99,12 @@ internal sealed class BlocksAhead : IAsyncDisposable
                 if (last is { IsPlain: true } && !IsLast(first.Plan))
                     second = Begin(await plan(first.Plan), first);
                 last = await first.Block;
-                unread.Add(last.Unwritten);
-                await decided.Writer.WriteAsync(last);
+                uncommitted.Add(last.Unwritten);
+                await decidedBlocks.Writer.WriteAsync(last);
                 if (!last.IsPlain)
-                    await EndAsync(second);
-                (first, second) = (last.IsPlain ? second : null, null);
+                    await DiscardAsync(second);
+                first = last.IsPlain ? second : null;
+                second = null;
             }
         }
 #pragma warning disable CA1031 // the block is decided again inside its commit, where a fault ends the launch's round
@@ -110,27 +114,30 @@ internal sealed class BlocksAhead : IAsyncDisposable
             // these say that the block needs what is still being written, or that nobody wants more blocks
             if (fault is not (AskedTooEarly or ChannelClosedException or OperationCanceledException))
                 log.LogWarning(fault, "Cases of {Procedure} could not be decided ahead of their commit.", procedure);
-            await EndAsync(first);
-            await EndAsync(second);
+            await DiscardAsync(first);
+            await DiscardAsync(second);
         }
-        decided.Writer.TryComplete();
+        decidedBlocks.Writer.TryComplete();
 
-        Begun Begin(OpeningPlan next, Begun? beside)
+        PendingBlock Begin(OpeningPlan next, PendingBlock? parallelBlock)
         {
-            unread.RemoveRange(0, Interlocked.Exchange(ref committed, 0));
-            Unwritten[] parts = beside is null ? [.. unread] : [.. unread, beside.IfPlain];
+            uncommitted.RemoveRange(0, Interlocked.Exchange(ref committed, 0));
+            Unwritten[] parts = parallelBlock is null ? [.. uncommitted] : [.. uncommitted, parallelBlock.IfPlain];
             return new(
                 next,
                 Unwritten.Of(procedure, next.Openings),
-                decide(next, new(last?.Numbers, parts.Length > 0 ? Unwritten.Of(parts) : null, beside?.Plan.Size ?? 0))
+                decide(
+                    next,
+                    new(last?.Numbers, parts.Length > 0 ? Unwritten.Of(parts) : null, parallelBlock?.Plan.Size ?? 0)
+                )
             );
         }
     }
 
     /// <summary>Waits for a block that is no longer needed, and ignores its errors.</summary>
-    private static async Task EndAsync(Begun? begun) =>
-        await (begun?.Block ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    private static async Task DiscardAsync(PendingBlock? pending) =>
+        await (pending?.Block ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     /// <param name="IfPlain">what the block changes if it turns out to be plain</param>
-    private sealed record Begun(OpeningPlan Plan, Unwritten IfPlain, Task<OpeningBlock> Block);
+    private sealed record PendingBlock(OpeningPlan Plan, Unwritten IfPlain, Task<OpeningBlock> Block);
 }

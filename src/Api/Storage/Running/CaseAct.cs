@@ -7,7 +7,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>
-/// One try of one act: commands to one case or to several, in one transaction. Each command finds what those before it
+/// One attempt at a transaction: commands to one case or to several. Each command finds what those before it
 /// have written. The rows of the last one go with the commit, so a single command needs one round trip to write.
 /// </summary>
 internal sealed class CaseAct(ITransaction transaction, StepPlanner planner, ActTries tries)
@@ -52,8 +52,11 @@ internal sealed class CaseAct(ITransaction transaction, StepPlanner planner, Act
             await AuditLog.LockAsync(transaction);
         if (await tries.Sent.HasArrivedAsync(transaction))
             return tries.Sent.Results;
-        if ((isAlone || tries.HasLostRace) && await RepeatedRequests.FindAsync(transaction, idempotency) is { } before)
-            return [before];
+        if (
+            (isAlone || tries.HasLostRace)
+            && await RepeatedRequests.FindAsync(transaction, idempotency) is { } earlierAnswer
+        )
+            return [earlierAnswer];
 
         var answer = await script(this);
 
@@ -73,8 +76,8 @@ internal sealed class CaseAct(ITransaction transaction, StepPlanner planner, Act
             await transaction.CommitAsync(unsent);
         return tries.Sent.Results;
 
-        ImmutableArray<RunResult> WithoutCommit(ImmutableArray<RunResult> instead) =>
-            isAlone ? throw new RolledBack(instead) : instead;
+        ImmutableArray<RunResult> WithoutCommit(ImmutableArray<RunResult> answers) =>
+            isAlone ? throw new RolledBack(answers) : answers;
     }
 
 #pragma warning disable CA1064, CA1710 // CaseRunner catches it at once

@@ -2,11 +2,12 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.FactLoading;
 using Procedures.Api.Storage.History;
 using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>Gives one command each to many cases. Their facts are read together, and they share a commit.</summary>
+/// <summary>Runs one command each on many cases. Their facts are read together, and they share a commit.</summary>
 internal sealed class CaseBlocks(
     IDatabase database,
     EntryRows entryRows,
@@ -23,7 +24,12 @@ internal sealed class CaseBlocks(
     {
         var sent = new SentCommit();
         return database.RetryAsync(
-            () => database.RunAsync(session => BlockAsync(session, commands, null, sent), alone: false, cancel),
+            () =>
+                database.RunAsync(
+                    transaction => RunBlockAsync(transaction, commands, null, sent),
+                    alone: false,
+                    cancel
+                ),
             cancel,
             lost: sent.Forget
         );
@@ -40,60 +46,53 @@ internal sealed class CaseBlocks(
         var sent = new SentCommit();
         try
         {
-            return (
-                await database.RetryAsync(
-                    () =>
-                        database.RunAsync(
-                            session => BlockAsync(session, commands, unwritten = new Unwritten(papers), sent),
-                            alone: false,
-                            cancel
-                        ),
-                    cancel,
-                    lost: sent.Forget
-                ),
-                unwritten.Papers
+            var results = await database.RetryAsync(
+                () =>
+                    database.RunAsync(
+                        transaction => RunBlockAsync(transaction, commands, unwritten = new Unwritten(papers), sent),
+                        alone: false,
+                        cancel
+                    ),
+                cancel,
+                lost: sent.Forget
             );
+            return (results, unwritten.Papers);
         }
         catch (LostRaceException)
         {
-            // two commands want the same thing without knowing of each other, so they must run one by one
+            // two commands have written the same unique key, so they must run one by one
             return ([], []);
         }
     }
 
     /// <param name="unwritten">set if the commands are ordered: the block then ends before the first command that needs the block's changes
     /// or cannot share a commit. Null if the commands are independent</param>
-    private async Task<ImmutableArray<RunResult>> BlockAsync(
-        ITransaction session,
+    private async Task<ImmutableArray<RunResult>> RunBlockAsync(
+        ITransaction transaction,
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         Unwritten? unwritten,
         SentCommit sent
     )
     {
-        if (await sent.HasArrivedAsync(session))
+        if (await sent.HasArrivedAsync(transaction))
             return sent.Results;
-        var stored = new Dictionary<CaseId, (CaseState? State, string UnitPath, byte[] Head)>();
-        long version = 0;
-        await session.ReadAsync([.. StepStatements.ReadCases.Of(commands.Select(command => command.Case), row =>
-            {
-                stored[row.Case(5)] = (StoredCases.StateOf(row, 0), row.Text(2), row.Bytes(3));
-                version = row.Long(4);
-            })]);
-        var cases = commands.Select(command => stored.GetValueOrDefault(command.Case)).ToArray();
-        var current = await referenceData.AtAsync(version, session.ReadAsync);
+        var (cases, version) = await ReadCasesAsync(transaction, commands);
+        var current = await referenceData.AtAsync(version, transaction.ReadAsync);
         var now = clock.Now;
-        var known = new Dictionary<FactKey, object?>();
-        var ahead = new FactsAhead(session.ReadAsync, now, known);
+        var knownFacts = new Dictionary<FactKey, object?>();
+        var prefetcher = new FactsAhead(transaction.ReadAsync, now, knownFacts);
         var results = ImmutableArray.CreateBuilder<RunResult>(commands.Count);
-        var written = new List<Task<StepRows>>(commands.Count);
+        var pendingRows = new List<Task<StepRows>>(commands.Count);
         Asker AskerOf(CaseState @case) => Asker.Of(@case, current.Directory, now.Day);
-        AskedAt? AskedOf(int place) =>
-            commands[place].Command is CompleteWorkItem done ? AskedAt.Of(cases[place].State, done.WorkItem) : null;
-        for (var at = 0; at < commands.Count; at++)
+        AskedAt? PointOf(int commandIndex) =>
+            commands[commandIndex].Command is CompleteWorkItem done
+                ? AskedAt.Of(cases[commandIndex].State, done.WorkItem)
+                : null;
+        for (var position = 0; position < commands.Count; position++)
         {
-            var (id, command) = commands[at];
-            var (before, unitPath, head) = cases[at];
-            var asked = AskedOf(at);
+            var (id, command) = commands[position];
+            var (before, unitPath, head) = cases[position];
+            var point = PointOf(position);
             if (unwritten is not null && (before is null || unwritten.Has(id)))
                 break;
             // the case has closed in the meantime: it has no stored state and no work left
@@ -102,45 +101,30 @@ internal sealed class CaseBlocks(
                 results.Add(new RunResult.NotFound());
                 continue;
             }
-            var definition = current.Definitions.Find(before.DefinitionVersion)
-                ?? throw new KeyNotFoundException(
-                    $"There is no version {before.DefinitionVersion} of {before.Procedure}."
-                );
-            var loader = new FactLoader(session.ReadAsync, now)
+            var definition = Deciding.VersionOf(before, before.DefinitionVersion, current.Definitions);
+            var loader = new FactLoader(transaction.ReadAsync, now)
             {
                 Case = id,
-                Known = known,
+                Known = knownFacts,
                 Unwritten = unwritten,
             };
-            Decision decision;
-            try
-            {
-                var facts = asked is { } alike
-                    ? ahead.Give(alike, AskerOf(before), current.Facts(), unwritten)
-                    : loader.Knowing(current.Facts());
-                decision = await Deciding.DecideAsync(
-                    before,
-                    definition,
-                    facts,
-                    command,
-                    now,
-                    current,
-                    loader,
-                    session.ReadAsync
-                );
-            }
-            catch (AskedTooEarly)
-            {
+
+            var facts = point is { } knownPoint
+                ? prefetcher.Give(knownPoint, AskerOf(before), current.Facts(), unwritten)
+                : loader.Knowing(current.Facts());
+            if (
+                await TryDecideAsync(transaction, before, definition, facts, command, now, current, loader)
+                is not { } decision
+            )
                 break;
-            }
-            if (asked is { } step)
-                await ahead.LearnAsync(
-                    step,
+            if (point is { } currentPoint)
+                await prefetcher.LearnAsync(
+                    currentPoint,
                     AskerOf(before),
                     loader.Asked,
                     Enumerable
-                        .Range(at + 1, commands.Count - at - 1)
-                        .Where(index => AskedOf(index) == step)
+                        .Range(position + 1, commands.Count - position - 1)
+                        .Where(index => PointOf(index) == currentPoint)
                         .Select(index => AskerOf(cases[index].State!))
                 );
             if (decision is Refused refused)
@@ -150,30 +134,34 @@ internal sealed class CaseBlocks(
             }
             var accepted = (Accepted)decision;
             var joined = AnswerAlike.After(accepted, definition, command.By);
-            if (
-                unwritten is not null
-                && (
-                    StepPlanner.ReachesFurther(accepted)
-                    || !joined.IsEmpty
-                    || !StepRows.Identities(accepted, definition, settings.SubjectKey).IsEmpty
-                )
-            )
+            if (unwritten is not null && (!joined.IsEmpty || NeedsOwnCommit(accepted, definition)))
                 break;
             if (!accepted.Events.IsEmpty)
             {
-                var seen = current;
-                Task<StepRows> MakeAsync() =>
-                    entryRows.OfAsync(before, accepted, command, definition, seen, loader, now, unitPath, head, null);
+                var snapshot = current;
+                Task<StepRows> BuildRowsAsync() =>
+                    entryRows.OfAsync(
+                        before,
+                        accepted,
+                        command,
+                        definition,
+                        snapshot,
+                        loader,
+                        now,
+                        unitPath,
+                        head,
+                        null
+                    );
                 // register rows must read the register's history right now; all other rows are built in parallel with the next decision
                 if (accepted.Events.Any(@event => @event is RegisterChanged))
                 {
-                    var rows = await MakeAsync();
+                    var rows = await BuildRowsAsync();
                     if (rows.Tree is { } tree)
                         current = current with { Directory = tree };
-                    written.Add(Task.FromResult(rows));
+                    pendingRows.Add(Task.FromResult(rows));
                 }
                 else
-                    written.Add(Task.Run(MakeAsync));
+                    pendingRows.Add(Task.Run(BuildRowsAsync));
                 unwritten?.Add(accepted);
             }
             results.Add(
@@ -184,10 +172,64 @@ internal sealed class CaseBlocks(
                 }
             );
         }
-        var steps = await Task.WhenAll(written);
+        var steps = await Task.WhenAll(pendingRows);
         sent.Remember(results, steps.LastOrDefault()?.Head);
         if (steps.Length > 0)
-            await session.CommitAsync(OrdinarySteps.OfBlock(steps));
+            await transaction.CommitAsync(OrdinarySteps.OfBlock(steps));
         return sent.Results;
     }
+
+    /// <returns>the case of each command, and the version of the reference data</returns>
+    private static async Task<(StoredCase[] Cases, long Version)> ReadCasesAsync(
+        ITransaction transaction,
+        IReadOnlyList<(CaseId Case, Command Command)> commands
+    )
+    {
+        var stored = new Dictionary<CaseId, StoredCase>();
+        long version = 0;
+        await transaction.ReadAsync([.. StepStatements.ReadCases.Of(commands.Select(command => command.Case), Add)]);
+        return ([.. commands.Select(command => stored.GetValueOrDefault(command.Case))], version);
+
+        void Add(Row row)
+        {
+            stored[row.Case(5)] = new(StoredCases.StateOf(row, 0), row.Text(2), row.Bytes(3));
+            version = row.Long(4);
+        }
+    }
+
+    /// <returns>null if the command needs a fact that this block has changed but not written yet</returns>
+    private static async Task<Decision?> TryDecideAsync(
+        ITransaction transaction,
+        CaseState @case,
+        Definition definition,
+        Facts facts,
+        Command command,
+        Instant now,
+        ReferenceData current,
+        FactLoader loader
+    )
+    {
+        try
+        {
+            return await Deciding.DecideAsync(
+                @case,
+                definition,
+                facts,
+                command,
+                now,
+                current,
+                loader,
+                transaction.ReadAsync
+            );
+        }
+        catch (AskedTooEarly)
+        {
+            return null;
+        }
+    }
+
+    private bool NeedsOwnCommit(Accepted accepted, Definition definition) =>
+        StepPlanner.ReachesFurther(accepted) || !StepRows.Identities(accepted, definition, settings.SubjectKey).IsEmpty;
+
+    private readonly record struct StoredCase(CaseState? State, string UnitPath, byte[] Head);
 }

@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Running;
 public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceData, CaseClock clock)
 {
     /// <summary>Below this number of rows, one thread is faster than several.</summary>
-    private const int Few = 60;
+    private const int ParallelThreshold = 60;
 
     /// <summary>Returns why a command would be refused now, or null. A page calls this before it asks for confirmation.</summary>
     public async Task<Refusal?> RefusalOfAsync(CaseState @case, Command command, CancellationToken cancel = default) =>
@@ -57,7 +57,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         );
     }
 
-    /// <summary>What a work item offers now.</summary>
+    /// <summary>What a task offers now.</summary>
     /// <param name="typed">the form's current content; conditions and the vote's day depend on it</param>
     public async Task<Offer> OfferAsync(
         CaseState @case,
@@ -84,7 +84,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     /// <summary>Completes a partly filled form with examples.</summary>
     public async Task<JsonElement> FillByExampleAsync(
         CaseState @case,
-        CompleteWorkItem begun,
+        CompleteWorkItem partlyFilled,
         CancellationToken cancel = default
     )
     {
@@ -92,8 +92,8 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         var filled = await EvaluateAsync(
             current,
             @case.Id,
-            begun.By,
-            facts => OfferWork.FillByExample(@case, VersionOf(@case, current), facts, begun, clock.Now),
+            partlyFilled.By,
+            facts => OfferWork.FillByExample(@case, VersionOf(@case, current), facts, partlyFilled, clock.Now),
             cancel
         );
         return ((OfferedExample)filled).Form;
@@ -164,8 +164,8 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         var found = new List<WaitingVote>(votes.Count);
         foreach (var (@case, item) in votes)
         {
-            OfferResult Evaluate(Facts known) =>
-                WaitingVote.Look(@case, VersionOf(@case, current), known, item.Id, clock.Now);
+            OfferResult Evaluate(Facts knownFacts) =>
+                WaitingVote.Look(@case, VersionOf(@case, current), knownFacts, item.Id, clock.Now);
             found.Add((WaitingVote)await EvaluateAsync(current, @case.Id, Actor.Clock, Evaluate, default, facts));
         }
         return found;
@@ -209,49 +209,49 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         var facts = current.Facts();
         var results = new OfferResult[rows.Count];
         facts.SkipsExamples = !withExamples;
-        foreach (var alike in Enumerable.Range(0, rows.Count).GroupBy(at => rows[at].At))
+        foreach (var similarRows in Enumerable.Range(0, rows.Count).GroupBy(index => rows[index].At))
         {
-            var first = rows[alike.First()];
-            var others = alike.Skip(1).ToArray();
-            var asked = new List<FactKey>();
-            results[alike.First()] = await EvaluateAsync(
+            var first = rows[similarRows.First()];
+            var others = similarRows.Skip(1).ToArray();
+            var requestedKeys = new List<FactKey>();
+            results[similarRows.First()] = await EvaluateAsync(
                 current,
                 first.Case.Id,
                 first.By,
                 first.Evaluate,
                 cancel,
                 facts,
-                asked
+                requestedKeys
             );
             if (others.Length == 0)
                 continue;
             if (first.At is { } step)
             {
                 // the facts that the first row needed are already loaded
-                var known = asked.Distinct().ToDictionary(key => key, _ => (object?)null);
+                var knownFacts = requestedKeys.Distinct().ToDictionary(key => key, _ => (object?)null);
                 Asker AskerOf(CaseState @case) => Asker.Of(@case, current.Directory, clock.Today);
-                await new FactsAhead(queries => database.ReadAsync(cancel, queries), clock.Now, known).LearnAsync(
+                await new FactsAhead(queries => database.ReadAsync(cancel, queries), clock.Now, knownFacts).LearnAsync(
                     step,
                     AskerOf(first.Case),
-                    asked,
-                    others.Select(at => AskerOf(rows[at].Case))
+                    requestedKeys,
+                    others.Select(index => AskerOf(rows[index].Case))
                 );
-                foreach (var (key, value) in known.Where(fact => !asked.Contains(fact.Key)))
+                foreach (var (key, value) in knownFacts.Where(fact => !requestedKeys.Contains(fact.Key)))
                 {
                     facts.Add(key, value);
                     PageFacts.Keep(key, value);
                 }
             }
-            if (others.Length >= Few)
-                others.AsParallel().ForAll(at => results[at] = rows[at].Evaluate(facts));
+            if (others.Length >= ParallelThreshold)
+                others.AsParallel().ForAll(index => results[index] = rows[index].Evaluate(facts));
             else
-                Array.ForEach(others, at => results[at] = rows[at].Evaluate(facts));
-            foreach (var at in others.Where(at => results[at] is OfferNeeds))
-                results[at] = await EvaluateAsync(
+                Array.ForEach(others, index => results[index] = rows[index].Evaluate(facts));
+            foreach (var index in others.Where(index => results[index] is OfferNeeds))
+                results[index] = await EvaluateAsync(
                     current,
-                    rows[at].Case.Id,
-                    rows[at].By,
-                    rows[at].Evaluate,
+                    rows[index].Case.Id,
+                    rows[index].By,
+                    rows[index].Evaluate,
                     cancel,
                     facts
                 );
@@ -273,13 +273,13 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
     {
         var current = await referenceData.RefreshAsync(cancel);
         var now = clock.Now;
-        var known = new Dictionary<FactKey, object?>();
+        var knownFacts = new Dictionary<FactKey, object?>();
         Task ReadAsync(Query[] queries) => database.ReadAsync(cancel, queries);
         var decisions = new List<Decision>(commands.Count);
         foreach (var (@case, command) in commands)
         {
             var definition = Deciding.DefinitionFor(command, @case, current.Definitions);
-            var loader = new FactLoader(ReadAsync, now) { Case = @case.Id, Known = known };
+            var loader = new FactLoader(ReadAsync, now) { Case = @case.Id, Known = knownFacts };
             decisions.Add(
                 await Deciding.DecideAsync(
                     @case,
@@ -296,7 +296,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         return decisions;
     }
 
-    /// <summary>Returns the drawing's interrupt that matches a withdrawal, a move or an event, and what its fields offer.</summary>
+    /// <summary>Returns the workflow's interrupt that matches a withdrawal, a move or an event, and what its fields offer.</summary>
     public async Task<OfferedInterrupt> OfferInterruptAsync(
         CaseState @case,
         InterruptCommand command,
@@ -378,23 +378,23 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
         current.Definitions.Find(@case.DefinitionVersion)
         ?? throw new KeyNotFoundException($"There is no version {@case.DefinitionVersion}.");
 
-    /// <param name="known">the facts that other evaluations have already loaded</param>
-    /// <param name="asked">receives the keys of the facts that this evaluation had to load</param>
+    /// <param name="knownFacts">the facts that other evaluations have already loaded</param>
+    /// <param name="requestedKeys">receives the keys of the facts that this evaluation had to load</param>
     private async Task<OfferResult> EvaluateAsync(
         ReferenceData current,
         CaseId @case,
         Actor by,
-        Func<Facts, OfferResult> look,
+        Func<Facts, OfferResult> evaluate,
         CancellationToken cancel,
-        Facts? known = null,
-        List<FactKey>? asked = null
+        Facts? knownFacts = null,
+        List<FactKey>? requestedKeys = null
     )
     {
-        var facts = known ?? PageFacts.AddTo(current.Facts());
+        var facts = knownFacts ?? PageFacts.AddTo(current.Facts());
         FactLoader? loader = null;
         while (true)
         {
-            if (look(facts) is var result && result is not OfferNeeds needs)
+            if (evaluate(facts) is var result && result is not OfferNeeds needs)
                 return result;
             loader ??= new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now)
             {
@@ -402,7 +402,7 @@ public sealed class CaseDryRun(IDatabase database, ReferenceDataCache referenceD
                 Eyes = by.Person is { } person ? ReadScope.Of(person, current.Directory, clock.Today) : null,
             };
             await loader.AddAsync(facts, needs.Keys);
-            asked?.AddRange(needs.Keys);
+            requestedKeys?.AddRange(needs.Keys);
         }
     }
 

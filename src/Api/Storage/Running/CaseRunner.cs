@@ -9,18 +9,18 @@ namespace Procedures.Api.Storage.Running;
 /// <summary>Commands to several cases, and the other rows of the same act.</summary>
 public sealed record ManyCommands(IReadOnlyList<(CaseId Case, Command Command)> Commands, IReadOnlyList<Call> Calls);
 
-/// <summary>Gives a command to a case, inside a transaction that is already open.</summary>
+/// <summary>Runs a command on a case, inside a transaction that is already open.</summary>
 public delegate Task<RunResult> GiveCommand(CaseId id, Command command);
 
 /// <summary>
-/// Gives commands to cases, and writes all their effects in one commit. After a lost race it decides again from the new state. After a lost
+/// Runs commands on cases, and writes all their effects in one commit. After a lost race it decides again from the new state. After a lost
 /// connection it tries again. No caller gets an answer before the commit.
 /// </summary>
 public sealed class CaseRunner
 {
     /// <summary>The most commands in one commit. With this limit, others wait no longer than for a large step.</summary>
-    private const int MostTogether = 250;
-    private const int FewTogether = 8;
+    private const int LargestBlock = 250;
+    private const int SmallestBlock = 8;
 
     private readonly IDatabase database;
     private readonly OpeningPlanner openings;
@@ -44,7 +44,7 @@ public sealed class CaseRunner
     /// <summary>Called when a step may have changed posts or the tree. It re-routes open work, as after a change by hand.</summary>
     internal Func<Task>? TreeChanged { get; init; }
 
-    /// <summary>Gives a command to a case.</summary>
+    /// <summary>Runs a command on a case.</summary>
     public async Task<RunResult> HandleAsync(
         CaseId @case,
         Command command,
@@ -62,7 +62,7 @@ public sealed class CaseRunner
     }
 
     /// <summary>
-    /// Gives a command to a case and then one to each companion, all in one transaction. Each command sees the earlier ones' writes.
+    /// Runs a command on a case and then one on each companion, all in one transaction. Each command sees the earlier ones' writes.
     /// Nothing is written when the first is refused. A refused companion does not affect the others.
     /// </summary>
     /// <returns>the result of the first command and of each companion; no companion results if the first wrote nothing</returns>
@@ -75,10 +75,10 @@ public sealed class CaseRunner
     )
     {
         var tries = new ActTries { IsAlone = companions.Count > 0 };
-        var results = await CommitAsync(GiveAllAsync, tries, idempotency, cancel);
+        var results = await CommitAsync(RunCommandsAsync, tries, idempotency, cancel);
         return (results[0], results[1..]);
 
-        async Task<RunResult?> GiveAllAsync(CaseAct act)
+        async Task<RunResult?> RunCommandsAsync(CaseAct act)
         {
             var first = await act.GiveAsync(@case, command, idempotency);
             foreach (var companion in first is RunResult.Done { Wrote: true } ? companions : [])
@@ -88,7 +88,7 @@ public sealed class CaseRunner
     }
 
     /// <summary>Runs earlier commands and then the last one, in one transaction. Nothing is written when the last is refused.</summary>
-    /// <param name="before">gives the earlier commands, again after a lost race. It may refuse the whole act</param>
+    /// <param name="before">runs the earlier commands, again after a lost race. It may refuse the whole act</param>
     public async Task<RunResult> HandleAfterAsync(
         Func<GiveCommand, Task<Refusal?>> before,
         CaseId id,
@@ -96,10 +96,10 @@ public sealed class CaseRunner
         Idempotency? idempotency = null
     )
     {
-        var results = await CommitAsync(GiveAllAsync, new() { IsAlone = true }, idempotency, default);
+        var results = await CommitAsync(RunCommandsAsync, new() { IsAlone = true }, idempotency, default);
         return results[^1];
 
-        async Task<RunResult?> GiveAllAsync(CaseAct act)
+        async Task<RunResult?> RunCommandsAsync(CaseAct act)
         {
             if (await before((other, command) => act.GiveAsync(other, command)) is { } refusal)
                 return new RunResult.Refused(refusal);
@@ -107,14 +107,14 @@ public sealed class CaseRunner
         }
     }
 
-    /// <summary>Gives commands to several cases and writes further rows: all of it, or nothing when a command is refused.</summary>
+    /// <summary>Runs commands on several cases and writes further rows: all of it, or nothing when a command is refused.</summary>
     /// <param name="plan">runs inside the transaction while no other such act runs, and again after a lost race</param>
     public async Task<Refusal?> HandleAllAsync(Func<ITransaction, Task<ManyCommands>> plan)
     {
-        var results = await CommitAsync(GiveAllAsync, new() { IsAlone = true }, null, default);
+        var results = await CommitAsync(RunCommandsAsync, new() { IsAlone = true }, null, default);
         return results.OfType<RunResult.Refused>().FirstOrDefault()?.Refusal;
 
-        async Task<RunResult?> GiveAllAsync(CaseAct act)
+        async Task<RunResult?> RunCommandsAsync(CaseAct act)
         {
             var (commands, calls) = await plan(act.Transaction);
             foreach (var (@case, command) in commands)
@@ -127,26 +127,26 @@ public sealed class CaseRunner
         }
     }
 
-    /// <summary>Gives commands to several cases and writes further rows, in one transaction. A refused command does not affect the others.</summary>
-    /// <param name="script">gives the commands and returns the further rows. It runs again after a lost race</param>
+    /// <summary>Runs commands on several cases and writes further rows, in one transaction. A refused command does not affect the others.</summary>
+    /// <param name="script">runs the commands and returns the further rows. It runs again after a lost race</param>
     public Task HandleEachAsync(Func<ITransaction, GiveCommand, Task<IReadOnlyList<Call>>> script)
     {
-        return CommitAsync(GiveAllAsync, new() { IsAlone = true }, null, default);
+        return CommitAsync(RunCommandsAsync, new() { IsAlone = true }, null, default);
 
-        async Task<RunResult?> GiveAllAsync(CaseAct act)
+        async Task<RunResult?> RunCommandsAsync(CaseAct act)
         {
             act.Add(await script(act.Transaction, (id, command) => act.GiveAsync(id, command)));
             return null;
         }
     }
 
-    /// <summary>Gives one command each to many unrelated cases in one commit. A refusal does not affect the other cases.</summary>
+    /// <summary>Runs one command each on many unrelated cases in one commit. A refusal does not affect the other cases.</summary>
     public async Task<ImmutableArray<RunResult>> HandleManyAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         CancellationToken cancel = default
     ) => await FollowUpAsync(await blocks.UnrelatedAsync(commands, cancel), cancel);
 
-    /// <summary>Gives any number of commands in order. Each sees the changes of the earlier ones, as if it had its own commit.</summary>
+    /// <summary>Runs any number of commands in order. Each sees the changes of the earlier ones, as if it had its own commit. A refusal does not affect the others.</summary>
     public async Task<ImmutableArray<RunResult>> HandleInOrderAsync(
         IReadOnlyList<(CaseId Case, Command Command)> commands,
         CancellationToken cancel = default
@@ -154,19 +154,19 @@ public sealed class CaseRunner
     {
         var results = ImmutableArray.CreateBuilder<RunResult>(commands.Count);
         var papers = new HashSet<string>();
-        var size = MostTogether;
+        var size = LargestBlock;
         while (results.Count < commands.Count)
         {
             var next = commands.Skip(results.Count).Take(size).ToArray();
-            var (done, written) = await blocks.InOrderAsync(next, papers, cancel);
+            var (done, writtenPapers) = await blocks.InOrderAsync(next, papers, cancel);
             // a command that cannot share a commit gets its own
             if (done.IsEmpty)
                 results.Add(await HandleAsync(next[0].Case, next[0].Command, cancel: cancel));
             else
                 results.AddRange(await FollowUpAsync(done, cancel));
-            papers.UnionWith(written);
+            papers.UnionWith(writtenPapers);
             // shrink the next block, so that the cases left over are not read again and again
-            size = done.Length == next.Length ? MostTogether : Math.Clamp(done.Length * 2, FewTogether, MostTogether);
+            size = done.Length == next.Length ? LargestBlock : Math.Clamp(done.Length * 2, SmallestBlock, LargestBlock);
         }
         return results.MoveToImmutable();
     }
@@ -201,7 +201,7 @@ public sealed class CaseRunner
 
     /// <summary>
     /// Why opening the case would be refused now; null when it would open. It writes nothing and takes no number.
-    /// A need-to-know case in the way is not reported, so that no list shows who has one.
+    /// A restricted case in the way is not reported, so that no list shows who has one.
     /// </summary>
     public async Task<RunResult.Refused?> PreviewOpeningAsync(string procedure, OpenCase command)
     {
@@ -252,8 +252,8 @@ public sealed class CaseRunner
     )
     {
         var results = await database.RetryAsync(TryAsync, cancel, lost: tries.LoseRace);
-        if (tries.IsAlone && TreeChanged is { } follow)
-            await follow();
+        if (tries.IsAlone && TreeChanged is { } reroute)
+            await reroute();
         return await FollowUpAsync(results, cancel);
 
         async Task<ImmutableArray<RunResult>> TryAsync()
@@ -287,8 +287,8 @@ public sealed class CaseRunner
                 .Distinct()
         )
             await NotifyOfAttemptAsync(person, cancel);
-        foreach (var (joined, alike) in results.OfType<RunResult.Done>().SelectMany(done => done.Joined))
-            await HandleAsync(joined, alike, cancel: cancel);
+        foreach (var (joined, sameAnswer) in results.OfType<RunResult.Done>().SelectMany(done => done.Joined))
+            await HandleAsync(joined, sameAnswer, cancel: cancel);
         return results;
     }
 }

@@ -12,7 +12,7 @@ namespace Procedures.Api.Storage.Running;
 /// </summary>
 public sealed class DeadlineMoves(IDatabase database, CalendarStore store, CaseClock clock)
 {
-    private const int Block = 200;
+    private const int BlockSize = 200;
 
     /// <param name="reference">has the calendars to count with</param>
     /// <param name="organisation">null: the whole province</param>
@@ -26,7 +26,7 @@ public sealed class DeadlineMoves(IDatabase database, CalendarStore store, CaseC
     {
         var moves = await store.MovesAsync(organisation, day, reference, clock.Today, cancel);
         var computed = await store.ComputedDaysAsync(organisation, reference, clock.Today, cancel);
-        foreach (var block in computed.GroupBy(deadline => deadline.Case).Chunk(Block))
+        foreach (var block in computed.GroupBy(deadline => deadline.Case).Chunk(BlockSize))
         {
             var states = await StoredCases.ReadAsync(ReadAsync, block.Select(ofCase => ofCase.Key));
             foreach (var ofCase in block.Where(ofCase => states.ContainsKey(ofCase.Key)))

@@ -19,9 +19,12 @@ internal static class Deciding
             UndoMigration when @case.Migration is { } migration => migration.From,
             _ => @case.DefinitionVersion,
         };
-        return definitions.Find(version)
-            ?? throw new KeyNotFoundException($"There is no version {version} of {@case.Procedure}.");
+        return VersionOf(@case, version, definitions);
     }
+
+    public static Definition VersionOf(CaseState @case, string version, DefinitionBook definitions) =>
+        definitions.Find(version)
+        ?? throw new KeyNotFoundException($"There is no version {version} of {@case.Procedure}.");
 
     /// <summary>
     /// Decides a command. Every command reaches a case through here. If the caller names something that they may not know of, the engine
@@ -38,16 +41,16 @@ internal static class Deciding
         Func<Query[], Task> read
     )
     {
-        var seen = await CaseStore.WithoutAsync(@case, command, current, now, read);
-        var state = seen ?? @case;
-        // the case's dossier lists every paper that it knows, so other papers are removed from the drawing for this caller
+        var redacted = await CaseStore.WithoutAsync(@case, command, current, now, read);
+        var state = redacted ?? @case;
+        // the case's dossier lists every paper that it knows, so other papers are removed from the workflow for this caller
         if (!command.FitsIn(state))
             definition = definition with
             {
                 Dossier = [.. definition.Dossier.Where(line => state.Dossier.ContainsKey(line.Code))],
             };
         var decision = await DecideAsync(() => Engine.Decide(state, definition, facts, command, now), facts, loader);
-        return seen is not null && decision is Accepted ? Decision.Refuse(Refusals.NotFound) : decision;
+        return redacted is not null && decision is Accepted ? Decision.Refuse(Refusals.NotFound) : decision;
     }
 
     public static async Task<Decision> DecideAsync(Func<Decision> decide, Facts facts, FactLoader loader)

@@ -23,43 +23,62 @@ internal static class EffectRows
     {
         var effects = entry.Events.OfType<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray();
         var tree = directory;
-        var peopleGo = new List<(OrganisationId From, DateOnly On)>();
+        var dissolutions = new List<(OrganisationId From, DateOnly On)>();
         foreach (var effect in effects.OfType<TreeEffect>())
         {
             var change = effect.Change(TreeLook.Of(tree, now));
             tree = tree.With(change);
             foreach (var organisation in change.Organisations)
             {
-                foreach (var call in RegisterRows.Of(organisation))
-                    rows.Add(call);
+                rows.AddRange(RegisterRows.Of(organisation));
                 if (directory.Find(organisation.Id) is not null)
-                    foreach (
-                        var call in RegisterRows.Moving(
+                    rows.AddRange(
+                        RegisterRows.Moving(
                             directory.PathAt(organisation.Id, now.Day),
                             tree.PathAt(organisation.Id, now.Day)
                         )
-                    )
-                        rows.Add(call);
+                    );
             }
             foreach (var post in change.Posts)
                 rows.Add(RegisterRows.Of(post));
             foreach (var seat in change.Seats)
                 rows.Add(RegisterRows.Of(seat));
             if (change.PeopleGoTo is not null)
-                peopleGo.Add((effect.Organisation!.Value, effect.From));
+                dissolutions.Add((effect.Organisation!.Value, effect.From));
         }
         foreach (var ofPerson in effects.OfType<MemberEffect>().GroupBy(effect => effect.Of ?? after.Subject.Person))
             if (ofPerson.Key is { } person)
                 rows.AddRegister(after, entry, person, ofPerson, await loader.HistoryAsync(person), tree, now);
-        // the open cases of a member who moves follow that member
-        foreach (
-            var moved in effects
-                .OfType<MemberEffect>()
-                .Where(effect => effect is MovedToCell or MovedIn)
-                .Select(effect => effect.Of ?? after.Subject.Person)
-                .OfType<PersonId>()
-                .Distinct()
-        )
+        RerouteMovedMembers(rows, effects.OfType<MemberEffect>(), after);
+        foreach (var (from, on) in dissolutions)
+            rows.AddRange(
+                await RegisterRows.FollowingAsync(
+                    loader,
+                    from,
+                    on,
+                    tree,
+                    now,
+                    MemberRow.CauseOf(after.Id, entry.Number)
+                )
+            );
+        foreach (var effect in effects.OfType<RecordEffect>())
+            rows.Add(AddingRecord(effect, after, entry, tree, now));
+        if (tree == directory)
+            return;
+        rows.Add(ReferenceDataCache.MoveVersion.With());
+        foreach (var change in RoutingChange.Between(directory, now.Day, tree, now.Day))
+            rows.Add(ReroutingStore.Adding(change));
+        rows.Tree = tree;
+    }
+
+    /// <summary>The open cases of a member who moves follow that member.</summary>
+    private static void RerouteMovedMembers(StepRows rows, IEnumerable<MemberEffect> effects, CaseState after)
+    {
+        var members = effects
+            .Where(effect => effect is MovedToCell or MovedIn)
+            .Select(effect => effect.Of ?? after.Subject.Person)
+            .OfType<PersonId>();
+        foreach (var moved in members.Distinct())
             rows.Add(
                 ReroutingStore.Adding(
                     new RoutingChange(
@@ -73,33 +92,13 @@ internal static class EffectRows
                     )
                 )
             );
-        foreach (var (from, on) in peopleGo)
-        foreach (
-            var call in await RegisterRows.FollowingAsync(
-                loader,
-                from,
-                on,
-                tree,
-                now,
-                StepRows.CauseOf(after.Id, entry.Number)
-            )
-        )
-            rows.Add(call);
-        foreach (var effect in effects.OfType<RecordEffect>())
-            rows.Add(Note(effect, after, entry, tree, now));
-        if (tree == directory)
-            return;
-        rows.Add(ReferenceDataCache.MoveVersion.With());
-        foreach (var change in RoutingChange.Between(directory, now.Day, tree, now.Day))
-            rows.Add(ReroutingStore.Adding(change));
-        rows.Tree = tree;
     }
 
     /// <summary>Checks whether the entry changes the tree, which every host caches. Such an entry is decided and written alone.</summary>
     public static bool ChangesTree(ImmutableArray<CaseEvent> events) =>
         events.OfType<RegisterChanged>().Any(changed => changed.Effects.Any(effect => effect is TreeEffect));
 
-    private static Call Note(
+    private static Call AddingRecord(
         RecordEffect effect,
         CaseState after,
         CaseEntry entry,
@@ -108,16 +107,16 @@ internal static class EffectRows
     )
     {
         var row = effect.Row;
-        var at = effect.Organisation ?? after.Subject.Facts.Cell ?? after.Organisation;
+        var place = effect.Organisation ?? after.Subject.Facts.Cell ?? after.Organisation;
         return StepStatements.AddRecord.With(
             row.Kind,
             Concealed.PersonOf(row.Kind, effect.Organisation is null ? effect.Of : null),
             effect.Organisation,
-            tree.Find(at) is null ? "/" : tree.PathAt(at, now.Day),
+            tree.Find(place) is null ? "/" : tree.PathAt(place, now.Day),
             row.From,
             row.To,
             now,
-            StepRows.CauseOf(after.Id, entry.Number),
+            MemberRow.CauseOf(after.Id, entry.Number),
             row.State,
             effect.Replaced is > 0 ? effect.Replaced : null,
             Concealed.DataOf(row.Kind, row.Data.GetRawText())

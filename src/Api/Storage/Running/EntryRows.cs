@@ -26,12 +26,12 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
         byte[] head,
         Idempotency? idempotency,
         byte[]? subjectKey = null,
-        bool another = false,
+        bool isNamesake = false,
         byte[]? occasionKey = null
     )
     {
         var after = accepted.State;
-        var on = accepted.Events.Only<WorkItemCompleted>().LastOrDefault()?.On ?? now.Day;
+        var eventDate = accepted.Events.Only<WorkItemCompleted>().LastOrDefault()?.On ?? now.Day;
         var entry = new CaseEntry(
             after.Version,
             now,
@@ -39,7 +39,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
             command.By.Name,
             command.By.Role,
             command.By.Organisation,
-            on,
+            eventDate,
             accepted.Events
         );
         var moved = before is null || before.Organisation != after.Organisation;
@@ -48,7 +48,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
         rows.AddEntry(after.Id, entry, head, isSecret: after.Class.IsNeedToKnow());
         rows.AddCase(before, after, path, moved);
         rows.AddProjected(after, entry, Projection.Of(before, after, entry, definition, path, moved), clock.Real);
-        // Where a procedure is off, a running case mails only what people do in it.
+        // Where a procedure is off, a running case emails only what people do in it.
         var isByClock = before is not null && command.By.Person is null;
         if (isByClock && !current.InUse.At(after.Procedure, after.Organisation, now.Day))
             rows.Add(StepStatements.OutdateRemindersAndNotices.With(after.Id, entry.Number));
@@ -58,7 +58,7 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
             before?.IsClosed == true && !after.IsClosed && definition.Start.Single && after.Occasion is null
                 ? SubjectKeys.Of(after.Subject, settings.SubjectKey)
                 : subjectKey,
-            another
+            isNamesake
         );
         // nobody opens a second case under the corrected name
         if (HasCorrectedDetails(entry) && !after.IsClosed && definition.Start.Single && after.Occasion is null)
@@ -71,16 +71,14 @@ internal sealed class EntryRows(IDatabase database, SettingStore settings, CaseC
                 StepStatements.InsertOpening.With(after.Procedure, occasionKey, after.Id, after.Occasion?.Period?.Id)
             );
         foreach (var undone in entry.Events.Only<RegisterUndone>())
-        foreach (var call in await UndoRows.OfAsync(undone, after.Id, entry.Number, current.Directory, loader, now))
-            rows.Add(call);
+            rows.AddRange(await UndoRows.OfAsync(undone, after.Id, entry.Number, current.Directory, loader, now));
         if (entry.Events.Any(@event => @event is RegisterChanged))
             await EffectRows.AddAsync(rows, after, entry, current.Directory, loader, now);
-        foreach (
-            var call in SubCaseCalls
+        rows.AddRange(
+            SubCaseCalls
                 .OfSubCase(before, after, path, moved, current.Directory, now.Day)
                 .Concat(SubCaseCalls.OfCampaigns(before, after, entry, definition, current, now.Day))
-        )
-            rows.Add(call);
+        );
         foreach (var file in loader.Files)
             rows.Add(
                 StepStatements.LinkFile.With(

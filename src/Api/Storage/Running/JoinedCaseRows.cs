@@ -15,20 +15,21 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
     /// everything is decided again.
     /// </summary>
     public async Task<IReadOnlyList<Call>> TakenOverAsync(
-        ITransaction session,
-        PapersHandedOver handed,
+        ITransaction transaction,
+        PapersHandedOver handOver,
         TakeOverPapers command,
         ReferenceData current,
         Instant now
     ) =>
-        await BesideAsync(session, handed.To, command, current, now, null) is (Accepted, _, { } write)
-            ? (await write()).Calls
+        await DecideOtherCaseAsync(transaction, handOver.To, command, current, now, null)
+            is (Accepted, _, { } buildRows)
+            ? (await buildRows()).Calls
             : throw new LostRaceException();
 
     /// <summary>Gives a case's answer to the cases that have joined it, directly or through another case.</summary>
     /// <returns>the cases that depend on this commit's changes, such as the next paper number. They are answered later, one by one</returns>
     public async Task<ImmutableArray<(CaseId Case, AnswerAlike Command)>> AnswerJoinedAsync(
-        ITransaction session,
+        ITransaction transaction,
         Accepted answered,
         Definition definition,
         Actor by,
@@ -54,20 +55,19 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
             {
                 // skip a case that has closed or got its own answer in the meantime; a case that refuses stays with its current assignee
                 if (
-                    await BesideAsync(session, entry.Case, entry.Command, current, now, unwritten)
+                    await DecideOtherCaseAsync(transaction, entry.Case, entry.Command, current, now, unwritten)
                     is not
-                    (Accepted { Events.IsEmpty: false } alike, { } drawn, { } write)
+                    (Accepted { Events.IsEmpty: false } joinedDecision, { } joinedDefinition, { } buildRows)
                 )
                     continue;
-                if (!WritesOnlyItself(alike, drawn))
+                if (!WritesOnlyItself(joinedDecision, joinedDefinition))
                 {
                     later.Add(entry);
                     continue;
                 }
-                foreach (var call in (await write()).Calls)
-                    rows.Add(call);
-                unwritten.Add(alike);
-                foreach (var further in AnswerAlike.After(alike, drawn, by))
+                rows.AddRange((await buildRows()).Calls);
+                unwritten.Add(joinedDecision);
+                foreach (var further in AnswerAlike.After(joinedDecision, joinedDefinition, by))
                     next.Enqueue(further);
             }
             catch (AskedTooEarly)
@@ -84,8 +84,8 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
         && StepRows.Identities(accepted, definition, settings.SubjectKey).IsEmpty;
 
     /// <summary>Returns another case's decision on a command and a function that builds its rows, or null if that case is closed.</summary>
-    private async Task<(Decision Decision, Definition Definition, Func<Task<StepRows>>? Write)?> BesideAsync(
-        ITransaction session,
+    private async Task<(Decision Decision, Definition Definition, Func<Task<StepRows>>? Write)?> DecideOtherCaseAsync(
+        ITransaction transaction,
         CaseId id,
         Command command,
         ReferenceData current,
@@ -96,14 +96,14 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
         CaseState? before = null;
         var unitPath = "";
         var head = Array.Empty<byte>();
-        await session.ReadAsync(
+        await transaction.ReadAsync(
             new Query(StepStatements.ReadCase.With(id), row =>
                 (before, unitPath, head) = (StoredCases.StateOf(row, 0), row.Text(2), row.Bytes(3))
             )
         );
         if (before is null || current.Definitions.Find(before.DefinitionVersion) is not { } definition)
             return null;
-        var loader = new FactLoader(session.ReadAsync, now) { Case = id, Unwritten = unwritten };
+        var loader = new FactLoader(transaction.ReadAsync, now) { Case = id, Unwritten = unwritten };
         var decision = await Deciding.DecideAsync(
             before,
             definition,
@@ -112,7 +112,7 @@ internal sealed class JoinedCaseRows(EntryRows entryRows, SettingStore settings)
             now,
             current,
             loader,
-            session.ReadAsync
+            transaction.ReadAsync
         );
         return (
             decision,

@@ -16,32 +16,32 @@ internal sealed class OpeningBlock
         "update case_numbers set last = $3:int where prefix = $1:text and year = $2:int"
     );
 
-    private readonly Func<string, int, Task<int>> free;
-    private readonly Dictionary<string, CaseId> open = [];
+    private readonly Func<string, int, Task<int>> nextFreeNumber;
+    private readonly Dictionary<string, CaseId> openCases = [];
     private readonly Dictionary<CaseId, byte[]> keys = [];
     private readonly Dictionary<(string Prefix, int Year), (int First, int Next)> numbers = [];
     private readonly Dictionary<PersonId, List<MemberRow>> histories = [];
     private readonly byte[] key;
     private IReadOnlyList<Call> calls = [];
-    private readonly Preceding before;
-    private (string Prefix, int Year)? taken;
+    private readonly Preceding preceding;
+    private (string Prefix, int Year)? lastSeries;
 
     private OpeningBlock(
         Func<Query[], Task> read,
         OpeningPlan plan,
-        Func<string, int, Task<int>> free,
+        Func<string, int, Task<int>> nextFreeNumber,
         byte[] key,
         Instant now,
-        Preceding before
-    ) =>
-        (Plan, Now, this.free, this.key, this.before, Ahead) = (
-            plan,
-            now,
-            free,
-            key,
-            before,
-            new FactsAhead(read, now, Facts, histories)
-        );
+        Preceding preceding
+    )
+    {
+        Plan = plan;
+        Now = now;
+        this.nextFreeNumber = nextFreeNumber;
+        this.key = key;
+        this.preceding = preceding;
+        Ahead = new FactsAhead(read, now, Facts, histories);
+    }
 
     public OpeningPlan Plan { get; }
 
@@ -49,7 +49,7 @@ internal sealed class OpeningBlock
     public Instant Now { get; }
 
     /// <summary>The changes of earlier blocks that cannot be read yet; null if there are none.</summary>
-    public Unwritten? Earlier => before.Unread;
+    public Unwritten? Earlier => preceding.Unread;
     public long RegisterVersion { get; private set; }
     public Dictionary<FactKey, object?> Facts { get; } = [];
 
@@ -66,17 +66,17 @@ internal sealed class OpeningBlock
     /// <summary>Whether every subject got a case and nothing else changed.</summary>
     public bool IsPlain => Count == Plan.Size && Unwritten.IsOfCasesAlone;
 
-    /// <param name="free">returns the next unused number of a year</param>
+    /// <param name="nextFreeNumber">returns the next unused number of a year</param>
     public static async Task<OpeningBlock> ReadAsync(
         Func<Query[], Task> read,
-        Func<string, int, Task<int>> free,
+        Func<string, int, Task<int>> nextFreeNumber,
         OpeningPlan plan,
         byte[] key,
         Instant now,
-        Preceding before
+        Preceding preceding
     )
     {
-        var block = new OpeningBlock(read, plan, free, key, now, before);
+        var block = new OpeningBlock(read, plan, nextFreeNumber, key, now, preceding);
         await read([new Query(StepStatements.ReadRegisterVersion.With(), row => block.RegisterVersion = row.Long(0))]);
         foreach (
             var (fact, value) in await FactQueries.ReadAsync(
@@ -105,7 +105,7 @@ internal sealed class OpeningBlock
                     opening.Occasion is not null
                         ? StepStatements.ReadOpening.With(procedure, KeyOf(opening))
                         : StepStatements.ReadingOpenSubject(procedure, KeyOf(opening)),
-                    row => open[Convert.ToHexString(KeyOf(opening))] = row.Case(0)
+                    row => openCases[Convert.ToHexString(KeyOf(opening))] = row.Case(0)
                 )),
             ]);
 
@@ -118,25 +118,25 @@ internal sealed class OpeningBlock
     /// <summary>Returns the askers of the openings that follow this one.</summary>
     public IEnumerable<Asker> AskersAfter(OpenCase opening, OrganisationDirectory directory, DateOnly today) =>
         Plan
-            .Openings.SkipWhile(otherOpening => !ReferenceEquals(otherOpening, opening))
+            .Openings.SkipWhile(candidate => !ReferenceEquals(candidate, opening))
             .Skip(1)
             .Select(next => Asker.Of(next, directory, today));
 
     /// <summary>Returns the subject's open case: an earlier one, or one of this block.</summary>
     public CaseId? OtherThan(byte[] subjectKey) =>
-        open.TryGetValue(Convert.ToHexString(subjectKey), out var other) ? other : null;
+        openCases.TryGetValue(Convert.ToHexString(subjectKey), out var other) ? other : null;
 
     public async Task<int> TakeNumberAsync(string prefix, int year)
     {
-        taken = (prefix, year);
+        lastSeries = (prefix, year);
         if (!numbers.TryGetValue((prefix, year), out var number))
         {
             var first =
-                before.Beside
+                preceding.Beside
                 + (
-                    before.Numbers?.TryGetValue((prefix, year), out var written) == true
-                        ? written.Next
-                        : await free(prefix, year)
+                    preceding.Numbers?.TryGetValue((prefix, year), out var earlierRange) == true
+                        ? earlierRange.Next
+                        : await nextFreeNumber(prefix, year)
                 );
             numbers.Add((prefix, year), number = (first, first));
         }
@@ -146,9 +146,9 @@ internal sealed class OpeningBlock
     public void Opened(OpenCase opening)
     {
         Count++;
-        open[Convert.ToHexString(KeyOf(opening))] = opening.Id;
-        if (taken is { } used)
-            numbers[used] = (numbers[used].First, numbers[used].Next + 1);
+        openCases[Convert.ToHexString(KeyOf(opening))] = opening.Id;
+        if (lastSeries is { } series)
+            numbers[series] = (numbers[series].First, numbers[series].Next + 1);
     }
 
     /// <param name="calls">the rows to write besides the numbers</param>
@@ -159,7 +159,7 @@ internal sealed class OpeningBlock
         Facts.Clear();
         histories.Clear();
         keys.Clear();
-        open.Clear();
+        openCases.Clear();
         this.calls =
         [
             .. calls,
@@ -183,13 +183,13 @@ internal sealed class OpeningBlock
     /// Checks, inside the commit, that nothing has changed that the block read when it was decided. This locks its numbers, so others who
     /// open cases of the procedure must wait.
     /// </summary>
-    public async Task<bool> StandsAsync(ITransaction session)
+    public async Task<bool> StandsAsync(ITransaction transaction)
     {
         foreach (var ((prefix, year), (first, _)) in numbers)
-            if (await session.TakeNumbersAsync(prefix, year, 0) != first)
+            if (await transaction.TakeNumbersAsync(prefix, year, 0) != first)
                 return false;
         long version = 0;
-        await session.ReadAsync(new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)));
-        return numbers.Count > 0 && version == RegisterVersion && await Plan.StandsAsync(session.ReadAsync);
+        await transaction.ReadAsync(new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)));
+        return numbers.Count > 0 && version == RegisterVersion && await Plan.StandsAsync(transaction.ReadAsync);
     }
 }

@@ -8,26 +8,26 @@ namespace Procedures.Api.Storage.Running;
 /// block is written unchanged if that data is still the same. Otherwise it is decided again inside its own commit. If the database
 /// benefits, blocks share a commit until somebody else is waiting.
 /// </summary>
-/// <param name="next">returns the first plan, or the plan after a block. It is called in advance or inside the commit. The plan has no
+/// <param name="nextPlan">returns the first plan, or the plan after a block. It is called in advance or inside the commit. The plan has no
 /// openings when no subject is left</param>
 public sealed class OpeningLine<TPlan>(
     CaseRunner runner,
     IDatabase database,
     string procedure,
-    Func<Func<Query[], Task>, TPlan?, bool, Task<TPlan>> next,
+    Func<Func<Query[], Task>, TPlan?, bool, Task<TPlan>> nextPlan,
     ILogger log,
     CancellationToken cancel
 ) : IAsyncDisposable
     where TPlan : OpeningPlan
 {
     // a commit does not stay open for a block that takes longer to decide
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan LongestWait = TimeSpan.FromMilliseconds(50);
 
     private BlocksAhead? ahead;
     private TPlan? last;
 
     // almost no subject already has such a case, so this is checked only after a block could not be written as decided
-    private bool asks;
+    private bool checksExisting;
 
     // how many blocks in a row were written as decided and kept nobody waiting; that many may share the next commit
     private int undisturbed;
@@ -38,49 +38,47 @@ public sealed class OpeningLine<TPlan>(
     {
         if (ahead is { IsOver: true })
             await DisposeAsync();
-        var line = ahead ??= Begin(asks);
-        var decided = await line.TakeAsync();
+        var blocks = ahead ??= Begin(checksExisting);
+        var decided = await blocks.TakeAsync();
         if (decided is { Plan.Size: 0 })
             return null;
-        var waited = database.Waited;
+        var waitsBefore = database.Waited;
         var written = new List<OpeningBlock>();
-        var stood =
-            decided
-            == await runner.BlockOpener.OpenTogetherAsync(
-                procedure,
-                decided,
-                async read => await next(read, last, true),
-                CommitAsync,
-                cancel
-            );
-        (last, asks, undisturbed) = (
-            (TPlan)written[^1].Plan,
-            asks || !stood,
-            stood && database.Waited == waited ? undisturbed + written.Count : 0
+        var firstWritten = await runner.BlockOpener.OpenTogetherAsync(
+            procedure,
+            decided,
+            async read => await nextPlan(read, last, true),
+            CommitAsync,
+            cancel
         );
+        var wasStillValid = firstWritten == decided;
+        var wasUndisturbed = wasStillValid && database.Waited == waitsBefore;
+        last = (TPlan)written[^1].Plan;
+        checksExisting |= !wasStillValid;
+        undisturbed = wasUndisturbed ? undisturbed + written.Count : 0;
         // the blocks decided ahead are dropped if they rely on something unwritten, or are too large because somebody is waiting
-        if (stood && database.Waited == waited)
-            line.Committed(written.Count);
+        if (wasUndisturbed)
+            blocks.Committed(written.Count);
         else
             await DisposeAsync();
         return last.Size == 0 ? null : (written.Sum(block => block.Count), last);
 
-        async Task CommitAsync(ITransaction session, OpeningBlock first)
+        async Task CommitAsync(ITransaction transaction, OpeningBlock first)
         {
             written = [first];
             var most = first == decided && !first.Plan.LeavesRoom ? Math.Min(undisturbed, database.BlocksInCommit) : 1;
             while (written.Count < most)
             {
-                await written[^1].WriteAsync(session.WriteAsync);
+                await written[^1].WriteAsync(transaction.WriteAsync);
                 if (
-                    database.Waited != waited
-                    || await line.PeekAsync(Patience) is not { Plan.Size: > 0 } following
-                    || !await following.StandsAsync(session)
+                    database.Waited != waitsBefore
+                    || await blocks.PeekAsync(LongestWait) is not { Plan.Size: > 0 } following
+                    || !await following.StandsAsync(transaction)
                 )
                     break;
-                written.Add((await line.TakeAsync())!);
+                written.Add((await blocks.TakeAsync())!);
             }
-            await written[^1].WriteAsync(session.CommitAsync);
+            await written[^1].WriteAsync(transaction.CommitAsync);
         }
     }
 
@@ -92,12 +90,12 @@ public sealed class OpeningLine<TPlan>(
         ahead = null;
     }
 
-    private BlocksAhead Begin(bool asking) =>
+    private BlocksAhead Begin(bool shouldCheckExisting) =>
         new(
             procedure,
             last,
-            async after => await next(queries => database.ReadAsync(cancel, queries), (TPlan?)after, false),
-            (plan, before) => runner.BlockOpener.DecideAheadAsync(procedure, plan, before, asking, cancel),
+            async after => await nextPlan(queries => database.ReadAsync(cancel, queries), (TPlan?)after, false),
+            (plan, before) => runner.BlockOpener.DecideAheadAsync(procedure, plan, before, shouldCheckExisting, cancel),
             log
         );
 }

@@ -15,7 +15,7 @@ public sealed class PlannedBlock(
     ReferenceDataCache referenceData,
     CaseClock clock,
     StoredCampaign campaign,
-    int opens,
+    int procedureIndex,
     List<PlannedRow> rows,
     IReadOnlyList<OpenCase> openings
 ) : OpeningPlan(openings)
@@ -32,9 +32,9 @@ public sealed class PlannedBlock(
     public override IEnumerable<Call> After => excluded;
 
     public override async Task<bool> StandsAsync(Func<Query[], Task> read) =>
-        (await campaigns.PlannedAsync(read, campaign, opens, rows[0].Row - 1, rows.Count, hold: true)).SequenceEqual(
-            rows
-        );
+        (
+            await campaigns.PlannedAsync(read, campaign, procedureIndex, rows[0].Row - 1, rows.Count, hold: true)
+        ).SequenceEqual(rows);
 
     public override async Task NoteAsync(Func<Query[], Task> read, int index, RunResult result)
     {
@@ -79,7 +79,7 @@ public sealed class PlannedBlock(
             default:
                 var reason = result switch
                 {
-                    RunResult.Refused { Other: { } other } => await OpenAlreadyAsync(row, other, read),
+                    RunResult.Refused { Other: { } other } => await AlreadyOpenReasonAsync(row, other, read),
                     RunResult.Refused refused => refused.Refusal.Sentence.Vi,
                     _ => "Quy trình của hồ sơ này đã ngừng sử dụng.",
                 };
@@ -99,7 +99,7 @@ public sealed class PlannedBlock(
             : (path, SubCaseCalls.GrassrootsOf(opening.Organisation, directory, today));
     }
 
-    private async Task<string> OpenAlreadyAsync(PlannedRow row, CaseId other, Func<Query[], Task> read)
+    private async Task<string> AlreadyOpenReasonAsync(PlannedRow row, CaseId other, Func<Query[], Task> read)
     {
         var number = "";
         var name = referenceData.Current.Directory.NameOf(row.Organisation);

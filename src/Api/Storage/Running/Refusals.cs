@@ -2,7 +2,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;
 
-/// <summary>Refusals that every subject may give.</summary>
+/// <summary>Refusals that every part of the application may return.</summary>
 public static class Refusals
 {
     public static readonly Refusal Unconfirmed = new(

@@ -10,41 +10,41 @@ namespace Procedures.Api.Storage.Running;
 /// </summary>
 internal static class RepeatedRequests
 {
-    /// <param name="asksFirst">an earlier try has lost a race, perhaps against the same request</param>
+    /// <param name="hasLostRace">an earlier try has lost a race, perhaps against the same request</param>
     public static async Task<RunResult> OnceAsync(
-        ITransaction session,
-        bool asksFirst,
+        ITransaction transaction,
+        bool hasLostRace,
         Idempotency? idempotency,
         Func<Task<RunResult>> step
     )
     {
-        if (asksFirst && await FindAsync(session, idempotency) is { } before)
+        if (hasLostRace && await FindAsync(transaction, idempotency) is { } before)
             return before;
         var result = await step();
-        return result is RunResult.Done { Wrote: true } ? result : await FindAsync(session, idempotency) ?? result;
+        return result is RunResult.Done { Wrote: true } ? result : await FindAsync(transaction, idempotency) ?? result;
     }
 
     /// <summary>The answer that the same request got before; null: it is new, or has no key.</summary>
-    public static async Task<RunResult?> FindAsync(ITransaction session, Idempotency? idempotency)
+    public static async Task<RunResult?> FindAsync(ITransaction transaction, Idempotency? idempotency)
     {
         if (idempotency is null)
             return null;
-        var answered = await session.OneAsync<Answered?>(
+        var stored = await transaction.OneAsync<StoredAnswer?>(
             StepStatements.ReadIdempotency.With(idempotency.Request),
-            Answered.Read
+            StoredAnswer.Read
         );
-        if (answered is null)
+        if (stored is null)
             return null;
-        if (!answered.Body.AsSpan().SequenceEqual(idempotency.Body))
+        if (!stored.Body.AsSpan().SequenceEqual(idempotency.Body))
             return new RunResult.Refused(Idempotency.KeyReused);
-        return await StoredCases.FindAsync(session.ReadAsync, answered.Case) is { } @case
-            ? new RunResult.Done(@case, answered.Answer, answered.Entry, Repeated: true)
+        return await StoredCases.FindAsync(transaction.ReadAsync, stored.Case) is { } @case
+            ? new RunResult.Done(@case, stored.Answer, stored.Entry, Repeated: true)
             : new RunResult.NotFound();
     }
 
-    private sealed record Answered(byte[] Body, CaseId Case, int Entry, Answer Answer)
+    private sealed record StoredAnswer(byte[] Body, CaseId Case, int Entry, Answer Answer)
     {
-        public static Answered Read(Row row) =>
+        public static StoredAnswer Read(Row row) =>
             new(
                 row.DecryptedBytes(0),
                 row.Case(1),

@@ -7,7 +7,7 @@ namespace Procedures.Api.Storage.Running;
 internal static class Retries
 {
     private const int MostTries = 12;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan LongestOutage = TimeSpan.FromSeconds(15);
 
     /// <param name="lost">is called after a lost race. The stored entry then belongs to another request, even if it looks the same</param>
     public static async Task<T> RetryAsync<T>(
@@ -33,14 +33,15 @@ internal static class Retries
                 lost?.Invoke();
                 await Task.Delay(Random.Shared.Next(1, 3 + tries * 4), cancel);
             }
-            catch (Exception passing) when (database.IsPassing(passing) && Stopwatch.GetElapsedTime(started) < Patience)
+            catch (Exception transient)
+                when (database.IsPassing(transient) && Stopwatch.GetElapsedTime(started) < LongestOutage)
             {
-                mayHaveCommitted |= DatabaseFaults.IsOutcomeUnknown(passing);
+                mayHaveCommitted |= DatabaseFaults.IsOutcomeUnknown(transient);
                 await Task.Delay(Random.Shared.Next(50, 150 * Math.Min(tries, 5)), cancel);
             }
-            catch (Exception away) when (mayHaveCommitted && DatabaseFaults.IsAway(away))
+            catch (Exception outage) when (mayHaveCommitted && DatabaseFaults.IsAway(outage))
             {
-                throw UnknownOutcomeException.After(away);
+                throw UnknownOutcomeException.After(outage);
             }
         }
     }

@@ -46,8 +46,8 @@ public static class CaseIds
         Guid.CreateVersion7().TryWriteBytes(bytes, bigEndian: true, out _);
         lock (Order)
         {
-            var drawn = BinaryPrimitives.ReadUInt128BigEndian(bytes);
-            last = drawn > last ? drawn : last + 1;
+            var generated = BinaryPrimitives.ReadUInt128BigEndian(bytes);
+            last = generated > last ? generated : last + 1;
             BinaryPrimitives.WriteUInt128BigEndian(bytes, last);
         }
         return new(new Guid(bytes, bigEndian: true));

@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Running;
 /// </summary>
 internal sealed class SentCommit
 {
-    private (CaseId Case, int Entry, byte[] Head)? witness;
+    private (CaseId Case, int Entry, byte[] Head)? lastEntry;
 
     public ImmutableArray<RunResult> Results { get; private set; } = [];
 
@@ -18,15 +18,15 @@ internal sealed class SentCommit
     {
         Results = [.. results];
         var last = Results.OfType<RunResult.Done>().LastOrDefault(done => done.Wrote);
-        witness = last is null || head is null ? null : (last.Case.Id, last.Entry, head);
+        lastEntry = last is null || head is null ? null : (last.Case.Id, last.Entry, head);
     }
 
     /// <summary>Forgets the commit after a lost race, because nothing of it was written.</summary>
-    public void Forget() => witness = null;
+    public void Forget() => lastEntry = null;
 
     public async Task<bool> HasArrivedAsync(ITransaction transaction)
     {
-        if (witness is not var (@case, entry, head))
+        if (lastEntry is not var (@case, entry, head))
             return false;
         var hashes = await transaction.ListAsync(StepStatements.ReadHash.With(@case, entry), row => row.Bytes(0));
         return hashes.Any(stored => stored.AsSpan().SequenceEqual(head));

@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Running;
 
 /// <summary>
 /// Opens the case that one person asks for. An opening locks the numbers of its procedure until it commits. So people who
-/// open cases of one procedure at the same moment would stand in a queue. They share one transaction instead.
+/// open cases of one procedure at the same moment would wait for each other. They share one transaction instead.
 /// </summary>
 internal sealed class SingleOpener(
     IDatabase database,
@@ -36,40 +36,41 @@ internal sealed class SingleOpener(
 
         async Task<RunResult> TryAsync()
         {
-            var (opening, known) = await Subjects.PrepareAsync(database, command, samePerson, cancel);
-            var isPlain = !lost && known is null && samePerson is null;
+            var (opening, possibleMatch) = await Subjects.PrepareAsync(database, command, samePerson, cancel);
+            var canBatch = !lost && possibleMatch is null && samePerson is null;
             return await (
-                isPlain ? OpenBesideOthersAsync(procedure, new(opening, idempotency), AloneAsync) : AloneAsync()
+                canBatch ? OpenInBatchAsync(procedure, new(opening, idempotency), OpenAloneAsync) : OpenAloneAsync()
             );
 
-            Task<RunResult> AloneAsync() =>
+            Task<RunResult> OpenAloneAsync() =>
                 database.RunAsync(
-                    session => RepeatedRequests.OnceAsync(session, lost, idempotency, () => CommitAsync(session)),
+                    transaction =>
+                        RepeatedRequests.OnceAsync(transaction, lost, idempotency, () => CommitAsync(transaction)),
                     alone: true,
                     cancel
                 );
 
-            async Task<RunResult> CommitAsync(ITransaction session)
+            async Task<RunResult> CommitAsync(ITransaction transaction)
             {
-                var numbers = OpeningPlanner.NumbersOf(session);
+                var numbers = OpeningPlanner.NumbersOf(transaction);
                 var (result, rows) = await planner.PlanAsync(
-                    session.ReadAsync,
+                    transaction.ReadAsync,
                     numbers,
                     procedure,
                     opening,
                     idempotency,
-                    known: known,
-                    another: samePerson == false
+                    possibleMatch: possibleMatch,
+                    isNamesake: samePerson == false
                 );
                 if (rows is not null)
-                    await session.CommitAsync(rows.Calls);
+                    await transaction.CommitAsync(rows.Calls);
                 return result;
             }
         }
     }
 
     /// <param name="alone">opens this case in its own transaction. Only a refusal from here is final</param>
-    private async Task<RunResult> OpenBesideOthersAsync(
+    private async Task<RunResult> OpenInBatchAsync(
         string procedure,
         WaitingOpening opening,
         Func<Task<RunResult>> alone

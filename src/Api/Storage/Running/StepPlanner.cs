@@ -23,14 +23,14 @@ internal sealed class StepPlanner(
 {
     private readonly JoinedCaseRows joined = new(entryRows, settings);
 
-    /// <param name="given">the reference data as earlier steps of the transaction have left it; null: as it is stored</param>
+    /// <param name="uncommittedData">the reference data as earlier steps of the transaction have left it; null: as it is stored</param>
     public async Task<PlannedStep> PlanAsync(
         ITransaction transaction,
         CaseId id,
         Command command,
         int position,
         ActTries tries,
-        ReferenceData? given,
+        ReferenceData? uncommittedData,
         Idempotency? idempotency
     )
     {
@@ -38,7 +38,7 @@ internal sealed class StepPlanner(
             return new(new RunResult.NotFound());
 
         var now = clock.Now;
-        var current = given ?? await referenceData.AtAsync(stored.ReferenceVersion, transaction.ReadAsync);
+        var current = uncommittedData ?? await referenceData.AtAsync(stored.ReferenceVersion, transaction.ReadAsync);
         var definition = Deciding.DefinitionFor(command, stored.State, current.Definitions);
         var loader = new FactLoader(transaction.ReadAsync, now) { Case = id };
         var step = new Step(transaction, stored, definition, current, loader, now);
@@ -52,11 +52,11 @@ internal sealed class StepPlanner(
             );
             return new(result, rows, rows?.Tree is { } tree ? current with { Directory = tree } : current);
         }
-        catch (InvalidOperationException torn)
+        catch (InvalidOperationException inconsistency)
         {
             // the engine throws when the case and its facts do not fit, as after a write between the two reads
-            if (await HasMovedAsync(transaction, stored.State))
-                throw new LostRaceException(torn);
+            if (await HasChangedAsync(transaction, stored.State))
+                throw new LostRaceException(inconsistency);
             throw;
         }
     }
@@ -100,7 +100,7 @@ internal sealed class StepPlanner(
         );
         if (decision is Refused refused)
         {
-            if (await HasMovedAsync(transaction, step.Before))
+            if (await HasChangedAsync(transaction, step.Before))
                 throw new LostRaceException();
             return (new RunResult.Refused(refused.Refusal) { Barred = refused.Barred }, null);
         }
@@ -115,8 +115,8 @@ internal sealed class StepPlanner(
         }
 
         var identities = StepRows.Identities(accepted, definition, settings.SubjectKey);
-        if (await FindTwinAsync(step, identities) is { } twin)
-            return (twin, null);
+        if (await FindDuplicateAsync(step, identities) is { } duplicate)
+            return (duplicate, null);
 
         if (
             await FindSuccessorAsync(step.Transaction.ReadAsync, step.Before, accepted.State, step.Definition) is
@@ -172,7 +172,7 @@ internal sealed class StepPlanner(
         EffectRows.ChangesTree(accepted.Events) || accepted.Events.Only<OtherOpened>().Any();
 
     /// <summary>The refusal when another open case has the same value in a field that identifies its subject.</summary>
-    private static async Task<RunResult.Refused?> FindTwinAsync(
+    private static async Task<RunResult.Refused?> FindDuplicateAsync(
         Step step,
         ImmutableArray<(string Field, byte[] Key)> identities
     )
@@ -226,7 +226,7 @@ internal sealed class StepPlanner(
             {
                 By = Actor.Clock,
             };
-            var (opened, itsRows) = await openings.PlanAsync(
+            var (opened, openingRows) = await openings.PlanAsync(
                 transaction.ReadAsync,
                 OpeningPlanner.NumbersOf(transaction),
                 other.Procedure,
@@ -236,33 +236,25 @@ internal sealed class StepPlanner(
             // a case that is already open just continues; a procedure that is not in use opens nothing
             if (opened is RunResult.Refused { Refusal: var refusal } && refusal.Code != OpeningPlanner.AlreadyOpen.Code)
                 return refusal;
-            foreach (var call in itsRows?.Calls ?? [])
-                rows.Add(call);
+            rows.AddRange(openingRows?.Calls ?? []);
         }
         return null;
     }
 
     private async Task HandOverPapersAsync(Step step, Accepted accepted, Actor by, StepRows rows)
     {
-        foreach (var handed in accepted.Events.Only<PapersHandedOver>())
+        foreach (var handOver in accepted.Events.Only<PapersHandedOver>())
         {
-            var takeOver = TakeOverPapers.Of(accepted.State, handed, by);
-            foreach (
-                var call in await joined.TakenOverAsync(
-                    step.Transaction,
-                    handed,
-                    takeOver,
-                    step.ReferenceData,
-                    step.Now
-                )
-            )
-                rows.Add(call);
+            var takeOver = TakeOverPapers.Of(accepted.State, handOver, by);
+            rows.AddRange(
+                await joined.TakenOverAsync(step.Transaction, handOver, takeOver, step.ReferenceData, step.Now)
+            );
         }
     }
 
     /// <summary>Checks whether somebody has written in the case since it was read. Its facts may then be newer than its state.</summary>
-    private static async Task<bool> HasMovedAsync(ITransaction session, CaseState before) =>
-        await session.OneAsync(StepStatements.ReadHash.With(before.Id, before.Version + 1), _ => true);
+    private static async Task<bool> HasChangedAsync(ITransaction transaction, CaseState before) =>
+        await transaction.OneAsync(StepStatements.ReadHash.With(before.Id, before.Version + 1), _ => true);
 
     /// <param name="Head">the hash of its last entry</param>
     /// <param name="ReferenceVersion">the version of the reference data when the case was read</param>

@@ -32,6 +32,8 @@ internal sealed class StepRows(DataCipher cipher)
 
     public void Add(Call call) => calls.Add(call);
 
+    public void AddRange(IEnumerable<Call> added) => calls.AddRange(added);
+
     public void AddEntry(CaseId @case, CaseEntry entry, byte[] previous, bool isSecret = false)
     {
         var payload = CaseJson.Lend(entry.Events);
@@ -128,11 +130,26 @@ internal sealed class StepRows(DataCipher cipher)
         }
     }
 
-    public void AddProjected(CaseState after, CaseEntry entry, ProjectedRows rows, Instant real)
+    public void AddProjected(CaseState after, CaseEntry entry, ProjectedRows rows, Instant realNow)
+    {
+        AddWorkItems(after, entry, rows);
+        AddDeadlines(after, entry, rows);
+        AddEmails(after, entry, rows, realNow);
+        AddPapers(after, entry, rows);
+        calls.AddRange(WaitingCorrectionStore.Following(after.Id, entry));
+        if (WaitingQuestionStore.Following(after.Id, entry) is { } question)
+            calls.Add(question);
+        calls.AddRange(WebhookOutbox.Following(after.Id, entry, rows.TakenBack, realNow));
+        AddMeetings(after, entry, rows);
+        foreach (var code in rows.LapsedPapers)
+            calls.Add(StepStatements.LapsePapers.With(after.Id, code));
+    }
+
+    private void AddWorkItems(CaseState after, CaseEntry entry, ProjectedRows rows)
     {
         foreach (var item in rows.WorkItems)
             calls.Add(
-                Put(StepStatements.PutWorkItem)
+                UpsertFor(entry, StepStatements.PutWorkItem)
                     .With(
                         item.CaseId,
                         item.Item,
@@ -155,7 +172,7 @@ internal sealed class StepRows(DataCipher cipher)
             );
         foreach (var assignee in rows.Assignees)
             calls.Add(
-                Put(StepStatements.PutAssignee)
+                UpsertFor(entry, StepStatements.PutAssignee)
                     .With(
                         assignee.CaseId,
                         assignee.Item,
@@ -173,11 +190,15 @@ internal sealed class StepRows(DataCipher cipher)
         foreach (var item in rows.WorkItems)
             if (item.State != WorkItemRow.Open && !keepsDrafts)
                 calls.Add(StepStatements.DropDrafts.With(item.CaseId, item.Item));
+    }
+
+    private void AddDeadlines(CaseState after, CaseEntry entry, ProjectedRows rows)
+    {
         foreach (var ended in rows.EndedDeadlines)
             calls.Add(StepStatements.EndDeadline.With(after.Id, ended));
         foreach (var deadline in rows.Deadlines)
             calls.Add(
-                Put(StepStatements.PutDeadline)
+                UpsertFor(entry, StepStatements.PutDeadline)
                     .With(
                         deadline.CaseId,
                         deadline.Deadline,
@@ -198,6 +219,10 @@ internal sealed class StepRows(DataCipher cipher)
                         deadline.ExtendedBy
                     )
             );
+    }
+
+    private void AddEmails(CaseState after, CaseEntry entry, ProjectedRows rows, Instant realNow)
+    {
         if (rows.TakenBack is { } first)
             calls.Add(StepStatements.OutdateMails.With(after.Id, first, entry.Number));
         foreach (var moved in rows.Moved)
@@ -213,23 +238,27 @@ internal sealed class StepRows(DataCipher cipher)
                     mail.Name,
                     entry.Number,
                     entry.At,
-                    real
+                    realNow
                 )
             );
+    }
+
+    private void AddPapers(CaseState after, CaseEntry entry, ProjectedRows rows)
+    {
         // only the person who typed a held number takes it; for everybody else the number is taken
         var held = entry.Events.Only<PaperIssued>().Where(issued => issued.Held).Select(issued => issued.Paper.Number);
         foreach (var paper in rows.Papers)
         {
             if (held.Contains(paper.Number))
                 calls.Add(StepStatements.EndHold.With(paper.Issuer, paper.Series, paper.Book, paper.Serial));
-            calls.Add(rows.ReplacedPaper is { } lapsed ? Replacing(lapsed, paper) : Taking(paper));
+            calls.Add(rows.ReplacedPaper is { } lapsed ? ReplacingPaper(lapsed, paper) : AddingPaper(paper));
         }
         if (!entry.Events.Only<PaperIssued>().IsEmpty)
             calls.Add(FrozenPaperStore.Enqueuing(after.Id, entry.Number));
-        calls.AddRange(WaitingCorrectionStore.Following(after.Id, entry));
-        if (WaitingQuestionStore.Following(after.Id, entry) is { } question)
-            calls.Add(question);
-        calls.AddRange(WebhookOutbox.Following(after.Id, entry, rows.TakenBack, real));
+    }
+
+    private void AddMeetings(CaseState after, CaseEntry entry, ProjectedRows rows)
+    {
         foreach (var corrected in entry.Events.Only<StepCorrected>())
             calls.Add(StepStatements.DropMeeting.With(after.Id, corrected.Entry));
         foreach (var meeting in rows.Meetings)
@@ -244,15 +273,15 @@ internal sealed class StepRows(DataCipher cipher)
                     cipher.EncryptIf(meeting.Class.IsNeedToKnow(), meeting.Sheet)
                 )
             );
-        if (rows.VoidMeetingsFrom is { } taken)
-            calls.Add(StepStatements.DropMeetings.With(after.Id, taken));
-        foreach (var code in rows.LapsedPapers)
-            calls.Add(StepStatements.LapsePapers.With(after.Id, code));
-
-        Statement Put(Statement put) => entry.Number == 1 ? put.OfNew() : put;
+        if (rows.VoidMeetingsFrom is { } firstVoided)
+            calls.Add(StepStatements.DropMeetings.With(after.Id, firstVoided));
     }
 
-    private static Call Taking(PaperRow paper) =>
+    /// <summary>A new case has no rows yet, so its first entry uses a plain insert.</summary>
+    private static Statement UpsertFor(CaseEntry entry, Statement upsert) =>
+        entry.Number == 1 ? upsert.OfNew() : upsert;
+
+    private static Call AddingPaper(PaperRow paper) =>
         StepStatements.TakePaper.With(
             paper.Issuer,
             paper.Series,
@@ -266,7 +295,7 @@ internal sealed class StepRows(DataCipher cipher)
             paper.Lapsed
         );
 
-    private static Call Replacing(IssuedPaper lapsed, PaperRow paper) =>
+    private static Call ReplacingPaper(IssuedPaper lapsed, PaperRow paper) =>
         StepStatements.ReplacePaper.With(
             paper.CaseId,
             lapsed.Code,
@@ -321,7 +350,7 @@ internal sealed class StepRows(DataCipher cipher)
         Instant now
     )
     {
-        var cause = CauseOf(after.Id, entry.Number);
+        var cause = MemberRow.CauseOf(after.Id, entry.Number);
         var before = MemberHistory.AsOf(history, now.Day, now);
         var added = new List<MemberRow>();
         foreach (var effect in effects)
@@ -350,10 +379,10 @@ internal sealed class StepRows(DataCipher cipher)
         }
         foreach (var row in added)
             calls.Add(RegisterRows.MemberCall(row));
-        if ((MemberHistory.AsOf(history, now.Day, now) ?? history[^1].Record) is { } today)
+        if ((MemberHistory.AsOf(history, now.Day, now) ?? history[^1].Record) is { } currentRecord)
         {
-            calls.Add(RegisterRows.PersonCall(today, directory, now.Day));
-            calls.AddRange(MemberConsequences.Of(before, today, directory, now.Day));
+            calls.Add(RegisterRows.PersonCall(currentRecord, directory, now.Day));
+            calls.AddRange(MemberConsequences.Of(before, currentRecord, directory, now.Day));
         }
 
         void Append(MemberRow row)
@@ -363,10 +392,8 @@ internal sealed class StepRows(DataCipher cipher)
         }
     }
 
-    public static string CauseOf(CaseId @case, int entry) => MemberRow.CauseOf(@case, entry);
-
     /// <summary>What people type when somebody has no number. These values identify nobody.</summary>
-    private static readonly string[] Nobodys =
+    private static readonly string[] Placeholders =
     [
         "",
         "KHÔNG",
@@ -401,7 +428,7 @@ internal sealed class StepRows(DataCipher cipher)
                 && value.GetString()!.Trim().Length > 0
             let number = string.Concat(done.Data.GetProperty(field.Id).GetString()!.Where(char.IsLetterOrDigit))
                 .ToUpperInvariant()
-            where !Nobodys.Contains(number)
+            where !Placeholders.Contains(number)
             select (field.Id, Hashes.Keyed(key, Encoding.UTF8.GetBytes($"{done.Step}.{field.Id}|{number}"))),
         ];
 

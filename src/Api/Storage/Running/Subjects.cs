@@ -20,8 +20,8 @@ internal static class Subjects
         CancellationToken cancel
     )
     {
-        if (command.Subject is { Kind: Subject.OrganisationKind, Organisation: null } own)
-            command = command with { Subject = own with { Organisation = command.Organisation } };
+        if (command.Subject is { Kind: Subject.OrganisationKind, Organisation: null } unplaced)
+            command = command with { Subject = unplaced with { Organisation = command.Organisation } };
         if (command.Subject is not { Kind: Subject.Applicant, Person: null } subject)
             return (command, null);
         PersonId? person = null;
@@ -54,13 +54,13 @@ internal static class Subjects
         if (person is null)
         {
             person = await database.RunAsync(
-                async session =>
+                async transaction =>
                 {
-                    var taken = await session.OneAsync(StepStatements.TakePersonId.With(), row =>
+                    var number = await transaction.OneAsync(StepStatements.TakePersonId.With(), row =>
                         int.Parse(row.Text(0), CultureInfo.InvariantCulture)
                     );
-                    await session.CommitAsync([]);
-                    return new PersonId(taken);
+                    await transaction.CommitAsync([]);
+                    return new PersonId(number);
                 },
                 alone: true,
                 cancel

@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Schema;
 /// </summary>
 internal static class CaseRows
 {
-    /// <summary>For counts, figures and lists that anybody with reach may see. Need-to-know cases and mistaken ones are not there.</summary>
+    /// <summary>For counts, figures and lists that anybody with reach may see. Restricted cases and mistaken ones are not there.</summary>
     public static readonly string ForAnybody = $"(select * from cases where {ByClass.Open} and {NotMistaken})";
 
     /// <summary>A case that was discarded, or closed in bulk as opened by mistake, counts nowhere.</summary>

@@ -21,7 +21,7 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
     private readonly Definition[] versions = Redaction.VersionsOf(state, definitions);
 
     /// <param name="Path">"step.field", or "step.field.column"</param>
-    private sealed record Entered(string Path, Field Field, JsonElement Value);
+    private sealed record EnteredValue(string Path, Field Field, JsonElement Value);
 
     private sealed record StepFields(Field[] WithText, Field[] WithPrivate);
 
@@ -32,25 +32,25 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
     public CasePassage[] Read(IEnumerable<FrozenPaper> papers)
     {
         var isHidden = state.Class.IsNeedToKnow() || state.Circle is not null || state.Outcome == CaseEnds.Discarded;
-        if (isHidden || versions is not [.., var drawing])
+        if (isHidden || versions is not [.., var latestVersion])
             return [];
-        var open = Redaction.Of(state, versions, reader: default);
+        var redacted = Redaction.Of(state, versions, reader: default);
         var hidden = PrivateValues().ToArray();
         var hiddenPaths = hidden.Select(entered => entered.Path).ToHashSet();
         var typed =
-            from entered in ValuesOf(open, drawing)
+            from entered in ValuesOf(redacted, latestVersion)
             where IsTyped(entered) && !entered.Field.HoldsPrivate() && !hiddenPaths.Contains(entered.Path)
             select new CasePassage(TextKind.Typed, entered.Field.Label, entered.Value.GetString()!);
         if (!hidden.All(IsRecognisableInPrint))
             return [.. typed];
-        return [.. typed, .. OfPapers(open, papers, [.. hidden.SelectMany(AsPrinted)])];
+        return [.. typed, .. OfPapers(redacted, papers, [.. hidden.SelectMany(AsPrinted)])];
     }
 
     /// <summary>A list is left out, because most readers may see only some of its rows.</summary>
-    private IEnumerable<CasePassage> OfPapers(CaseState open, IEnumerable<FrozenPaper> papers, string[] hidden) =>
+    private IEnumerable<CasePassage> OfPapers(CaseState redacted, IEnumerable<FrozenPaper> papers, string[] hidden) =>
         from frozen in papers.OrderBy(paper => paper.Paper, StringComparer.Ordinal)
         where frozen is { IsOpen: true, Listed: 0 }
-        let numbers = string.Join(", ", StandingNumbers(frozen, open))
+        let numbers = string.Join(", ", ValidNumbers(frozen, redacted))
         where numbers.Length > 0
         from paragraph in ParagraphsOf(frozen)
         // to cut out only the value would show what it is, and "không" cut from a sentence would reverse it
@@ -58,16 +58,16 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
         select new CasePassage(TextKind.Paper, new($"Số {numbers}", $"No. {numbers}"), paragraph);
 
     /// <summary>The key of a frozen paper begins with its code and ends with its entry.</summary>
-    private IEnumerable<string> StandingNumbers(FrozenPaper frozen, CaseState open) =>
+    private IEnumerable<string> ValidNumbers(FrozenPaper frozen, CaseState redacted) =>
         from entry in history
         from issued in entry.Events.OfType<PaperIssued>()
         where frozen.Paper.StartsWith($"{issued.Paper.Code} ", StringComparison.Ordinal)
         where frozen.Paper.EndsWith($" {entry.Number}", StringComparison.Ordinal)
-        where open.Papers.Any(paper => !paper.Lapsed && (paper == issued.Paper || issued.Corrects(paper)))
+        where redacted.Papers.Any(paper => !paper.Lapsed && (paper == issued.Paper || issued.Corrects(paper)))
         select issued.Paper.Number;
 
-    /// <summary>Whatever was ever entered into a field that any version of the drawing makes private.</summary>
-    private IEnumerable<Entered> PrivateValues()
+    /// <summary>Whatever was ever entered into a field that any version of the workflow makes private.</summary>
+    private IEnumerable<EnteredValue> PrivateValues()
     {
         var events = history.SelectMany(entry => entry.Events);
         var forms = state
@@ -82,11 +82,11 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
     }
 
     /// <summary>A template prints other values in its own words: a name for a member, or a whole sentence for a choice.</summary>
-    private static bool IsRecognisableInPrint(Entered entered) =>
+    private static bool IsRecognisableInPrint(EnteredValue entered) =>
         entered.Field.Type is FieldType.Text or FieldType.LongText or FieldType.Date;
 
     /// <summary>The lines in which a template prints a text or a date.</summary>
-    private static IEnumerable<string> AsPrinted(Entered entered)
+    private static IEnumerable<string> AsPrinted(EnteredValue entered)
     {
         var value = Value.From(entered.Value);
         var printed = value.Day?.Print() ?? value.Print();
@@ -101,18 +101,18 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
 
     private static string SingleSpaced(string text) => Spaces().Replace(text, " ").Trim();
 
-    private static IEnumerable<Entered> ValuesOf(CaseState state, Definition definition) =>
+    private static IEnumerable<EnteredValue> ValuesOf(CaseState state, Definition definition) =>
         state.Visits.SelectMany(visit =>
             ValuesOf(visit.Key, FieldsOf(visit.Key, definition).WithText, visit.Value.Data)
         );
 
-    private static IEnumerable<Entered> ValuesOf(string path, IEnumerable<Field> fields, JsonElement form)
+    private static IEnumerable<EnteredValue> ValuesOf(string path, IEnumerable<Field> fields, JsonElement form)
     {
         if (form.ValueKind == JsonValueKind.Array)
             return form.EnumerateArray().SelectMany(row => ValuesOf(path, fields, row));
         return form.ValueKind == JsonValueKind.Object ? fields.SelectMany(OfField) : [];
 
-        IEnumerable<Entered> OfField(Field field)
+        IEnumerable<EnteredValue> OfField(Field field)
         {
             if (!form.TryGetProperty(field.Id, out var value))
                 return [];
@@ -134,7 +134,7 @@ internal sealed partial class CaseTexts(CaseState state, IReadOnlyList<CaseEntry
     private static bool HoldsText(Field field) =>
         field is { Type: FieldType.Text or FieldType.LongText, ReadOnly: false } || field.Fields.Any(HoldsText);
 
-    private static bool IsTyped(Entered entered) =>
+    private static bool IsTyped(EnteredValue entered) =>
         HoldsText(entered.Field) && entered.Value.ValueKind == JsonValueKind.String;
 
     [GeneratedRegex("</(?:p|li|tr|div|h[1-6])>")]

@@ -11,7 +11,7 @@ namespace Procedures.Api.Storage.Search;
 /// <summary>A paper with the case that issued it. One that a clerk noted in the register has no case.</summary>
 public sealed record NumberedPaper(PaperRow Row, string? Procedure, string? SubjectName);
 
-/// <summary>Finds papers by number. Need-to-know papers are never found: their circle must open the case instead.</summary>
+/// <summary>Finds papers by number. Restricted papers are never found: their circle must open the case instead.</summary>
 public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>Finds the papers of the cases that the reader sees, and those recorded in the registers that the reader keeps.</summary>
@@ -28,14 +28,14 @@ public sealed class PaperSearchStore(IDatabase database, ReferenceDataCache refe
                 (paper, @case) => new NumberedPaper(paper, @case.Procedure, cipher.Decrypt(@case.SubjectName))
             )
             .ToListAsync();
-        var noted = await numbered
+        var withoutCase = await numbered
             .Where(row => row.CaseId == null && keptRegisters.Contains(row.Issuer))
             .Select(row => new NumberedPaper(row, null, null))
             .ToListAsync();
         var open = ofCases
             .GroupBy(paper => (paper.Procedure, paper.Row.Step, paper.Row.Code))
-            .Where(alike => !IsSecret(alike.First()));
-        return [.. open.SelectMany(alike => alike), .. noted];
+            .Where(sameKind => !IsSecret(sameKind.First()));
+        return [.. open.SelectMany(sameKind => sameKind), .. withoutCase];
     }
 
     /// <summary>What one version of the procedure made secret stays so.</summary>

@@ -55,7 +55,7 @@ internal static class SearchIndex
         """
     );
 
-    /// <summary>What waits for the indexer. Null if that is much.</summary>
+    /// <summary>What waits for the indexer. Null if the backlog is large.</summary>
     public static async Task<IndexKey[]?> FewWaitingAsync(IDatabase database) =>
         await SearchQueue.FirstAsync(database) is { Count: < SearchQueue.Block } waiting ? [.. waiting.Values] : null;
 

@@ -3,10 +3,10 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Search;
 
-/// <summary>Works off the <see cref="SearchQueue"/>, one block in each commit. It may be stopped at any point. Hosts take turns.</summary>
-public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Turns turns, ILogger<SearchIndexer> log)
+/// <summary>Processes the <see cref="SearchQueue"/>, one block in each commit. It may be stopped at any point. Hosts take turns.</summary>
+public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Turns locks, ILogger<SearchIndexer> log)
 {
-    private const string Turn = "search index";
+    private const string LockName = "search index";
 
     private static readonly ManyStatement ReadPersons = new(
         $"select {IndexedText.PersonColumns} from persons where id in ($keys:int) order by id"
@@ -23,7 +23,7 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Turns
     {
         if (await SearchQueue.FirstAsync(database, cancel) is { Count: 0 })
             return;
-        for (var blocks = 1; await turns.TakeAsync(Turn, () => IndexBlockAsync(cancel)); blocks++)
+        for (var blocks = 1; await locks.TakeAsync(LockName, () => IndexBlockAsync(cancel)); blocks++)
         {
             cancel.ThrowIfCancellationRequested();
             // a plan that was made for a small table would read all of the grown one
@@ -33,7 +33,7 @@ public sealed class SearchIndexer(IDatabase database, CaseTextStore texts, Turns
     }
 
     /// <summary>Throws the index away. The next run builds it again.</summary>
-    public Task ClearAsync() => turns.TakeAsync(Turn, () => database.WriteAsync(SearchQueue.Clearing(database)));
+    public Task ClearAsync() => locks.TakeAsync(LockName, () => database.WriteAsync(SearchQueue.Clearing(database)));
 
     /// <returns>whether more may be waiting</returns>
     private async Task<bool> IndexBlockAsync(CancellationToken cancel)

@@ -18,14 +18,16 @@ internal static class SearchQueue
     public const int Block = 500;
 
     /// <summary>Increase it when texts or their terms change. The index is then built again.</summary>
-    private const int Rules = 3;
+    private const int RulesVersion = 3;
 
-    private static readonly Call RewriteTerms = Long("insert into search_terms (search_terms) values ('rebuild')");
+    private static readonly Call RewriteTerms = WithoutTimeout(
+        "insert into search_terms (search_terms) values ('rebuild')"
+    );
     private static readonly Call[] DeletingAll =
     [
-        Long("delete from search_stamp"),
-        Long("delete from search_queue"),
-        Long("delete from search_texts"),
+        WithoutTimeout("delete from search_stamp"),
+        WithoutTimeout("delete from search_queue"),
+        WithoutTimeout("delete from search_texts"),
     ];
 
     private static readonly Statement ReadStamp = new("select stamp from search_stamp");
@@ -37,8 +39,8 @@ internal static class SearchQueue
     private static readonly ManyStatement Remove = new("delete from search_queue where id in ($keys:long)");
     private static readonly Call[] AddingAll =
     [
-        Long("insert into search_queue (person) select id from persons order by id"),
-        Long(
+        WithoutTimeout("insert into search_queue (person) select id from persons order by id"),
+        WithoutTimeout(
             $"""
             insert into search_queue (case_id) select id from {CaseRows.ForSystem}
             where {ByClass.Open} and (period is null or version > 1 or closed_at is not null) order by opened_at, number
@@ -96,9 +98,9 @@ internal static class SearchQueue
     public static Call[] Restarting(IDatabase database) =>
         [.. Clearing(database), .. AddingAll, PutStamp.With(StampOf(database.Cipher))];
 
-    private static string StampOf(DataCipher cipher) => cipher.HashOfWord($"rules {Rules}");
+    private static string StampOf(DataCipher cipher) => cipher.HashOfWord($"rules {RulesVersion}");
 
-    private static Call Long(string sql) => new Statement(sql) { IsLong = true }.With();
+    private static Call WithoutTimeout(string sql) => new Statement(sql) { IsLong = true }.With();
 
     private static Sources SourcesOf(CaseState @case) =>
         new(

@@ -4,7 +4,7 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Secrecy;
 
-/// <summary>Who has opened which need-to-know case. Each access is one row.</summary>
+/// <summary>Who has opened which restricted case. Each access is one row.</summary>
 internal static class AccessLog
 {
     public const string Counter = "access-log";
@@ -24,11 +24,11 @@ internal static class AccessLog
 
     public static Task WriteAsync(IDatabase database, CaseId @case, ReadScope reader, CancellationToken cancel) =>
         database.RunAsync(
-            async session =>
+            async transaction =>
             {
-                var number = await Chain.TakeNumbersAsync(session, 1);
+                var number = await Chain.TakeNumbersAsync(transaction, 1);
                 var hour = reader.Now.Milliseconds - reader.Now.Milliseconds % AnHour;
-                await session.CommitAsync([
+                await transaction.CommitAsync([
                     Chain.Adding(number, @case, hour, reader.Person, reader.Now, reader.Now, 1),
                 ]);
                 return number;

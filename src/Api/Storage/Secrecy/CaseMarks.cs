@@ -4,7 +4,7 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Secrecy;
 
 /// <summary>
-/// Gives a need-to-know case a mark, such as "7F3A-91C2", for operators who may not know of the case. A case always has the same mark.
+/// Gives a restricted case a mark, such as "7F3A-91C2", for operators who may not know of the case. A case always has the same mark.
 /// Nobody can derive the case's address, number or opening day from it.
 /// </summary>
 public sealed class CaseMarks(SettingStore settings)

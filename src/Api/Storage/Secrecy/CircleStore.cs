@@ -14,7 +14,7 @@ public sealed record AccessLogListing(ImmutableArray<AccessLogEntry> Items, stri
 /// <summary>What the head of the handling body knows of a case without opening it.</summary>
 public sealed record HeadedCase(CaseId Id, string Number, Instant OpenedAt, Instant? ClosedAt);
 
-/// <summary>Reads who is or was in the circle of a need-to-know case, and who has opened it. The caller checks the permission first.</summary>
+/// <summary>Reads who is or was in the circle of a restricted case, and who has opened it. The caller checks the permission first.</summary>
 public sealed class CircleStore(IDatabase database)
 {
     private static readonly Statement ReadKnowers = new(
@@ -82,16 +82,16 @@ public sealed class CircleStore(IDatabase database)
         CancellationToken cancel = default
     )
     {
-        var heads = false;
+        var isHead = false;
         await database.ReadAsync(
             cancel,
             new Query(ReadPosts.With(id, now), row =>
-                heads |= posts.Any(post =>
+                isHead |= posts.Any(post =>
                     post.Organisation == row.Organisation(1) && roles.Heads(post.Role, row.Text(0))
                 )
             )
         );
-        return heads;
+        return isHead;
     }
 
     /// <summary>
@@ -141,9 +141,9 @@ public sealed class CircleStore(IDatabase database)
     )
     {
         var (hour, person) =
-            Cursor.Read(cursor, 2) is [var at, var who]
-            && long.TryParse(at, CultureInfo.InvariantCulture, out var ms)
-            && int.TryParse(who, CultureInfo.InvariantCulture, out var last)
+            Cursor.Read(cursor, 2) is [var hourText, var personText]
+            && long.TryParse(hourText, CultureInfo.InvariantCulture, out var ms)
+            && int.TryParse(personText, CultureInfo.InvariantCulture, out var last)
                 ? (ms, last)
                 : (long.MaxValue, 0);
         var accesses = new List<(AccessLogEntry Entry, long Hour)>();

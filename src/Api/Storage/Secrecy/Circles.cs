@@ -4,22 +4,22 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Secrecy;
 
-/// <summary>Determines what a person may know of a case whose drawing defines a circle.</summary>
+/// <summary>Determines what a person may know of a case whose workflow defines a circle: a list of people with access.</summary>
 internal static class Circles
 {
     /// <summary>
     /// Returns the steps that the reader needs to know. Empty means all steps. Null means that the reader is outside the circle.
     /// </summary>
-    public static IReadOnlyCollection<string>? StepsOf(CaseState @case, ReadScope scope, DefinitionBook book)
+    public static IReadOnlyCollection<string>? StepsOf(CaseState @case, ReadScope scope, DefinitionBook definitions)
     {
         var rows = @case.Circle!.Values.Where(scope.Is).ToArray();
         if (rows.Length == 0 || @case.Circle.Values.Any(row => row.As == Knower.Involved && row.Person == scope.Person))
             return null;
-        var sees = book.Find(@case.DefinitionVersion)?.Circle?.Sees;
+        var visibleSteps = definitions.Find(@case.DefinitionVersion)?.Circle?.Sees;
         var steps = new HashSet<string>();
         foreach (var row in rows)
         {
-            if (row.Step is not { } step || sees is null || !sees.TryGetValue(step, out var shown))
+            if (row.Step is not { } step || visibleSteps is null || !visibleSteps.TryGetValue(step, out var shown))
                 return [];
             steps.UnionWith(shown.Append(step));
         }
@@ -29,19 +29,26 @@ internal static class Circles
     }
 
     /// <summary>Returns the state as the reader may know it, or null if the reader may not know of the case.</summary>
-    /// <param name="whole">for a case without a drawn circle: whether the reader knows its secret steps</param>
-    public static CaseState? VisibleState(CaseState @case, ReadScope scope, DefinitionBook book, bool whole)
+    /// <param name="whole">for a case without an explicit circle: whether the reader knows its secret steps</param>
+    public static CaseState? VisibleState(CaseState @case, ReadScope scope, DefinitionBook definitions, bool whole)
     {
         if (scope.IsHost || (@case.Circle is null && whole))
             return @case;
         if (@case.Circle is null)
-            return Redaction.Of(@case, Redaction.VersionsOf(@case, book), scope.Person);
-        return StepsOf(@case, scope, book) switch
+            return Redaction.Of(@case, Redaction.VersionsOf(@case, definitions), scope.Person);
+        return StepsOf(@case, scope, definitions) switch
         {
             null => null,
             { Count: 0 } => @case,
             { } steps => Part(
-                Redaction.Of(@case with { Class = Confidentiality.B }, VersionsOf(@case, steps, book), scope.Person),
+                Redaction.Of(
+                    @case with
+                    {
+                        Class = Confidentiality.B,
+                    },
+                    VersionsOf(@case, steps, definitions),
+                    scope.Person
+                ),
                 @case.Class,
                 steps
             ),
@@ -58,6 +65,9 @@ internal static class Circles
         };
 
     /// <summary>Returns the versions on which the case has run, as shown to a reader who may know only these steps.</summary>
-    public static Definition[] VersionsOf(CaseState @case, IReadOnlyCollection<string> steps, DefinitionBook book) =>
-        [.. Redaction.VersionsOf(@case, book).Select(version => version.Showing(steps))];
+    public static Definition[] VersionsOf(
+        CaseState @case,
+        IReadOnlyCollection<string> steps,
+        DefinitionBook definitions
+    ) => [.. Redaction.VersionsOf(@case, definitions).Select(version => version.Showing(steps))];
 }

@@ -10,7 +10,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Secrecy;
 
-/// <summary>The gate: the only way from the tables of cases to a list.</summary>
+/// <summary>The gate is the access filter. Every EF Core query that lists cases begins here.</summary>
 internal static class Gate
 {
     public static IQueryable<CaseRow> CasesVisibleTo(this ProceduresDb db, ReadScope scope)
@@ -19,22 +19,22 @@ internal static class Gate
         if (scope.IsHost)
             return cases;
         var work = Work(db, scope).Select(row => row.CaseId);
-        var known = Known(db, scope);
+        var named = NamedInCircle(db, scope);
         // no path filter for a reader who sees the whole province, so lists are read in their own order and stop at the page's end
-        var open = scope.SeesEverywhere ? _ => true : WithinAny<CaseRow>(scope.UnitPaths, row => row.UnitPath);
+        var inUnits = scope.SeesEverywhere ? _ => true : WithinAny<CaseRow>(scope.UnitPaths, row => row.UnitPath);
         Expression<Func<CaseRow, bool>> notSecret = row => row.Class < NeedToKnow.From;
         if (db is PostgresDb && !scope.SeesEverywhere)
         {
             // PostgreSQL answers "in my units or in my circle" by reading every case. Each half of a union has its index.
-            var ofUnits = Both(notSecret, open);
-            var circle = scope.IsOpenOnly ? work : work.Concat(known);
+            var ofUnits = Both(notSecret, inUnits);
+            var circle = scope.IsOpenOnly ? work : work.Concat(named);
             var others = cases.Where(Not(ofUnits)).Where(row => circle.Contains(row.Id));
             return cases.Where(ofUnits).Concat(scope.IsOpenOnly ? others.Where(notSecret) : others);
         }
         if (scope.IsOpenOnly)
-            return cases.Where(notSecret).Where(Either(open, row => work.Contains(row.Id)));
-        Expression<Func<CaseRow, bool>> inCircle = row => work.Contains(row.Id) || known.Contains(row.Id);
-        return cases.Where(Either(Both(notSecret, open), inCircle));
+            return cases.Where(notSecret).Where(Either(inUnits, row => work.Contains(row.Id)));
+        Expression<Func<CaseRow, bool>> inCircle = row => work.Contains(row.Id) || named.Contains(row.Id);
+        return cases.Where(Either(Both(notSecret, inUnits), inCircle));
     }
 
     /// <summary>Does for EF Core what <see cref="CaseRows.NotMistaken"/> does in SQL.</summary>
@@ -42,7 +42,7 @@ internal static class Gate
         cases.Where(row => row.Outcome != CaseEnds.Discarded && row.Outcome != ClosingReasons.OpenedByMistake);
 
     /// <summary>
-    /// Returns the cases whose circle includes the person: those in which they have or had work, and those that a drawn circle currently
+    /// Returns the cases whose circle includes the person: those in which they have or had work, and those that an explicit circle currently
     /// lets them know.
     /// </summary>
     public static IQueryable<CaseId> Circle(ProceduresDb db, ReadScope scope) =>
@@ -50,17 +50,17 @@ internal static class Gate
             ? Work(db, scope)
                 .Select(row => row.CaseId)
                 .Where(id => db.Set<CaseRow>().Any(row => row.Id == id && row.Class < NeedToKnow.From))
-            : Work(db, scope).Select(row => row.CaseId).Concat(Known(db, scope));
+            : Work(db, scope).Select(row => row.CaseId).Concat(NamedInCircle(db, scope));
 
-    /// <summary>Returns the cases that the person may know through a drawn circle.</summary>
-    private static IQueryable<CaseId> Known(ProceduresDb db, ReadScope scope)
+    /// <summary>Returns the cases that the person may know through an explicit circle.</summary>
+    private static IQueryable<CaseId> NamedInCircle(ProceduresDb db, ReadScope scope)
     {
         var person = scope.Person;
         var now = scope.Now;
         var inspected = scope.Inspects.ToArray();
-        var kept = scope.Keeps.ToArray();
+        var boards = scope.Keeps.ToArray();
         var alias = db.Cipher.AliasOf(person);
-        var byPost = inspected.Union(kept).ToArray();
+        var byPost = inspected.Union(boards).ToArray();
         // a commission's post gives no access to a case in which its holder is involved
         var rows =
             byPost.Length == 0
@@ -72,7 +72,7 @@ internal static class Gate
                         && byPost.Contains(row.Organisation)
                         && (
                             row.Part == Knower.Keeps
-                                ? kept.Contains(row.Organisation)
+                                ? boards.Contains(row.Organisation)
                                 : inspected.Contains(row.Organisation)
                         )
                         && !db.Circle.Any(knower =>
@@ -113,7 +113,7 @@ internal static class Gate
                 )
                 .Where(item => item.Class >= NeedToKnow.From)
                 .Select(item => item.CaseId)
-                .Concat(Known(db, scope));
+                .Concat(NamedInCircle(db, scope));
 
     /// <summary>Matches the rows of units at or below any of these paths. It uses the column's sort order.</summary>
     public static Expression<Func<T, bool>> WithinAny<T>(IEnumerable<string> paths, Expression<Func<T, string>> column)
@@ -137,7 +137,7 @@ internal static class Gate
         if (path == OrganisationDirectory.Everywhere)
             return _ => true;
         var first = path;
-        var end = string.Concat(path.AsSpan(0, path.Length - 1), "0");
+        var end = UnitPaths.EndOf(path);
 #pragma warning disable CA1309 // becomes SQL, where the column's collation compares byte by byte
         Expression<Func<string, bool>> range = text =>
             string.Compare(text, first) >= 0 && string.Compare(text, end) < 0;
@@ -149,7 +149,7 @@ internal static class Gate
     {
         foreach (var pattern in SearchPatterns.Of(query))
         {
-            // SQLite examines the escape character anew for every row
+            // SQLite examines the escape character again for every row
             Expression<Func<string, bool>> matches = pattern.Contains('\\', StringComparison.Ordinal)
                 ? text => EF.Functions.Like(text, pattern, "\\")
                 : text => EF.Functions.Like(text, pattern);
@@ -177,24 +177,27 @@ internal static class Gate
         Expression<Func<T, string>> column,
         Expression<Func<string, bool>> test
     ) =>
-        Expression.Lambda<Func<T, bool>>(new Swap(test.Parameters[0], column.Body).Visit(test.Body), column.Parameters);
+        Expression.Lambda<Func<T, bool>>(
+            new ParameterReplacer(test.Parameters[0], column.Body).Visit(test.Body),
+            column.Parameters
+        );
 
     private static Expression<Func<T, bool>> Either<T>(Expression<Func<T, bool>> a, Expression<Func<T, bool>> b) =>
         Expression.Lambda<Func<T, bool>>(
-            Expression.OrElse(a.Body, new Swap(b.Parameters[0], a.Parameters[0]).Visit(b.Body)),
+            Expression.OrElse(a.Body, new ParameterReplacer(b.Parameters[0], a.Parameters[0]).Visit(b.Body)),
             a.Parameters
         );
 
     private static Expression<Func<T, bool>> Both<T>(Expression<Func<T, bool>> a, Expression<Func<T, bool>> b) =>
         Expression.Lambda<Func<T, bool>>(
-            Expression.AndAlso(a.Body, new Swap(b.Parameters[0], a.Parameters[0]).Visit(b.Body)),
+            Expression.AndAlso(a.Body, new ParameterReplacer(b.Parameters[0], a.Parameters[0]).Visit(b.Body)),
             a.Parameters
         );
 
     private static Expression<Func<T, bool>> Not<T>(Expression<Func<T, bool>> test) =>
         Expression.Lambda<Func<T, bool>>(Expression.Not(test.Body), test.Parameters);
 
-    private sealed class Swap(Expression from, Expression to) : ExpressionVisitor
+    private sealed class ParameterReplacer(Expression from, Expression to) : ExpressionVisitor
     {
         [return: NotNullIfNotNull(nameof(node))]
         public override Expression? Visit(Expression? node) => node == from ? to : base.Visit(node);

@@ -25,18 +25,18 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     /// </summary>
     public ImmutableArray<(string Role, OrganisationId Organisation)> Lost { get; init; } = [];
 
-    /// <summary>Hides need-to-know data even from a reader in the circle. It is for lists that leave the office, and for unconfirmed accounts.</summary>
+    /// <summary>Hides restricted data even from a reader in the circle. It is for lists that leave the office, and for unconfirmed accounts.</summary>
     public bool IsOpenOnly { get; init; }
 
     /// <summary>The reader's account is not confirmed, so it opens no sanction either.</summary>
     public bool IsUnconfirmed { get; init; }
 
     /// <summary>
-    /// The time of the read. Temporary access to a case is exact to the minute. If this is unset, drawn circles give no access.
+    /// The time of the read. Temporary access to a case is exact to the minute. If this is unset, explicit circles give no access.
     /// </summary>
     public Instant Now { get; init; }
 
-    /// <summary>The organisations where the reader holds an inspection post. The reader may read their closed need-to-know cases.</summary>
+    /// <summary>The organisations where the reader holds an inspection post. The reader may read their closed restricted cases.</summary>
     public ImmutableArray<OrganisationId> Inspects { get; init; } = [];
 
     /// <summary>The organisations where the reader belongs to the organisation board. The reader may read their personnel cases.</summary>

@@ -10,15 +10,15 @@ namespace Procedures.Api.Storage.Secrecy;
 /// </summary>
 internal sealed class Redaction
 {
-    private static readonly JsonElement Nothing = JsonSerializer.SerializeToElement(new { });
+    private static readonly JsonElement EmptyData = JsonSerializer.SerializeToElement(new { });
 
     private readonly Secrets secrets;
     private readonly PersonId reader;
-    private readonly HashSet<int> items = [],
-        deadlines = [];
+    private readonly HashSet<int> secretItems = [],
+        secretDeadlines = [];
 
     /// <summary>The human step from which the case came into a secret one.</summary>
-    private readonly Dictionary<string, string?> before = [];
+    private readonly Dictionary<string, string?> previousSteps = [];
 
     private Redaction(Secrets secrets, PersonId reader) => (this.secrets, this.reader) = (secrets, reader);
 
@@ -29,8 +29,8 @@ internal sealed class Redaction
             return found;
         var redaction = new Redaction(secrets, reader);
         foreach (var @event in found.Entries.SelectMany(entry => entry.Events))
-            redaction.Note(@event);
-        redaction.Note(found.State);
+            redaction.CollectSecrets(@event);
+        redaction.CollectSecrets(found.State);
         var trail = new TokenTrail(secrets, redaction.Before);
         ImmutableArray<CaseEntry> entries =
         [
@@ -40,9 +40,9 @@ internal sealed class Redaction
         // take the reason for a suspension from the redacted entry that suspended the case
         if (
             state.Suspension is not null
-            && entries.SelectMany(entry => entry.Events).OfType<CaseSuspended>().LastOrDefault() is { } rests
+            && entries.SelectMany(entry => entry.Events).OfType<CaseSuspended>().LastOrDefault() is { } suspended
         )
-            state = state with { Suspension = rests.Suspension };
+            state = state with { Suspension = suspended.Suspension };
         var hidden = state.WorkItems.IsEmpty
             ? found.State.WorkItems.Values.FirstOrDefault(item => secrets.HasStep(item.Step))
             : null;
@@ -60,41 +60,41 @@ internal sealed class Redaction
         if (Secrets.Of(state, versions) is not { } secrets)
             return state;
         var redaction = new Redaction(secrets, reader);
-        redaction.Note(state);
+        redaction.CollectSecrets(state);
         return redaction.Redact(state);
     }
 
-    private void Note(CaseEvent @event)
+    private void CollectSecrets(CaseEvent @event)
     {
         if (
             (@event is WorkItemRedrawn redrawn ? redrawn.Item : (@event as WorkItemOpened)?.Item) is { } item
             && secrets.HasStep(item.Step)
         )
-            items.Add(item.Id);
+            secretItems.Add(item.Id);
         if (@event is DeadlineChanged changed && secrets.HasDeadline(changed.Deadline.Of))
-            deadlines.Add(changed.Deadline.Id);
+            secretDeadlines.Add(changed.Deadline.Id);
         if (@event is WorkItemCompleted done && secrets.HasStep(done.Step))
-            before[done.Step] = done.From;
+            previousSteps[done.Step] = done.From;
         if (@event is TokenPlaced { Token: var token } && secrets.HasStep(token.Node))
-            before[token.Node] = token.From;
+            previousSteps[token.Node] = token.From;
     }
 
-    private void Note(CaseState state)
+    private void CollectSecrets(CaseState state)
     {
-        items.UnionWith(state.WorkItems.Values.Where(item => secrets.HasStep(item.Step)).Select(item => item.Id));
-        deadlines.UnionWith(
+        secretItems.UnionWith(state.WorkItems.Values.Where(item => secrets.HasStep(item.Step)).Select(item => item.Id));
+        secretDeadlines.UnionWith(
             state.Deadlines.Values.Where(deadline => secrets.HasDeadline(deadline.Of)).Select(deadline => deadline.Id)
         );
         foreach (var step in secrets.Steps)
             if (state.Visits.TryGetValue(step, out var visit))
-                before.TryAdd(step, visit.From);
+                previousSteps.TryAdd(step, visit.From);
     }
 
     /// <summary>Returns the step from which a case came, skipping secret steps.</summary>
     private string? Before(string? from)
     {
-        for (var tries = before.Count; secrets.HasStep(from); tries--)
-            if (tries < 0 || !before.TryGetValue(from!, out from))
+        for (var tries = previousSteps.Count; secrets.HasStep(from); tries--)
+            if (tries < 0 || !previousSteps.TryGetValue(from!, out from))
                 return null;
         return from;
     }
@@ -102,32 +102,32 @@ internal sealed class Redaction
     private CaseState Redact(CaseState state) =>
         state with
         {
-            WorkItems = Each(
-                state.WorkItems.RemoveRange(items),
+            WorkItems = ReplaceWhere(
+                state.WorkItems.RemoveRange(secretItems),
                 item => item.Returned is not null,
                 item => item with { Returned = Redact(item.Returned!, state) }
             ),
-            Visits = Veiled(
-                Each(
+            Visits = HideSecretOutcomes(
+                ReplaceWhere(
                     state.Visits.RemoveRange(secrets.Steps),
                     visit => secrets.HasStep(visit.From),
                     visit => visit with { From = Before(visit.From) }
                 )
             ),
-            Parts = state.Parts?.RemoveRange(secrets.Steps) is { IsEmpty: false } begun ? begun : null,
-            Deadlines = Each(
-                state.Deadlines.RemoveRange(deadlines),
+            Parts = state.Parts?.RemoveRange(secrets.Steps) is { IsEmpty: false } parts ? parts : null,
+            Deadlines = ReplaceWhere(
+                state.Deadlines.RemoveRange(secretDeadlines),
                 deadline => secrets.HasRule(deadline.Rule ?? ""),
                 deadline => deadline with { Rule = null }
             ),
             Dossier = state.Dossier.RemoveRange(secrets.Papers),
-            Tokens = Each(
+            Tokens = ReplaceWhere(
                 state.Tokens.RemoveRange(
-                    state.Tokens.Values.Where(token => IsAway(token) && token.Fault is null).Select(token => token.Id)
+                    state.Tokens.Values.Where(token => IsHidden(token) && token.Fault is null).Select(token => token.Id)
                 ),
-                token => IsAway(token) || secrets.HasStep(token.From) || secrets.HasStep(token.Via),
+                token => IsHidden(token) || secrets.HasStep(token.From) || secrets.HasStep(token.Via),
                 token =>
-                    (IsAway(token) ? token with { Node = secrets.Start, Fault = Secrets.InTrouble } : token) with
+                    (IsHidden(token) ? token with { Node = secrets.Start, Fault = Secrets.InTrouble } : token) with
                     {
                         From = Before(token.From),
                         Via = Before(token.Via),
@@ -135,8 +135,8 @@ internal sealed class Redaction
             ),
             Papers = [.. state.Papers.Where(paper => !secrets.HasStep(paper.Step) && !secrets.HasPaper(paper.Code))],
             RulesUsed = [.. state.RulesUsed.Where(rule => !secrets.HasRule(rule))],
-            Suspension = state.Suspension is { Until: not null } rests
-                ? rests with
+            Suspension = state.Suspension is { Until: not null } suspended
+                ? suspended with
                 {
                     Reason = "",
                     Until = null,
@@ -147,32 +147,34 @@ internal sealed class Redaction
             Last = state.Last is { } last && secrets.HasStep(last.Step) ? null : state.Last,
         };
 
-    private Returned? Redact(Returned returned, CaseState state) =>
-        secrets.HasStep(returned.From) ? null
-        : state.Visits.TryGetValue(returned.From, out var visit)
-        && visit.By != reader
-        && secrets.VisibleOutcome(returned.From, visit.Outcome) is not null
-            ? returned with
-            {
-                Reason = secrets.WordsOf(returned.From, visit.Outcome).Vi,
-            }
-        : returned;
+    private Returned? Redact(Returned returned, CaseState state)
+    {
+        if (secrets.HasStep(returned.From))
+            return null;
+        if (
+            state.Visits.TryGetValue(returned.From, out var visit)
+            && visit.By != reader
+            && secrets.VisibleOutcome(returned.From, visit.Outcome) is not null
+        )
+            return returned with { Reason = secrets.WordsOf(returned.From, visit.Outcome).Vi };
+        return returned;
+    }
 
     /// <summary>Checks whether a token is at a secret step, or has passed one and waits for other branches.</summary>
-    private bool IsAway(Token token) =>
+    private bool IsHidden(Token token) =>
         secrets.HasStep(token.Node) || (secrets.Steers(token.Node) && secrets.HasStep(token.From));
 
-    private static ImmutableSortedDictionary<TKey, T> Each<TKey, T>(
+    private static ImmutableSortedDictionary<TKey, T> ReplaceWhere<TKey, T>(
         ImmutableSortedDictionary<TKey, T> all,
-        Func<T, bool> concerned,
-        Func<T, T> without
+        Func<T, bool> isAffected,
+        Func<T, T> replace
     )
         where TKey : notnull =>
         all.SetItems(
-            all.Where(pair => concerned(pair.Value)).Select(pair => KeyValuePair.Create(pair.Key, without(pair.Value)))
+            all.Where(pair => isAffected(pair.Value)).Select(pair => KeyValuePair.Create(pair.Key, replace(pair.Value)))
         );
 
-    private ImmutableSortedDictionary<string, Visit> Veiled(ImmutableSortedDictionary<string, Visit> visits)
+    private ImmutableSortedDictionary<string, Visit> HideSecretOutcomes(ImmutableSortedDictionary<string, Visit> visits)
     {
         foreach (var (step, visit) in visits)
         {
@@ -188,7 +190,7 @@ internal sealed class Redaction
                             .SetItem(name, redacted.Outcomes.GetValueOrDefault(name) + times),
                     };
             if (secrets.VisibleOutcome(step, visit.Outcome) is { } last)
-                redacted = redacted with { Outcome = last, Data = Nothing, Record = null, Words = null };
+                redacted = redacted with { Outcome = last, Data = EmptyData, Record = null, Words = null };
             if (redacted != visit)
                 visits = visits.SetItem(step, redacted);
         }
@@ -200,7 +202,7 @@ internal sealed class Redaction
     {
         var secret = entry
             .Events.OfType<WorkItemCompleted>()
-            .FirstOrDefault(done => secrets.HasStep(done.Step) || IsVeiled(done));
+            .FirstOrDefault(done => secrets.HasStep(done.Step) || HasHiddenOutcome(done));
         var visible = trail.Follow(entry.Events).Select(Redact).OfType<CaseEvent>().ToImmutableArray();
         if (
             visible.Length < entry.Events.Length
@@ -212,7 +214,7 @@ internal sealed class Redaction
         if (secret is null)
             return entry with { Events = visible };
         var words = secrets.WordsOf(secret.Step, secret.Outcome);
-        visible = [.. visible.Select(@event => Hushed(@event, secret, words))];
+        visible = [.. visible.Select(@event => HideReason(@event, secret, words))];
         // the effects of a secret step must not name the person who did it
         return !secrets.HasStep(secret.Step)
             ? entry with
@@ -230,38 +232,38 @@ internal sealed class Redaction
             };
     }
 
-    private bool IsVeiled(WorkItemCompleted done) =>
+    private bool HasHiddenOutcome(WorkItemCompleted done) =>
         done.By != reader && secrets.VisibleOutcome(done.Step, done.Outcome) is not null;
 
     private CaseEvent? Redact(CaseEvent @event) =>
         @event switch
         {
-            WorkItemOpened e => items.Contains(e.Item.Id) ? null
+            WorkItemOpened e => secretItems.Contains(e.Item.Id) ? null
             : secrets.HasStep(e.Item.Returned?.From) ? new WorkItemOpened(e.Item with { Returned = null })
             : e,
-            WorkItemRedrawn e => items.Contains(e.Item.Id) || secrets.HasStep(e.From) ? null : e,
+            WorkItemRedrawn e => secretItems.Contains(e.Item.Id) || secrets.HasStep(e.From) ? null : e,
             WorkItemCompleted e => secrets.HasStep(e.Step) ? null : Redact(e),
             WorkItemClosed e => secrets.HasStep(e.Step) ? null : e,
             PartVoided e => secrets.HasStep(e.Step) ? null : e,
-            WorkItemAssigned e => items.Contains(e.WorkItem) ? null : e,
+            WorkItemAssigned e => secretItems.Contains(e.WorkItem) ? null : e,
             PlacedAtSitting e => secrets.HasStep(e.Step) ? null : e,
             VotePutOff e => secrets.HasStep(e.Step) ? null : e,
-            WrittenRoundChanged e => items.Contains(e.Item.Id) ? null : e,
+            WrittenRoundChanged e => secretItems.Contains(e.Item.Id) ? null : e,
             SheetRowMoved e => secrets.HasStep(e.Step) ? null : e,
-            SheetEntered e => items.Contains(e.WorkItem) ? null : e,
-            SheetDisputed e => items.Contains(e.WorkItem) ? null : e,
+            SheetEntered e => secretItems.Contains(e.WorkItem) ? null : e,
+            SheetDisputed e => secretItems.Contains(e.WorkItem) ? null : e,
             DossierTicked e => secrets.HasPaper(e.Code) ? null : e,
             PaperScanned e => secrets.HasStep(e.Line.Step) || secrets.HasPaper(e.Line.Code) ? null : e,
             ScanTakenOff e => secrets.HasStep(e.Line.Step) || secrets.HasPaper(e.Line.Code) ? null : e,
             PaperIssued e => secrets.HasStep(e.Paper.Step) || secrets.HasPaper(e.Paper.Code) ? null : e,
-            DeadlineChanged e => deadlines.Contains(e.Deadline.Id) ? null : e,
-            DeadlineAttached e => items.Contains(e.WorkItem) ? null : e,
-            DeadlineEnded e => deadlines.Contains(e.Deadline) ? null : e,
-            Reminded e => deadlines.Contains(e.Deadline) ? null : e,
+            DeadlineChanged e => secretDeadlines.Contains(e.Deadline.Id) ? null : e,
+            DeadlineAttached e => secretItems.Contains(e.WorkItem) ? null : e,
+            DeadlineEnded e => secretDeadlines.Contains(e.Deadline) ? null : e,
+            Reminded e => secretDeadlines.Contains(e.Deadline) ? null : e,
             NoticeSent e => secrets.HasStep(e.Step) ? null : e,
             TalkEvent e => secrets.HasStep(e.Question.Step) ? null : e,
-            // another version of the drawing may make a sent value secret
-            DataSent e => secrets.HasStep(e.Step) ? null : e with { Values = Nothing },
+            // another version of the workflow may make a sent value secret
+            DataSent e => secrets.HasStep(e.Step) ? null : e with { Values = EmptyData },
             MeetingCalled e => secrets.HasStep(e.Step) ? null : e,
             RegisterChanged e => secrets.HasStep(e.Step) ? null : e,
             Rerouted e => secrets.HasStep(e.Step) ? null : e,
@@ -310,11 +312,11 @@ internal sealed class Redaction
     {
         if (secrets.HasStep(done.From))
             done = done with { From = Before(done.From) };
-        return IsVeiled(done)
+        return HasHiddenOutcome(done)
             ? done with
             {
                 Outcome = secrets.VisibleOutcome(done.Step, done.Outcome)!,
-                Data = Nothing,
+                Data = EmptyData,
                 Comment = null,
                 Record = null,
                 Words = null,
@@ -326,44 +328,44 @@ internal sealed class Redaction
     /// <summary>
     /// Hides the text of a secret act where it is the reason for an effect: a suspended case, its paused deadlines, or ended work.
     /// </summary>
-    private CaseEvent Hushed(CaseEvent @event, WorkItemCompleted secret, Text words)
+    private CaseEvent HideReason(CaseEvent @event, WorkItemCompleted secret, Text words)
     {
         return @event switch
         {
             CaseSuspended e => new CaseSuspended(
                 e.Suspension with
                 {
-                    Reason = Instead(e.Suspension.Reason),
+                    Reason = NeutralReason(e.Suspension.Reason),
                     Until = null,
                     Drawn = false,
                     By = secrets.HasStep(secret.Step) ? default : e.Suspension.By,
                 }
             ),
-            DeadlineChanged e => e with { Reason = e.Reason is { } reason ? Instead(reason) : null },
+            DeadlineChanged e => e with { Reason = e.Reason is { } reason ? NeutralReason(reason) : null },
             DeadlineEnded e => e with { BreachReason = e.BreachReason is null ? null : words.Vi },
-            WorkItemClosed e => e with { Reason = Instead(e.Reason) },
-            WorkItemAssigned e => e with { Reason = e.Reason is { } reason ? Instead(reason) : null },
+            WorkItemClosed e => e with { Reason = NeutralReason(e.Reason) },
+            WorkItemAssigned e => e with { Reason = e.Reason is { } reason ? NeutralReason(reason) : null },
             WorkItemOpened { Item.Returned: { } returned } e => new WorkItemOpened(
                 e.Item with
                 {
-                    Returned = returned with { Reason = Instead(returned.Reason) },
+                    Returned = returned with { Reason = NeutralReason(returned.Reason) },
                 }
             ),
-            Lapsed e => e with { Reason = Instead(e.Reason) },
-            CaseMoved e => e with { Reason = Instead(e.Reason) },
+            Lapsed e => e with { Reason = NeutralReason(e.Reason) },
+            CaseMoved e => e with { Reason = NeutralReason(e.Reason) },
             _ => @event,
         };
 
-        string Instead(string reason) => reason == secret.Comment || secrets.IsLabel(reason) ? words.Vi : reason;
+        string NeutralReason(string reason) => reason == secret.Comment || secrets.IsLabel(reason) ? words.Vi : reason;
     }
 
     /// <summary>Returns every version on which the case has run, the current one last.</summary>
-    internal static Definition[] VersionsOf(CaseState state, DefinitionBook book) =>
+    internal static Definition[] VersionsOf(CaseState state, DefinitionBook definitions) =>
         [
             .. (state.RanOn ?? [])
                 .Where(version => version != state.DefinitionVersion)
                 .Append(state.DefinitionVersion)
-                .Select(book.Find)
+                .Select(definitions.Find)
                 .OfType<Definition>()
                 .Select(version => version.Disclosing(state.Disclosed)),
         ];

@@ -4,10 +4,10 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Secrecy;
 
-/// <summary>The repair that the head of the handling body has requested for a need-to-know case with a fault.</summary>
+/// <summary>The repair that the head of the handling body has requested for a restricted case with a fault.</summary>
 public sealed record AskedRepair(CaseId Case, int Token, RepairAct Act, string? To, string Reason, Actor By);
 
-/// <summary>Lists need-to-know cases with a fault by their marks. It keeps each requested repair until an administrator runs it.</summary>
+/// <summary>Lists restricted cases with a fault by their marks. It keeps each requested repair until an administrator runs it.</summary>
 public sealed class RestrictedFaultStore(IDatabase database, SettingStore settings, CaseMarks marks)
 {
     internal const string Key = "repair/";
@@ -28,8 +28,8 @@ public sealed class RestrictedFaultStore(IDatabase database, SettingStore settin
     }
 
     /// <summary>Stores a repair request. It replaces any earlier request for the case.</summary>
-    public Task AskAsync(AskedRepair asked) =>
-        settings.SetAsync(Key + marks.Of(asked.Case), JsonSerializer.Serialize(asked, CaseJson.Options));
+    public Task AskAsync(AskedRepair repair) =>
+        settings.SetAsync(Key + marks.Of(repair.Case), JsonSerializer.Serialize(repair, CaseJson.Options));
 
     /// <summary>Returns the requested repair, or null if there is none.</summary>
     public async Task<AskedRepair?> AskedAsync(string mark) =>

@@ -5,7 +5,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Secrecy;
 
-/// <summary>The need-to-know parts of a case. A part stays secret if any version on which the case has run made it secret.</summary>
+/// <summary>The restricted parts of a case. A part stays secret if any version on which the case has run made it secret.</summary>
 internal sealed record Secrets
 {
     /// <summary>The message for a token that is stuck at a secret step. An administrator must restart it without knowing where it is.</summary>
@@ -16,7 +16,7 @@ internal sealed record Secrets
     private readonly ImmutableHashSet<string> spans,
         papers,
         rules,
-        steering;
+        flowNodes;
     private readonly ImmutableHashSet<string> labels;
 
     private Secrets(IReadOnlyList<Definition> versions)
@@ -58,7 +58,7 @@ internal sealed record Secrets
                         .SelectMany(span => new[] { span.Rule, span.Ladder, span.Extension }.OfType<string>())
                 ),
         ];
-        steering =
+        flowNodes =
         [
             .. versions
                 .SelectMany(version => version.Nodes.Values)
@@ -74,25 +74,24 @@ internal sealed record Secrets
         ];
     }
 
-    private static readonly ConditionalWeakTable<Definition, Secrets> OfOne = [];
+    private static readonly ConditionalWeakTable<Definition, Secrets> ByDefinition = [];
 
     /// <summary>
-    /// Returns null if there is nothing to hide: the drawings have no secrets, or the whole case is secret and so only its circle sees it.
+    /// Returns null if there is nothing to hide: the workflows have no secrets, or the whole case is secret and so only its circle sees it.
     /// </summary>
-    public static Secrets? Of(CaseState @case, IReadOnlyList<Definition> versions) =>
-        !@case.Class.IsNeedToKnow()
-        && (
-            versions is [var only]
-                ? OfOne.GetValue(only, definition => new Secrets([definition]))
-                : new Secrets(versions)
-        )
-            is { IsEmpty: false } secrets
-            ? secrets
-            : null;
+    public static Secrets? Of(CaseState @case, IReadOnlyList<Definition> versions)
+    {
+        if (@case.Class.IsNeedToKnow())
+            return null;
+        var secrets = versions is [var only]
+            ? ByDefinition.GetValue(only, definition => new Secrets([definition]))
+            : new Secrets(versions);
+        return secrets.IsEmpty ? null : secrets;
+    }
 
     private bool IsEmpty => steps.IsEmpty && outcomes.IsEmpty && papers.IsEmpty;
 
-    /// <summary>The first node of the current drawing. Everybody may know that node.</summary>
+    /// <summary>The first node of the current workflow. Everybody may know that node.</summary>
     public string Start { get; }
 
     public IEnumerable<string> Papers => papers;
@@ -109,7 +108,7 @@ internal sealed record Secrets
     public bool HasRule(string used) => rules.Contains(used.Split('@')[0]);
 
     /// <summary>Checks whether a node only directs the flow. Nobody sees a case at such a node.</summary>
-    public bool Steers(string node) => steering.Contains(node);
+    public bool Steers(string node) => flowNodes.Contains(node);
 
     /// <summary>Returns the outcome that outsiders see in place of this one, or null if it is not secret.</summary>
     public string? VisibleOutcome(string step, string outcome) =>

@@ -7,11 +7,11 @@ namespace Procedures.Api.Storage.Secrecy;
 /// visible place. There the token seems to come from where it was last seen. A fork into one open and one secret branch is shown as a
 /// single path.
 /// </summary>
-/// <param name="before">the open step from which a case came</param>
-internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
+/// <param name="visibleStepBefore">the open step from which a case came</param>
+internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> visibleStepBefore)
 {
     /// <summary>The hidden tokens, each with the node at which it was last seen.</summary>
-    private readonly Dictionary<int, string?> away = [];
+    private readonly Dictionary<int, string?> hiddenTokens = [];
 
     /// <summary>Tokens and scopes that exist only because of a secret branch, each mapped to the one that would have continued.</summary>
     private readonly Dictionary<int, int> tokens = [],
@@ -19,39 +19,39 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
 
     public IEnumerable<CaseEvent> Follow(ImmutableArray<CaseEvent> events)
     {
-        var passed = new HashSet<string>();
-        var needless = Needless(events);
-        for (var at = 0; at < events.Length; at++)
-            switch (events[at])
+        var hiddenNodes = new HashSet<string>();
+        var omitted = SecretForkEvents(events);
+        for (var index = 0; index < events.Length; index++)
+            switch (events[index])
             {
                 case TokenPlaced { Token: var token }:
-                    if (Hides(token, events, at))
+                    if (IsHidden(token, events, index))
                     {
-                        away.TryAdd(token.Id, token.Via);
-                        passed.Add(token.Node);
+                        hiddenTokens.TryAdd(token.Id, token.Via);
+                        hiddenNodes.Add(token.Node);
                         break;
                     }
-                    passed.Remove(token.Node);
+                    hiddenNodes.Remove(token.Node);
                     yield return new TokenPlaced(
                         token with
                         {
                             Id = VisibleId(tokens, token.Id),
                             Scope = VisibleId(scopes, token.Scope),
-                            From = before(token.From),
-                            Via = away.Remove(token.Id, out var seen) ? seen : token.Via,
+                            From = visibleStepBefore(token.From),
+                            Via = hiddenTokens.Remove(token.Id, out var lastVisibleNode) ? lastVisibleNode : token.Via,
                         }
                     );
                     break;
                 case TokenConsumed { Token: var token }:
-                    if (!away.Remove(token) && !needless.Contains(at))
+                    if (!hiddenTokens.Remove(token) && !omitted.Contains(index))
                         yield return new TokenConsumed(VisibleId(tokens, token));
                     break;
                 case ScopeOpened opened:
-                    if (!needless.Contains(at))
+                    if (!omitted.Contains(index))
                         yield return opened;
                     break;
                 case TokenFaulted { Token: var token } faulted:
-                    yield return away.ContainsKey(token)
+                    yield return hiddenTokens.ContainsKey(token)
                         ? new TokenFaulted(token, Secrets.InTrouble)
                         : faulted with
                         {
@@ -65,14 +65,14 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
                     };
                     break;
                 case RouteTaken { Node: var node }:
-                    if (!passed.Contains(node))
-                        yield return events[at];
+                    if (!hiddenNodes.Contains(node))
+                        yield return events[index];
                     break;
                 case WorkItemOpened { Item: var item } when tokens.ContainsKey(item.Token):
                     yield return new WorkItemOpened(item with { Token = tokens[item.Token] });
                     break;
                 default:
-                    yield return events[at];
+                    yield return events[index];
                     break;
             }
     }
@@ -83,50 +83,50 @@ internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
     /// Returns the indexes of events that exist only because of a secret branch: the scope of a fork with one visible branch, and the end
     /// of the token that forked.
     /// </summary>
-    private HashSet<int> Needless(ImmutableArray<CaseEvent> events)
+    private HashSet<int> SecretForkEvents(ImmutableArray<CaseEvent> events)
     {
-        var needless = new HashSet<int>();
-        for (var at = 0; at < events.Length; at++)
+        var omitted = new HashSet<int>();
+        for (var index = 0; index < events.Length; index++)
         {
-            if (events[at] is not ScopeOpened { Scope: var scope })
+            if (events[index] is not ScopeOpened { Scope: var scope })
                 continue;
-            var end = at + 1;
+            var end = index + 1;
             var open = new List<int>();
             for (
                 ;
                 end < events.Length && events[end] is TokenPlaced { Token: var branch } && branch.Scope == scope.Id;
                 end++
             )
-                if (!Hides(branch, events, end))
+                if (!IsHidden(branch, events, end))
                     open.Add(branch.Id);
             if (
                 open.Count != 1
-                || end - at <= 2
+                || end - index <= 2
                 || end == events.Length
                 || events[end] is not TokenConsumed { Token: var forked }
             )
                 continue;
             tokens[open[0]] = VisibleId(tokens, forked);
             scopes[scope.Id] = VisibleId(scopes, scope.Parent);
-            needless.UnionWith([at, end]);
+            omitted.UnionWith([index, end]);
         }
-        return needless;
+        return omitted;
     }
 
     /// <summary>
     /// Checks whether a token is hidden. A node that only directs the flow is as secret as the place where the token goes next. If the
     /// token waits at that node, it is as secret as the place that it came from.
     /// </summary>
-    private bool Hides(Token token, ImmutableArray<CaseEvent> events, int at)
+    private bool IsHidden(Token token, ImmutableArray<CaseEvent> events, int index)
     {
         if (secrets.HasStep(token.Node))
             return true;
         if (!secrets.Steers(token.Node))
             return false;
         var next = events
-            .Skip(at + 1)
+            .Skip(index + 1)
             .OfType<TokenPlaced>()
             .FirstOrDefault(placed => placed.Token.Id == token.Id && !secrets.Steers(placed.Token.Node));
-        return next is null ? away.ContainsKey(token.Id) : secrets.HasStep(next.Token.Node);
+        return next is null ? hiddenTokens.ContainsKey(token.Id) : secrets.HasStep(next.Token.Node);
     }
 }

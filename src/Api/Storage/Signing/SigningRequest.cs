@@ -14,7 +14,7 @@ public static class SigningStates
 }
 
 /// <summary>A draft that was submitted to its signer.</summary>
-/// <param name="Work">for a paper that lists many cases, the first case's work item</param>
+/// <param name="Work">for a paper that lists many cases, the first case's task</param>
 public sealed record SigningRequest(
     string Id,
     WorkItemKey Work,
@@ -52,7 +52,7 @@ public sealed record SubmittedDraft
     /// <summary>The paper is signed and numbered in the national system.</summary>
     public bool IsNational { get; init; }
 
-    /// <summary>What came back from there. <see cref="Reason"/> then says why the signer has accepted or returned it.</summary>
+    /// <summary>The file that the national system returned. <see cref="Reason"/> then says why the signer has accepted or returned it.</summary>
     public DifferingFile? File { get; init; }
 
     /// <summary>Checks whether the draft was changed or returned. Such a draft must be read and approved individually.</summary>
@@ -76,6 +76,6 @@ public sealed record DifferingFile(string Id, string Number, DateOnly Date)
 /// <summary>A passage of replaced words, with a few unchanged words before and after it.</summary>
 public sealed record ChangedPassage(string Before, string Removed, string Added, string After);
 
-/// <summary>A work item with its latest request.</summary>
+/// <summary>A task with its latest request.</summary>
 /// <param name="Digest">of the text that was submitted</param>
 public sealed record SubmittedItem(WorkItemKey Work, string Request, string State, string Digest);

@@ -12,7 +12,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
     private const string One = "case_id = $1:case and number = $2:int";
     private const string Undelivered = "state in ('queued', 'failed')";
 
-    // No message is put off for so long. One that is due later was written before the clock was set back.
+    // No message is postponed for so long. One that is due later was written before the clock was set back.
     private const long LongestWait = 65 * 60_000;
 
     private static readonly string ReceiverIsBusy = $"""
@@ -33,7 +33,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
         $"update webhook_outbox set state = 'dropped' where {One} and {Undelivered}"
     );
     private static readonly Statement Deliver = new($"update webhook_outbox set state = 'delivered' where {One}");
-    private static readonly Statement NoteFault = new(
+    private static readonly Statement RecordFailure = new(
         $"update webhook_outbox set state = $3:text, last_answer = $4:text, due_at = $5:long where {One} and state = 'queued'"
     );
     private static readonly Statement Renew = new(
@@ -48,7 +48,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
     private static readonly Statement ReadConnections = new(
         "select distinct connection from webhook_outbox where state = 'queued'"
     );
-    private static readonly Statement ReadTrouble = new(
+    private static readonly Statement ReadFailing = new(
         $"""
         select w.*
         from (select {Columns} from webhook_outbox where {Undelivered} and last_answer is not null) w
@@ -70,13 +70,13 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
     );
 
     /// <summary>The rows that share the commit of an entry.</summary>
-    /// <param name="undoneFrom">the first entry that this one takes back</param>
-    internal static IEnumerable<Call> Following(CaseId @case, CaseEntry entry, int? undoneFrom, Instant real)
+    /// <param name="undoneFrom">the first entry that this one undoes</param>
+    internal static IEnumerable<Call> Following(CaseId @case, CaseEntry entry, int? undoneFrom, Instant realNow)
     {
         if (undoneFrom is { } first)
             yield return DropUndone.With(@case, first);
         foreach (var sent in entry.Events.Only<DataSent>())
-            yield return Insert.With(@case, sent.Number, entry.Number, sent.Connection, entry.At, real);
+            yield return Insert.With(@case, sent.Number, entry.Number, sent.Connection, entry.At, realNow);
     }
 
     public async Task<IReadOnlyList<string>> ConnectionsWaitingAsync(CancellationToken cancel) =>
@@ -120,7 +120,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
     {
         var state = retryAfter is null ? Webhook.Failed : Webhook.Queued;
         return database.WriteAsync([
-            NoteFault.With(id.Case, id.Number, state, answer, clock.Real + (retryAfter ?? TimeSpan.Zero)),
+            RecordFailure.With(id.Case, id.Number, state, answer, clock.Real + (retryAfter ?? TimeSpan.Zero)),
         ]);
     }
 
@@ -134,7 +134,7 @@ public sealed class WebhookOutbox(IDatabase database, CaseClock clock)
 
     /// <summary>The failed messages of ordinary cases, then those that are being tried again.</summary>
     public async Task<IReadOnlyList<Webhook>> InTroubleAsync(int most) =>
-        await database.ListAsync(ReadTrouble.With(most), Read);
+        await database.ListAsync(ReadFailing.With(most), Read);
 
     private static Webhook Read(Row row) =>
         new(new(row.Case(0), row.Int(1)), row.Text(2), row.Text(3), row.Int(4), row.TextOrNull(5), row.Instant(6));

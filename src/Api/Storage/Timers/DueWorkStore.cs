@@ -8,7 +8,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Timers;
 
 /// <summary>What the host's own jobs read. Nothing of it is shown to anybody.</summary>
-public sealed class DueWorkStore
+public sealed class DueWorkStore(IDatabase database)
 {
     private const int Page = 1_000;
 
@@ -42,10 +42,6 @@ public sealed class DueWorkStore
     private static readonly Statement ReadCasesOf = new(
         $"select id from {CaseRows.ForSystem} where subject_person in ($1:int, $3:int) and procedure || '' = $2:text and {CaseRows.NotDiscarded}"
     );
-
-    private readonly IDatabase database;
-
-    public DueWorkStore(IDatabase database) => this.database = database;
 
     /// <summary>Returns, page by page, the people who have no open case of the procedure, with their records of that day.</summary>
     /// <param name="state">only those in this state</param>

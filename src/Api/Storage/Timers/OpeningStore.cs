@@ -12,7 +12,7 @@ public sealed class OpeningStore(IDatabase database)
         $"select unit_path, subject_person from {CaseRows.ForSystem} where procedure = $1:text and period = $2:text and {CaseRows.NotDiscarded}"
     );
 
-    private static readonly Statement ReadNoted = new(
+    private static readonly Statement ReadRecords = new(
         """
         select r.id, r.valid_from, r.valid_to, r.data, r.state, r.organisation, r.kind from records r where r.organisation is not null and (r.state is null or r.state = 'under-review')
         and not exists (select 1 from records n where n.organisation = r.organisation and n.kind = r.kind and n.replaces = r.id) order by r.valid_from, r.id
@@ -33,18 +33,8 @@ public sealed class OpeningStore(IDatabase database)
                 var person = row.RevealedPersonOrNull(1)?.Value;
                 if (!organisations && person is not null)
                     subjects.Add(person.Value);
-                else if (
-                    organisations
-                    && person is null
-                    && row.Text(0).TrimEnd('/') is var path
-                    && int.TryParse(
-                        path.AsSpan(path.LastIndexOf('/') + 1),
-                        NumberStyles.None,
-                        CultureInfo.InvariantCulture,
-                        out var organisation
-                    )
-                )
-                    subjects.Add(organisation);
+                else if (organisations && person is null && UnitPaths.LastOrNull(row.Text(0)) is { } organisation)
+                    subjects.Add(organisation.Value);
             }));
         return subjects;
     }
@@ -55,12 +45,12 @@ public sealed class OpeningStore(IDatabase database)
         CancellationToken cancel
     )
     {
-        var noted = new Dictionary<(string Kind, OrganisationId Organisation), List<RegisterRecord>>();
-        await database.ReadAsync(cancel, new Query(ReadNoted.With(), row =>
+        var records = new Dictionary<(string Kind, OrganisationId Organisation), List<RegisterRecord>>();
+        await database.ReadAsync(cancel, new Query(ReadRecords.With(), row =>
             {
                 var key = (row.Text(6), row.Organisation(5));
-                if (!noted.TryGetValue(key, out var rows))
-                    noted.Add(key, rows = []);
+                if (!records.TryGetValue(key, out var rows))
+                    records.Add(key, rows = []);
                 rows.Add(
                     new(row.Long(0), key.Item1, row.Day(1), row.DayOrNull(2), row.DecryptedJson(3), row.TextOrNull(4))
                 );
@@ -74,7 +64,7 @@ public sealed class OpeningStore(IDatabase database)
             .ToDictionary(
                 key => (FactKey)new RecordsFact(key.Item1, null, key.Item2),
                 key =>
-                    (object?)(noted.TryGetValue(key, out var rows) ? [.. rows] : ImmutableArray<RegisterRecord>.Empty)
+                    (object?)(records.TryGetValue(key, out var rows) ? [.. rows] : ImmutableArray<RegisterRecord>.Empty)
             );
     }
 }

@@ -24,7 +24,7 @@ public sealed record UsersFound(
 /// Reads accounts, posts, seats and absences for an act, and collects its changes. They are written in one commit, together with the entries of
 /// the audit log and the request to re-route open work.
 /// </summary>
-public sealed class UserChanges
+public sealed class UserChanges(ITransaction transaction, OrganisationDirectory directory, CaseClock clock)
 {
     /// <summary>Above this number of changes, all open work is checked once instead of once per change.</summary>
     private const int ManyChanges = 200;
@@ -34,9 +34,11 @@ public sealed class UserChanges
         [.. Enumerable.Repeat(Int, StepStatements.Many)]
     );
     private static readonly Statement ReadPerson = new("select name, state, cell from persons where id = $1:int");
-    private static readonly Statement Taken = new("select user_name from accounts where user_name like $1:text");
+    private static readonly Statement ReadUserNames = new(
+        "select user_name from accounts where user_name like $1:text"
+    );
 
-    // need-to-know work is counted only when its holder is the one who asks
+    // restricted work is counted only when the viewer is its assignee
     private static readonly Statement Claimed = new(
         $"select count(*) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.person = $1:int and a.box = 'mine' and w.claimed_by = $1 and (w.{ByClass.Open} or a.person = $2:int)"
     );
@@ -66,24 +68,19 @@ public sealed class UserChanges
         "insert into organisation_types (organisation, valid_from, type) values ($1:int, $2:day, $3:text)"
     );
 
-    private readonly ITransaction session;
-    private readonly CaseClock clock;
     private readonly List<Call> calls = [];
     private readonly List<Call> emails = [];
     private readonly List<(IAuditAct, AuditLogEntry)> entries = [];
     private readonly List<RoutingChange> presences = [];
-    private readonly List<Position> given = [];
-    private readonly Dictionary<int, DateOnly> ended = [];
+    private readonly List<Position> addedPosts = [];
+    private readonly Dictionary<int, DateOnly> postEndDates = [];
     private readonly Dictionary<PersonId, bool> onPaper = [];
     private readonly Dictionary<(OrganisationId, string, PersonId, DateOnly), BodyMember> seats = [];
     private IReadOnlyCollection<Absence>? absences;
     private int nextPost;
 
-    public UserChanges(ITransaction session, OrganisationDirectory directory, CaseClock clock) =>
-        (this.session, Directory, this.clock) = (session, directory, clock);
-
     /// <summary>The posts and absences before the act.</summary>
-    public OrganisationDirectory Directory { get; }
+    public OrganisationDirectory Directory { get; } = directory;
 
     /// <summary>
     /// Returns true if the same request was answered before, false if its key was used for other content, and null if the key is new.
@@ -93,32 +90,36 @@ public sealed class UserChanges
         if (idempotency is null)
             return null;
         bool? repeats = null;
-        await session.ReadAsync(AuditLog.Answered(idempotency, (hash, _, _) => repeats = hash == idempotency.BodyHash));
+        await transaction.ReadAsync(
+            AuditLog.Answered(idempotency, (hash, _, _) => repeats = hash == idempotency.BodyHash)
+        );
         return repeats;
     }
 
     public async Task<(string Name, string State, OrganisationId Cell)?> PersonAsync(PersonId person) =>
-        await session.OneAsync<(string, string, OrganisationId)?>(ReadPerson.With(person), row =>
+        await transaction.OneAsync<(string, string, OrganisationId)?>(ReadPerson.With(person), row =>
             (row.Text(0), row.Text(1), row.Organisation(2))
         );
 
     public Task<Dictionary<PersonId, PersonSummary>> SummariesAsync(IEnumerable<PersonId> people) =>
-        PersonSummary.ReadAsync(session.ReadAsync, people);
+        PersonSummary.ReadAsync(transaction.ReadAsync, people);
 
     /// <summary>Returns a person's account. If there are several, it prefers an enabled one.</summary>
-    public Task<Account?> AccountAsync(PersonId person) => FirstAsync(each => AccountStore.Reading(person, each));
+    public Task<Account?> AccountAsync(PersonId person) =>
+        FirstAsync(onAccount => AccountStore.Reading(person, onAccount));
 
-    public Task<Account?> AccountAsync(string userName) => FirstAsync(each => AccountStore.Reading(userName, each));
+    public Task<Account?> AccountAsync(string userName) =>
+        FirstAsync(onAccount => AccountStore.Reading(userName, onAccount));
 
     public Task<Account?> AccountAsync(string issuer, string sub) =>
-        FirstAsync(each => AccountStore.Reading(issuer, sub, each));
+        FirstAsync(onAccount => AccountStore.Reading(issuer, sub, onAccount));
 
     public async Task<UsersFound> FindAsync(IEnumerable<PersonId> persons)
     {
         var people = new Dictionary<PersonId, (string, string, string?)>();
         var accounts = new Dictionary<PersonId, Account>();
         var names = new HashSet<string>();
-        await session.ReadAsync([
+        await transaction.ReadAsync([
             AccountStore.ReadingAll(account =>
             {
                 names.Add(account.UserName);
@@ -142,23 +143,23 @@ public sealed class UserChanges
     /// <summary>The names to sign in with that begin like this one.</summary>
     public async Task<HashSet<string>> UserNamesLikeAsync(string wanted)
     {
-        var taken = new HashSet<string>();
-        await session.ReadAsync(
-            new Query(Taken.With(wanted.Replace("_", "%", StringComparison.Ordinal) + "%"), row =>
-                taken.Add(row.Text(0))
+        var userNames = new HashSet<string>();
+        await transaction.ReadAsync(
+            new Query(ReadUserNames.With(wanted.Replace("_", "%", StringComparison.Ordinal) + "%"), row =>
+                userNames.Add(row.Text(0))
             )
         );
-        return taken;
+        return userNames;
     }
 
-    /// <summary>Counts the work items that a person has claimed from a queue, as far as the asking person may know.</summary>
-    public async Task<int> ClaimedAsync(PersonId person, PersonId? asking) =>
-        await session.OneAsync(Claimed.With(person, asking), row => (int)row.Long(0));
+    /// <summary>Counts the tasks that a person has claimed from a queue, as far as the asking person may know.</summary>
+    public async Task<int> ClaimedAsync(PersonId person, PersonId? viewer) =>
+        await transaction.OneAsync(Claimed.With(person, viewer), row => (int)row.Long(0));
 
-    /// <summary>Checks whether a need-to-know case or a recent removal from a post bars a person from a new post.</summary>
+    /// <summary>Checks whether a restricted case or a recent removal from a post bars a person from a new post.</summary>
     public async Task<bool> IsBarredAsync(PersonId person, DateOnly from, ReferenceData current)
     {
-        var facts = new FactLoader(session.ReadAsync, clock.Now);
+        var facts = new FactLoader(transaction.ReadAsync, clock.Now);
         if ((bool)(await facts.LoadAsync(new UnderReviewFact(person, default)))!)
             return true;
         var sanctions =
@@ -173,7 +174,7 @@ public sealed class UserChanges
     public async Task<Dictionary<PersonId, Contact>> ContactsAsync(IEnumerable<PersonId> people)
     {
         var found = new Dictionary<PersonId, Contact>();
-        await session.ReadAsync(ContactStore.Reading(people, found));
+        await transaction.ReadAsync(ContactStore.Reading(people, found));
         return found;
     }
 
@@ -190,12 +191,7 @@ public sealed class UserChanges
     /// <summary>Adds a person who is on no list of members.</summary>
     public async Task<PersonId> AddPersonAsync(string name, OrganisationId at)
     {
-        var id = default(PersonId);
-        await session.ReadAsync(
-            new Query(StepStatements.TakePersonId.With(), row =>
-                id = new(int.Parse(row.Text(0), CultureInfo.InvariantCulture))
-            )
-        );
+        var id = await RegisterEditStore.TakePersonIdAsync(transaction);
         calls.Add(
             StepStatements.PutPerson.With(
                 id,
@@ -219,7 +215,7 @@ public sealed class UserChanges
     public async Task FoundProvinceAsync()
     {
         var empty = true;
-        await session.ReadAsync(new Query(AnyOrganisation.With(), _ => empty = false));
+        await transaction.ReadAsync(new Query(AnyOrganisation.With(), _ => empty = false));
         if (!empty)
             return;
         var province = Directory.Get(Directory.Root);
@@ -240,15 +236,15 @@ public sealed class UserChanges
     public async Task GiveAsync(PersonId person, string name, string role, OrganisationId organisation, DateOnly from)
     {
         if (nextPost == 0)
-            await session.ReadAsync(new Query(NextPost.With(), row => nextPost = row.Int(0)));
+            await transaction.ReadAsync(new Query(NextPost.With(), row => nextPost = row.Int(0)));
         var post = new Position(nextPost++, person, name, organisation, role, from);
-        given.Add(post);
+        addedPosts.Add(post);
         calls.Add(AddPost.With(post.Id, person, name, organisation, role, from));
     }
 
     public void End(Position post, DateOnly last)
     {
-        ended[post.Id] = last;
+        postEndDates[post.Id] = last;
         calls.Add(EndPost.With(post.Id, last));
     }
 
@@ -271,16 +267,18 @@ public sealed class UserChanges
     /// <param name="last">the absence's last day; a day before its first day cancels the absence</param>
     public void End(Absence absence, DateOnly last)
     {
-        var gone = last < absence.From;
+        var isCancelled = last < absence.From;
         absences =
         [
-            .. Directory.AllAbsences.Where(allAbsence =>
-                allAbsence.Person != absence.Person || allAbsence.From != absence.From
+            .. Directory.AllAbsences.Where(existing =>
+                existing.Person != absence.Person || existing.From != absence.From
             ),
-            .. gone ? Array.Empty<Absence>() : [absence with { To = last }],
+            .. isCancelled ? Array.Empty<Absence>() : [absence with { To = last }],
         ];
         calls.Add(
-            gone ? DropAbsence.With(absence.Person, absence.From) : EndAbsence.With(absence.Person, absence.From, last)
+            isCancelled
+                ? DropAbsence.With(absence.Person, absence.From)
+                : EndAbsence.With(absence.Person, absence.From, last)
         );
     }
 
@@ -298,10 +296,10 @@ public sealed class UserChanges
     {
         if (emails.Count > 0)
         {
-            await session.WriteAsync(emails);
-            await NewAddresses.FollowAsync(session, clock);
+            await transaction.WriteAsync(emails);
+            await NewAddresses.FollowAsync(transaction, clock);
         }
-        var after = After();
+        var after = DirectoryAfter();
         if (seats.Count > 0)
         {
             after = (after ?? Directory).With(new TreeChange([], [], [.. seats.Values]));
@@ -325,24 +323,24 @@ public sealed class UserChanges
                     )
                 ),
             ];
-        await session.CommitAsync([
+        await transaction.CommitAsync([
             .. calls,
             .. routing.Select(ReroutingStore.Adding),
-            .. await AuditLog.AddingAsync(session, clock.Now, by, byName, entries, idempotency),
+            .. await AuditLog.AddingAsync(transaction, clock.Now, by, byName, entries, idempotency),
         ]);
     }
 
     /// <summary>Returns the posts and absences after the act, or null if they are unchanged.</summary>
-    private OrganisationDirectory? After() =>
-        given.Count + ended.Count + onPaper.Count == 0 && absences is null
+    private OrganisationDirectory? DirectoryAfter() =>
+        addedPosts.Count + postEndDates.Count + onPaper.Count == 0 && absences is null
             ? null
             : Directory.With(
                 Directory
-                    .AllPosts.Concat(given)
+                    .AllPosts.Concat(addedPosts)
                     .Select(post =>
                         post with
                         {
-                            To = ended.TryGetValue(post.Id, out var last) ? last : post.To,
+                            To = postEndDates.TryGetValue(post.Id, out var last) ? last : post.To,
                             OnPaper = onPaper.TryGetValue(post.Person, out var on) ? on : post.OnPaper,
                         }
                     ),
@@ -352,7 +350,7 @@ public sealed class UserChanges
     private async Task<Account?> FirstAsync(Func<Action<Account>, Query> reading)
     {
         Account? first = null;
-        await session.ReadAsync(reading(found => first ??= found));
+        await transaction.ReadAsync(reading(found => first ??= found));
         return first;
     }
 }

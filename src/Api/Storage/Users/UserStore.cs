@@ -61,21 +61,16 @@ public sealed record AuditLogRow(
 public sealed record AuditLogPart(OrganisationId[] Committees, string[] ActsForAll);
 
 /// <summary>Reads accounts, people without an account, and the audit log. The caller checks who may read them.</summary>
-public sealed class UserStore
+public sealed class UserStore(
+    IDatabase database,
+    ReferenceDataCache referenceData,
+    CaseClock clock,
+    IDataProtectionProvider? protection = null
+)
 {
     private const string OfPapers = "paper-%";
 
-    private readonly IDatabase database;
-    private readonly ReferenceDataCache register;
-    private readonly CaseClock clock;
-    private readonly SealedCursor cursors;
-
-    public UserStore(
-        IDatabase database,
-        ReferenceDataCache register,
-        CaseClock clock,
-        IDataProtectionProvider? protection = null
-    ) => (this.database, this.register, this.clock, cursors) = (database, register, clock, new(protection));
+    private readonly SealedCursor cursors = new(protection);
 
     /// <summary>Accounts by user name.</summary>
     public async Task<UserListing> AccountsAsync(UserFilter filter, CancellationToken cancel = default)
@@ -85,15 +80,15 @@ public sealed class UserStore
             db.Persons,
             account => account.Person,
             person => person.Id,
-            (account, person) => new Found { Account = account, Person = person }
+            (account, person) => new PersonWithAccount { Account = account, Person = person }
         );
         if (filter.Enabled is { } enabled)
             rows = rows.Where(row => row.Account.Enabled == enabled);
         if (filter.Within is { } units)
-            rows = rows.Where(Gate.WithinAny<Found>(units, row => row.Person.UnitPath));
+            rows = rows.Where(Gate.WithinAny<PersonWithAccount>(units, row => row.Person.UnitPath));
         if (Folded.Of(filter.Words).Length > 0)
         {
-            var (organisations, people) = await AtAsync(filter.Words!, cancel);
+            var (organisations, people) = await MatchOrganisationsAsync(filter.Words!, cancel);
             var named = rows.Matching(filter.Words, row => row.Person.Search + " " + row.Account.UserName)
                 .Select(row => row.Account.UserName);
             rows = rows.Where(row =>
@@ -160,8 +155,8 @@ public sealed class UserStore
     {
         await using var db = database.Open();
         var rows = part is null ? db.AdministrationActs : Concerning(db, part);
-        if (person is { } otherPerson)
-            rows = rows.Where(row => row.Person == otherPerson);
+        if (person is { } subject)
+            rows = rows.Where(row => row.Person == subject);
         rows = act switch
         {
             null => rows.Where(row => !SignInActs.All.Contains(row.Act)),
@@ -183,7 +178,7 @@ public sealed class UserStore
 
     private IQueryable<AdministrationActRow> Concerning(ProceduresDb db, AuditLogPart part)
     {
-        var directory = register.Current.Directory;
+        var directory = referenceData.Current.Directory;
         if (part.Committees.Contains(directory.Root))
             return db.AdministrationActs;
         OrganisationId[] places =
@@ -271,20 +266,20 @@ public sealed class UserStore
         );
 
     /// <summary>Returns the organisations whose names match, and the people who hold posts there.</summary>
-    private async Task<(OrganisationId[], PersonId[])> AtAsync(string words, CancellationToken cancel)
+    private async Task<(OrganisationId[], PersonId[])> MatchOrganisationsAsync(string words, CancellationToken cancel)
     {
         await using var db = database.Open();
         var organisations = await db
             .Organisations.Matching(words, row => row.Search)
             .Select(row => row.Id)
             .ToArrayAsync(cancel);
-        var there = organisations.ToHashSet();
+        var matching = organisations.ToHashSet();
         return (
             organisations,
             [
-                .. register
+                .. referenceData
                     .Current.Directory.AllPosts.Where(post =>
-                        there.Contains(post.Organisation) && post.Covers(clock.Today)
+                        matching.Contains(post.Organisation) && post.Covers(clock.Today)
                     )
                     .Select(post => post.Person)
                     .Distinct(),
@@ -306,7 +301,7 @@ public sealed class UserStore
             account?.Unconfirmed is not null
         );
 
-    private sealed class Found
+    private sealed class PersonWithAccount
     {
         public required AccountRow Account { get; init; }
         public required PersonRow Person { get; init; }

@@ -15,14 +15,18 @@ public sealed class UserTransactions(IDatabase database, ReferenceDataCache refe
     /// <param name="first">writes rows that are committed or rolled back with the act</param>
     public Task<T> RunAsync<T>(Func<UserChanges, Task<T>> act, Func<ITransaction, Task>? first = null) =>
         database.RunAsync(
-            async session =>
+            async transaction =>
             {
-                await AuditLog.LockAsync(session);
+                await AuditLog.LockAsync(transaction);
                 if (first is not null)
-                    await first(session);
-                var version = await session.OneAsync(StepStatements.ReadRegisterVersion.With(), row => row.Long(0));
+                    await first(transaction);
+                var version = await transaction.OneAsync(StepStatements.ReadRegisterVersion.With(), row => row.Long(0));
                 return await act(
-                    new UserChanges(session, (await referenceData.AtAsync(version, session.ReadAsync)).Directory, clock)
+                    new UserChanges(
+                        transaction,
+                        (await referenceData.AtAsync(version, transaction.ReadAsync)).Directory,
+                        clock
+                    )
                 );
             },
             alone: true

@@ -3,10 +3,10 @@ using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.WorkItems;
 
-/// <summary>What a person has typed into a work item; each saving has the next version.</summary>
+/// <summary>What a person has typed into a task; each saving has the next version.</summary>
 public sealed record Draft(JsonElement Data, int Version, Instant At)
 {
-    /// <summary>Every page of the work item reads its whole draft. This is enough for the longest list that a form takes.</summary>
+    /// <summary>Every page of the task reads its whole draft. This is enough for the longest list that a form takes.</summary>
     public const int MostBytes = 2 * 1024 * 1024;
 
     public static bool Fits(string json) => Encoding.UTF8.GetByteCount(json) <= MostBytes;
@@ -70,7 +70,7 @@ public sealed class DraftStore(IDatabase database, TimeProvider time)
 
     private static Draft DraftOf(Row row) => new(JsonElement.Parse(row.DecryptedText(0)), row.Int(1), row.Instant(2));
 
-    /// <summary>Which of these work items the person has typed into without sending it, and when last. One round trip, for a page of an inbox.</summary>
+    /// <summary>Which of these tasks the person has typed into without sending it, and when last. One round trip, for a page of an inbox.</summary>
     public async Task<IReadOnlyDictionary<(CaseId Case, int Item), Instant>> SavedAtAsync(
         PersonId person,
         IEnumerable<(CaseId Case, int Item)> items,
@@ -104,13 +104,13 @@ public sealed class DraftStore(IDatabase database, TimeProvider time)
         {
             null => Put.With(@case, item, person, stored, now),
             0 => Add.With(@case, item, person, stored, now),
-            { } seen => Replace.With(@case, item, person, stored, now, seen),
+            { } expected => Replace.With(@case, item, person, stored, now, expected),
         };
         Cached.Remove((@case, item, person));
         var touched = await PageReads.KeepCachingAsync(() => database.WriteAsync([call], cancel));
-        return touched[0] == 0 ? null
-            : version is { } before ? new Draft(data, before + 1, now)
-            : await FindAsync(@case, item, person, cancel);
+        if (touched[0] == 0)
+            return null;
+        return version is { } before ? new Draft(data, before + 1, now) : await FindAsync(@case, item, person, cancel);
     }
 
     public Task DropAsync(CaseId @case, int item, PersonId person, CancellationToken cancel = default) =>

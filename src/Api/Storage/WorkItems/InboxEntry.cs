@@ -18,18 +18,7 @@ public enum InboxBox
 }
 
 /// <param name="Returned">the items of Mine and Queue that were returned</param>
-public sealed record InboxCounts(int Mine, int Queue, int Waiting, int Returned, int Done)
-{
-    public int Of(InboxBox box) =>
-        box switch
-        {
-            InboxBox.Mine => Mine,
-            InboxBox.Queue => Queue,
-            InboxBox.Waiting => Waiting,
-            InboxBox.Returned => Returned,
-            InboxBox.Done => Done,
-        };
-}
+public sealed record InboxCounts(int Mine, int Queue, int Waiting, int Returned, int Done);
 
 /// <param name="Search">number and subject of the case, folded</param>
 /// <param name="Role">the post through which the person has the item; null if the person does not have it</param>

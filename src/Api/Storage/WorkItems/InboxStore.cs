@@ -17,18 +17,19 @@ namespace Procedures.Api.Storage.WorkItems;
 public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>The most words of a search that are used.</summary>
-    private const int Words = 4;
+    private const int MostWords = 4;
 
     private const string Columns =
         "c.id, c.number, c.procedure, c.definition_version, c.subject_name, c.organisation, w.item, w.version, w.step, w.due, w.statutory, w.returned, w.claimed_by, w.opened_at, w.done_at, w.outcome, c.search, w.sheet_group, w.part, w.class, c.status";
 
-    // work that came through a post ends with that post, whether done or waiting; $2 holds the posts that the person has lost
+    // this mark before the lost posts says that restricted work is left out too
     private const string OpenOnly = "!";
 
-    private static readonly string Kept = KeptBy("a");
-    private static readonly string KeptDone = $"""
+    // work that came through a post ends with that post, whether done or waiting; $2 holds the posts that the person has lost
+    private static readonly string HasAccess = KeptBy("a");
+    private static readonly string HasAccessToDone = $"""
         ({OwnWorkStatement.NothingLost} or (($2 not like '{OpenOnly}%' or w.{ByClass.Open})
-        and not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and not {Kept})))
+        and not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and not {HasAccess})))
         """;
 
     private const string DraftAt =
@@ -37,19 +38,19 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     // Work that waits for others: the open items of cases in which the person has done something, except the person's own. Secret items are
     // included only if the person knows of them.
     private static readonly string WaitsForOthers = $"""
-        w.state = 'open' and w.case_id in (select w.case_id from work_items w where w.done_by = $1 and {KeptDone})
+        w.state = 'open' and w.case_id in (select w.case_id from work_items w where w.done_by = $1 and {HasAccessToDone})
         and not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and a.box in ('mine', 'queue'))
-        and (w.{ByClass.Open} or exists (select 1 from work_item_assignees a join work_items s on s.case_id = a.case_id and s.item = a.item where a.case_id = w.case_id and a.person = $1 and {Kept} and s.{ByClass.NeedToKnow}))
+        and (w.{ByClass.Open} or exists (select 1 from work_item_assignees a join work_items s on s.case_id = a.case_id and s.item = a.item where a.case_id = w.case_id and a.person = $1 and {HasAccess} and s.{ByClass.NeedToKnow}))
         """;
 
     private static readonly OwnWorkStatement Counts = new(
-        $"select a.box, a.returned, count(*) from work_item_assignees a where a.person = $1 and a.box in ('mine', 'queue') and {Kept} group by a.box, a.returned"
+        $"select a.box, a.returned, count(*) from work_item_assignees a where a.person = $1 and a.box in ('mine', 'queue') and {HasAccess} group by a.box, a.returned"
     );
     private static readonly OwnWorkStatement CountWaiting = new(
         $"select count(*) from work_items w where {WaitsForOthers}"
     );
     private static readonly OwnWorkStatement CountDone = new(
-        $"select count(*) from work_items w where w.done_by = $1 and {KeptDone}"
+        $"select count(*) from work_items w where w.done_by = $1 and {HasAccessToDone}"
     );
 
     private static readonly OwnWorkStatement Mine = Assigned("a.box = 'mine'");
@@ -67,18 +68,18 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
     private static readonly Statement Done = new(
         $"""
         select {Columns}, null, null, null from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id
-        where w.done_by = $1 and {KeptDone} and w.done_at <= $4 and (w.done_at < $4 or w.case_id > $5 or (w.case_id = $5 and w.item > $6))
+        where w.done_by = $1 and {HasAccessToDone} and w.done_at <= $4 and (w.done_at < $4 or w.case_id > $5 or (w.case_id = $5 and w.item > $6))
         and (c.search like '{DataCipher.TextMark}%' or {string.Join(
             " and ",
-            Enumerable.Range(7, Words).Select(number => $"c.search like ${number} escape '\\'")
+            Enumerable.Range(7, MostWords).Select(number => $"c.search like ${number} escape '\\'")
         )})
         order by w.done_at desc, w.case_id, w.item limit $3
         """,
-        [Int, Str, Int, Long, Case, Int, .. Enumerable.Repeat(Str, Words)]
+        [Int, Str, Int, Long, Case, Int, .. Enumerable.Repeat(Str, MostWords)]
     );
 
     private static readonly OwnWorkStatement OnSheet = new(
-        $"select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.sheet_group = $3 and w.state = 'open' and a.person = $1 and a.box in ('mine', 'queue') and {Kept} limit 1",
+        $"select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.sheet_group = $3 and w.state = 'open' and a.person = $1 and a.box in ('mine', 'queue') and {HasAccess} limit 1",
         Str
     );
 
@@ -164,12 +165,12 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
                 at,
                 @case,
                 item,
-                .. SearchPatterns.Of(words).Concat(Enumerable.Repeat("%", Words)).Take(Words),
+                .. SearchPatterns.Of(words).Concat(Enumerable.Repeat("%", MostWords)).Take(MostWords),
             ]),
             size,
             cancel
         );
-        // SQL lets encrypted words pass
+        // SQL cannot search encrypted text, so those rows are filtered here
         return database.Cipher.IsOn
             ? page with
             {
@@ -236,7 +237,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
             ? null
             : await database.OneAsync(SubjectName.With(@case, scope.Person), row => row.DecryptedText(0), cancel);
 
-    /// <summary>Returns the names of several campaigns, except need-to-know ones.</summary>
+    /// <summary>Returns the names of several campaigns, except restricted ones.</summary>
     public async Task<IReadOnlyDictionary<CaseId, string>> CampaignNamesAsync(
         IEnumerable<CaseId> launching,
         CancellationToken cancel = default
@@ -249,7 +250,7 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
         return names;
     }
 
-    /// <summary>Who did a work item. Ask for one that the gate let through.</summary>
+    /// <summary>Who did a task. Ask for one that the gate let through.</summary>
     public async Task<PersonId?> DoneByAsync(CaseId @case, int item, CancellationToken cancel = default) =>
         await database.OneAsync(DoneBy.With(@case, item), row => row.PersonOrNull(0), cancel);
 
@@ -292,15 +293,14 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
         var queries = items
             .Distinct()
             .Chunk(Assignees[^1].Columns.Length / 2)
-            .Select(some =>
+            .Select(chunk =>
             {
-                var statement = Assignees.First(assignee => assignee.Columns.Length / 2 >= some.Length);
+                var statement = Assignees.First(assignee => assignee.Columns.Length / 2 >= chunk.Length);
                 // pad the list with item -1, which never exists
                 return new Query(
                     statement.With([
-                        .. some.Concat(
-                                Enumerable.Repeat((some[0].Case, -1), statement.Columns.Length / 2 - some.Length)
-                            )
+                        .. chunk
+                            .Concat(Enumerable.Repeat((chunk[0].Case, -1), statement.Columns.Length / 2 - chunk.Length))
                             .SelectMany(item => new object[] { item.Item1, item.Item2 }),
                     ]),
                     row =>
@@ -322,11 +322,11 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
             .ToArray();
         if (queries.Length > 0)
             await database.ReadAsync(cancel, queries);
-        return found.ToLookup(each => each.Key, each => each.One);
+        return found.ToLookup(pair => pair.Key, pair => pair.One);
     }
 
     /// <summary>
-    /// Returns the lost posts as text, such as "|clerk@12|". A mark in front says that need-to-know work is left out too. The text is empty
+    /// Returns the lost posts as text, such as "|clerk@12|". A mark in front says that restricted work is left out too. The text is empty
     /// for nearly everybody, and then nothing is compared.
     /// </summary>
     internal static string LostBy(ReadScope scope)
@@ -365,11 +365,11 @@ public sealed class InboxStore(IDatabase database, ReferenceDataCache referenceD
             _ => Mine,
         };
 
-    private static OwnWorkStatement Assigned(string which, params Column[] others) =>
+    private static OwnWorkStatement Assigned(string condition, params Column[] others) =>
         new(
             $"""
             select {Columns}, a.role, a.how, {DraftAt} from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id
-            where a.person = $1 and {which} and {Kept}
+            where a.person = $1 and {condition} and {HasAccess}
             """,
             others
         );

@@ -6,7 +6,7 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Storage.WorkItems;
 
-/// <summary>An open work item in a list, with the deadline of its own step.</summary>
+/// <summary>An open task in a list, with the deadline of its own step.</summary>
 internal sealed record ListedWork(
     CaseId Case,
     string DefinitionVersion,
@@ -16,7 +16,7 @@ internal sealed record ListedWork(
     bool Statutory
 );
 
-/// <summary>Gives the work items of a list their <see cref="WorkLimits"/>, without loading their cases. Ask for items that the gate let through.</summary>
+/// <summary>Gives the tasks of a list their <see cref="WorkLimits"/>, without loading their cases. Ask for items that the gate let through.</summary>
 internal sealed class ListedLimits
 {
     private static readonly ManyStatement ReadTimers = new(

@@ -12,7 +12,7 @@ public sealed record PendingRerouting(long Id, RoutingChange Change);
 /// Changes of posts, absences and the tree for which open work is not re-routed yet. A row is written with the change and deleted after the
 /// re-routing. If a host crashes in between, the next one finds the row.
 /// </summary>
-public sealed class ReroutingStore
+public sealed class ReroutingStore(IDatabase database)
 {
     private const string Current = "box in ('mine', 'queue', 'taken')";
     private const string OpenBelow =
@@ -47,10 +47,6 @@ public sealed class ReroutingStore
         $"select id from {CaseRows.ForSystem} where subject_person in ($1:int, $2:int)"
     );
     private static readonly Statement CellOf = new("select cell from persons where id = $1:int");
-
-    private readonly IDatabase database;
-
-    public ReroutingStore(IDatabase database) => this.database = database;
 
     /// <summary>Returns the call to write together with the change.</summary>
     public static Call Adding(RoutingChange change) =>
@@ -95,30 +91,30 @@ public sealed class ReroutingStore
     )
     {
         var cases = new HashSet<CaseId>();
-        Query Each(Call call) => new(call, row => cases.Add(row.Case(0)));
+        Query CollectCases(Call call) => new(call, row => cases.Add(row.Case(0)));
         var queries = new List<Query>();
         switch (change.Kind)
         {
             case RoutingChangeKind.Place or RoutingChangeKind.Roll:
-                queries.Add(Each(Below(Open, change.Organisation!.Value)));
+                queries.Add(CollectCases(Below(Open, change.Organisation!.Value)));
                 break;
             case RoutingChangeKind.Posts:
                 queries.AddRange(
-                    change.People.Select(person => Each(OfPersonThrough.With(person, change.Organisation)))
+                    change.People.Select(person => CollectCases(OfPersonThrough.With(person, change.Organisation)))
                 );
-                queries.Add(Each(Below(OnBehalf, change.Organisation!.Value)));
-                queries.Add(Each(Below(Restricted, change.Organisation!.Value)));
+                queries.Add(CollectCases(Below(OnBehalf, change.Organisation!.Value)));
+                queries.Add(CollectCases(Below(Restricted, change.Organisation!.Value)));
                 break;
             case RoutingChangeKind.Member:
                 queries.AddRange(
-                    change.People.Select(person => Each(AboutPerson.With(person, Concealed.Alias(person))))
+                    change.People.Select(person => CollectCases(AboutPerson.With(person, Concealed.Alias(person))))
                 );
                 break;
             case RoutingChangeKind.Life or RoutingChangeKind.Joined:
-                queries.Add(Each(EverAboutPerson.With(change.People[0], Concealed.Alias(change.People[0]))));
+                queries.Add(CollectCases(EverAboutPerson.With(change.People[0], Concealed.Alias(change.People[0]))));
                 break;
             case RoutingChangeKind.Presence:
-                queries.AddRange(change.People.Select(person => Each(OfPerson.With(person))));
+                queries.AddRange(change.People.Select(person => CollectCases(OfPerson.With(person))));
                 // a case can name only members of its own cell
                 var cells = new HashSet<OrganisationId>();
                 await database.ReadAsync(
@@ -135,7 +131,7 @@ public sealed class ReroutingStore
                             directory.Find(cell) is { } found
                             && OrganisationTypes.IsCell(directory.TypeAt(found.Id, today))
                         )
-                        .Select(cell => Each(Below(Open, cell)))
+                        .Select(cell => CollectCases(Below(Open, cell)))
                 );
                 break;
         }
@@ -145,7 +141,7 @@ public sealed class ReroutingStore
         Call Below(Statement statement, OrganisationId organisation)
         {
             var path = directory.Find(organisation) is null ? "/" : directory.PathAt(organisation, today);
-            return statement.With(path, string.Concat(path.AsSpan(0, path.Length - 1), "0"));
+            return statement.With(path, UnitPaths.EndOf(path));
         }
     }
 
@@ -158,13 +154,18 @@ public sealed class ReroutingStore
         CancellationToken cancel
     ) =>
         database.RunAsync(
-            async session =>
+            async transaction =>
             {
-                await session.TakeNumbersAsync(schedule, 0, 1);
-                var still = await session.OneAsync<Instant?>(ScheduleStore.Read.With(schedule), row => row.Instant(0));
-                if (still != due)
+                await transaction.TakeNumbersAsync(schedule, 0, 1);
+                var storedDue = await transaction.OneAsync<Instant?>(ScheduleStore.Read.With(schedule), row =>
+                    row.Instant(0)
+                );
+                if (storedDue != due)
                     return false;
-                await session.CommitAsync([ScheduleStore.Move.With(schedule, due, next), .. changes.Select(Adding)]);
+                await transaction.CommitAsync([
+                    ScheduleStore.Move.With(schedule, due, next),
+                    .. changes.Select(Adding),
+                ]);
                 return true;
             },
             alone: true,

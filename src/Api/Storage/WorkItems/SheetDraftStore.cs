@@ -30,6 +30,7 @@ public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
         );
 
     /// <summary>Saves a draft over the expected version. 0 expects no draft; null overwrites any version.</summary>
+    /// <param name="seen">the expected version</param>
     /// <returns>null when another page of the same person has saved meanwhile</returns>
     public async Task<Draft?> SaveAsync(
         PersonId person,
@@ -48,9 +49,9 @@ public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
             { } version => Replace.With(person, sheet.ToString(), stored, now, version),
         };
         var touched = await PageReads.KeepCachingAsync(() => database.WriteAsync([call], cancel));
-        return touched[0] == 0 ? null
-            : seen is { } before ? new Draft(typed, before + 1, now)
-            : await FindAsync(person, sheet, cancel);
+        if (touched[0] == 0)
+            return null;
+        return seen is { } before ? new Draft(typed, before + 1, now) : await FindAsync(person, sheet, cancel);
     }
 
     public Task DropAsync(PersonId person, SheetKey sheet, CancellationToken cancel = default) =>

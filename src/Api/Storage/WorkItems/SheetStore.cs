@@ -10,7 +10,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.WorkItems;
 
 /// <summary>An open row of a shared sheet, with its case as whoever has the row sees it.</summary>
-/// <param name="Draft">what the holder has typed on the work item's own page</param>
+/// <param name="Draft">what the assignee has typed on the task's own page</param>
 public sealed record SheetWork(CaseState State, WorkItem Item, Draft? Draft);
 
 /// <summary>Work that is no longer on a person's sheet.</summary>
@@ -31,7 +31,7 @@ public sealed record SheetProgress(SheetKey Sheet, int All, int Open, Instant Si
 public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceData)
 {
     /// <summary>Below this number of states, one thread reads faster than several.</summary>
-    private const int Few = 60;
+    private const int ParallelThreshold = 60;
 
     private static readonly OwnWorkStatement Rows = new(
         $"""
@@ -67,7 +67,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         KeepsPlan = true,
     };
 
-    // only the name of another holder is shown; both people see the sheet
+    // only the name of another assignee is shown; both people see the sheet
     private static readonly Statement Typists = new(
         """
         select distinct d.person, p.name, d.at from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item
@@ -139,19 +139,19 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
                         )
                     );
             }));
-        var book = referenceData.Current.Definitions;
-        return found.Count <= Few ? [.. found.Select(Open)] : [.. found.AsParallel().Select(Open)];
+        var definitions = referenceData.Current.Definitions;
+        return found.Count <= ParallelThreshold ? [.. found.Select(Open)] : [.. found.AsParallel().Select(Open)];
 
         SheetWork Open((int Item, byte[] State, Draft? Draft, bool Knows) row)
         {
             var state = StoredCases.Read(row.State);
             if (!row.Knows)
-                state = Redaction.Of(state, Redaction.VersionsOf(state, book), scope.Person);
+                state = Redaction.Of(state, Redaction.VersionsOf(state, definitions), scope.Person);
             return new(state, state.WorkItems[row.Item], row.Draft);
         }
     }
 
-    /// <summary>Returns what became of work that the person no longer has on a sheet, in one read. Need-to-know work is left out.</summary>
+    /// <summary>Returns what became of work that the person no longer has on a sheet, in one read. Restricted work is left out.</summary>
     public async Task<IReadOnlyList<SheetGone>> GoneAsync(
         ReadScope scope,
         IReadOnlyCollection<(CaseId Case, int Item)> items,
@@ -212,22 +212,22 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
     }
 
     /// <summary>
-    /// Returns the cases that have or had work on a sheet, on any day and with any holder, each with its step. They are for counting, not
+    /// Returns the cases that have or had work on a sheet, on any day and with any assignee, each with its step. They are for counting, not
     /// for showing.
     /// </summary>
     /// <param name="path">the path of the organisation whose sheet it is</param>
-    /// <param name="like">outside a campaign, done work counts if it has the same procedure and period as one of these cases</param>
-    /// <param name="but">open work that is left out while it has this version</param>
+    /// <param name="similarCases">outside a campaign, done work counts if it has the same procedure and period as one of these cases</param>
+    /// <param name="except">open work that is left out while it has this version</param>
     public async Task<IReadOnlyList<(CaseState State, string Step)>> OthersAsync(
         SheetKey sheet,
         string path,
-        IEnumerable<CaseId> like,
-        IReadOnlySet<(CaseId Case, int Item, int Version)> but,
+        IEnumerable<CaseId> similarCases,
+        IReadOnlySet<(CaseId Case, int Item, int Version)> except,
         CancellationToken cancel = default
     )
     {
         var found = new HashSet<(CaseId Case, string Step)>();
-        var known = new HashSet<(CaseId Case, string Step)>();
+        var excluded = new HashSet<(CaseId Case, string Step)>();
         var list = sheet with { On = null };
         // "/" sorts directly after ".", so it ends the range
         var first = list.ToString();
@@ -240,18 +240,18 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
         }
         IEnumerable<Call> done = list.Campaign is { } campaign
             ? [DoneInCampaign.With(first, last, campaign, path, end)]
-            : like.Select(id => DoneInPeriod.With(first, last, id, path, end));
+            : similarCases.Select(id => DoneInPeriod.With(first, last, id, path, end));
         // open work is read first, so that work finished between the reads is not missed
         await database.ReadAsync(
             cancel,
             [
                 new Query(Waiting.With(first, last), row =>
-                    Add(row, but.Contains((row.Case(0), row.Int(3), row.Int(4))) ? known : found)
+                    Add(row, except.Contains((row.Case(0), row.Int(3), row.Int(4))) ? excluded : found)
                 ),
                 .. done.Select(call => new Query(call, row => Add(row, found))),
             ]
         );
-        found.ExceptWith(known);
+        found.ExceptWith(excluded);
         var states = await StoredCases.ReadAsync(
             queries => database.ReadAsync(cancel, queries),
             found.Select(entry => entry.Case)
@@ -261,13 +261,13 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache referenceD
 
     /// <summary>Who else has typed into it since then, the last first.</summary>
     public async Task<IReadOnlyList<SheetTypist>> TypistsAsync(
-        PersonId but,
+        PersonId except,
         SheetKey sheet,
         Instant since,
         CancellationToken cancel = default
     ) =>
         await database.ListAsync(
-            Typists.With(but, sheet.ToString(), since),
+            Typists.With(except, sheet.ToString(), since),
             row => new SheetTypist(row.Person(0), row.Text(1), row.Instant(2)),
             cancel
         );

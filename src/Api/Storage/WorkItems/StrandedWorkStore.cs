@@ -3,10 +3,10 @@ using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.WorkItems;
 
-/// <summary>Somebody without an enabled account, and how many work items wait for nobody else.</summary>
+/// <summary>Somebody without an enabled account, and how many tasks wait for nobody else.</summary>
 public sealed record StrandedHolder(PersonId Person, string Name, string Role, OrganisationId Organisation, int Items);
 
-/// <summary>Finds open work that nobody can do, because none of its holders can sign in. Need-to-know work is never among it.</summary>
+/// <summary>Finds open work that nobody can do, because none of its assignees can sign in. Restricted work is never among it.</summary>
 public sealed class StrandedWorkStore(IDatabase database)
 {
     private const string WithoutAccount =
@@ -24,7 +24,7 @@ public sealed class StrandedWorkStore(IDatabase database)
         """
     );
 
-    /// <summary>It runs every minute. In one statement, PostgreSQL would begin with the many work items, and not with the few people.</summary>
+    /// <summary>It runs every minute. In one statement, PostgreSQL would begin with the many tasks, and not with the few people.</summary>
     public async Task<bool> AnyAsync()
     {
         var people = await database.ListAsync(ReadWithoutAccount.With(), row => row.Person(0));
@@ -34,7 +34,7 @@ public sealed class StrandedWorkStore(IDatabase database)
         return false;
     }
 
-    /// <summary>Returns the holders, those with the most items first.</summary>
+    /// <summary>Returns the assignees, those with the most items first.</summary>
     public Task<List<StrandedHolder>> HoldersAsync(int most) =>
         database.ListAsync(ReadHolders.With(most), row => new StrandedHolder(
             row.Person(0),

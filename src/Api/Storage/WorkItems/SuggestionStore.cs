@@ -25,8 +25,8 @@ public sealed record FoundSuggestion(byte[] Key, PersonId? Person, OrganisationI
 /// <summary>An organisation for which a procedure has waiting suggestions.</summary>
 public sealed record SuggestionPlace(string Procedure, OrganisationId Organisation);
 
-/// <summary>Somebody who asks for the suggestions of his posts.</summary>
-/// <param name="Hidden">the procedures whose suggestions he may not see</param>
+/// <summary>Somebody who asks for the suggestions of their posts.</summary>
+/// <param name="Hidden">the procedures whose suggestions they may not see</param>
 public sealed record SuggestionReader(
     PersonId Person,
     (OrganisationId Organisation, string Role)[] Posts,
@@ -39,7 +39,7 @@ public sealed record SuggestionReader(
 /// <summary>The table of suggestions. A case for the same occasion settles a suggestion, whoever opened it.</summary>
 public sealed class SuggestionStore(IDatabase database, SettingStore settings)
 {
-    private static readonly Statement ReadNoted = new(
+    private static readonly Statement ReadRecords = new(
         """
         select r.id, r.valid_from, r.valid_to, r.data, r.state, r.person from records r where r.kind = $1:text and r.person >= $2:int and r.person <= $3:int and (r.state is null or r.state = 'under-review')
         and not exists (select 1 from records n where n.person = r.person and n.kind = r.kind and n.replaces = r.id) order by r.person, r.valid_from, r.id
@@ -49,8 +49,8 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         "select (select coalesce(max(id), 0) from records), (select coalesce(max(id), 0) from member_rows)"
     );
 
-    // every meeting notes who was not there
-    private static readonly Statement ReadLastBesideAbsences = new(
+    // every meeting records who was absent
+    private static readonly Statement ReadLastExceptAbsences = new(
         $"select (select coalesce(max(id), 0) from records where kind <> '{RecordKinds.Absence}'), (select coalesce(max(id), 0) from member_rows)"
     );
     private const string Columns =
@@ -164,8 +164,8 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
         return changed;
     }
 
-    public Task DropAsync(IEnumerable<StoredSuggestion> groundless) =>
-        database.WriteAsync([.. groundless.Select(suggestion => DropOne.With(suggestion.Id))]);
+    public Task DropAsync(IEnumerable<StoredSuggestion> obsolete) =>
+        database.WriteAsync([.. obsolete.Select(suggestion => DropOne.With(suggestion.Id))]);
 
     public static Query ReadingPlaces(Action<SuggestionPlace> found) =>
         new(ReadPlaces.With(), row => found(new(row.Text(0), row.Organisation(1))));
@@ -238,7 +238,7 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     /// <summary>Returns the ids of the last record and the last history row. While both are unchanged, nothing new can be suggested.</summary>
     public Task<(long Record, long MemberRow)> LastNotedAsync(bool withAbsences, CancellationToken cancel) =>
         database.SingleAsync(
-            (withAbsences ? ReadLast : ReadLastBesideAbsences).With(),
+            (withAbsences ? ReadLast : ReadLastExceptAbsences).With(),
             row => (row.Long(0), row.Long(1)),
             cancel
         );
@@ -251,14 +251,14 @@ public sealed class SuggestionStore(IDatabase database, SettingStore settings)
     )
     {
         var records = people.ToDictionary(person => person, _ => new List<RegisterRecord>());
-        // aliases lie in no range
+        // aliases are scattered, so a range of ids cannot find them
         var queries =
             kind == RecordKinds.Sanction && database.Cipher.IsOn
                 ? StepStatements.ReadRecordsOfPeople.Of(people.Select(database.Cipher.AliasOf), Add, kind)
                 :
                 [
                     new Query(
-                        ReadNoted.With(kind, people.Min(person => person.Value), people.Max(person => person.Value)),
+                        ReadRecords.With(kind, people.Min(person => person.Value), people.Max(person => person.Value)),
                         Add
                     ),
                 ];

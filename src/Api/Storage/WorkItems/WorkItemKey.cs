@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Procedures.Api.Storage.WorkItems;
 
-/// <summary>A work item among all cases: its number counts within its case. Written "{case}-{number}" in addresses and answers.</summary>
+/// <summary>A task among all cases: its number counts within its case. Written "{case}-{number}" in addresses and answers.</summary>
 [JsonConverter(typeof(InJson))]
 public readonly record struct WorkItemKey(CaseId Case, int Item) : IParsable<WorkItemKey>
 {

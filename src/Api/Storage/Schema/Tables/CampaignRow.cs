@@ -23,8 +23,10 @@ internal sealed class CampaignRow
     /// <summary>The event that launched it, as JSON, with the days that were moved since.</summary>
     public required string Launch { get; init; }
 
-    /// <summary>How often a milestone was moved, and how many of these moves have been passed on to the sub-cases.</summary>
+    /// <summary>How often a milestone was moved.</summary>
     public int Moves { get; init; }
+
+    /// <summary>How many of these moves the sub-cases have been notified of.</summary>
     public int Told { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<CampaignRow>

@@ -16,7 +16,7 @@ internal sealed record DeadlineRow
     public bool IsSpan { get; init; }
     public bool IsWait { get; init; }
 
-    /// <summary>It is not a real deadline, only a mail to be sent on that day.</summary>
+    /// <summary>It is not a real deadline, only an email to be sent on that day.</summary>
     public bool IsReminder { get; init; }
     public int? WorkItem { get; init; }
     public bool Statutory { get; init; }
@@ -29,6 +29,8 @@ internal sealed record DeadlineRow
     /// <summary>Working days added by extensions and pauses.</summary>
     public int ExtendedBy { get; init; }
     public bool Passed { get; init; }
+
+    /// <summary>The deadline is paused.</summary>
     public bool Resting { get; init; }
 
     /// <summary>When the engine must check it next.</summary>

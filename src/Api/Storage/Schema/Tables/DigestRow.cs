@@ -27,7 +27,7 @@ internal sealed class DigestLineRow
     }
 }
 
-/// <summary>Somebody who has switched his digest off.</summary>
+/// <summary>Somebody who has switched their digest off.</summary>
 internal sealed class DigestOffRow
 {
     public PersonId Person { get; init; }
@@ -42,7 +42,7 @@ internal sealed class DigestOffRow
     }
 }
 
-/// <summary>Open work that a mail has announced to a person.</summary>
+/// <summary>Open work that an email has announced to a person.</summary>
 internal sealed class NotifiedWorkRow
 {
     public PersonId Person { get; init; }
@@ -50,7 +50,7 @@ internal sealed class NotifiedWorkRow
     public int Item { get; init; }
     public DateOnly ToldOn { get; init; }
 
-    /// <summary>The key of the mail. While that mail waits in the outbox, the person does not count as notified.</summary>
+    /// <summary>The key of the email. While that email waits in the outbox, the person does not count as notified.</summary>
     public required string Mail { get; init; }
 
     internal sealed class Table : IEntityTypeConfiguration<NotifiedWorkRow>

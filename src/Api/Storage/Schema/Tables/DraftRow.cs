@@ -4,7 +4,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>What a person has typed into a work item and not yet sent.</summary>
+/// <summary>What a person has typed into a task and not yet sent.</summary>
 internal sealed class DraftRow
 {
     public CaseId CaseId { get; init; }

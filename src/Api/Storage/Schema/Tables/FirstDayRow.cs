@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>From which day on a procedure opens cases by itself. Without a row it opens none.</summary>
+/// <summary>The date from which a procedure opens cases automatically. Without a row it opens none.</summary>
 internal sealed class FirstDayRow
 {
     public required string Procedure { get; init; }

@@ -4,7 +4,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A past, present or future member of a need-to-know case's circle: a <see cref="Knower"/> with the time of leaving it.</summary>
+/// <summary>A past, present or future member of a restricted case's circle: a <see cref="Knower"/> with the time of leaving it.</summary>
 internal sealed record KnowerRow
 {
     public CaseId CaseId { get; init; }
@@ -51,7 +51,7 @@ internal sealed record KnowerRow
     }
 }
 
-/// <summary>Records that somebody opened a need-to-know case. A row from an earlier release sums up one hour.</summary>
+/// <summary>Records that somebody opened a restricted case. A row from an earlier release sums up one hour.</summary>
 internal sealed record AccessLogRow
 {
     public int Number { get; init; }

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>How often a person wants mail, and where their short messages go.</summary>
+/// <summary>How often a person wants email, and where their short messages go.</summary>
 internal sealed class MailChoiceRow
 {
     public PersonId Person { get; init; }

@@ -4,7 +4,7 @@ using Procedures.Definitions;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A mail to one person. It is stored with the step that causes it and sent later. Its key ensures that it is sent only once.</summary>
+/// <summary>An email to one person. It is stored with the step that causes it and sent later. Its key ensures that it is sent only once.</summary>
 internal sealed class OutboxRow
 {
     public const string Queued = "queued",
@@ -15,7 +15,7 @@ internal sealed class OutboxRow
         NotConfigured = "not-configured";
 
     /// <summary>
-    /// Gathering: waits for the morning mail. Gathered: is included in one. Outdated: was no longer true when it could have been sent.
+    /// Gathering: waits for the morning email. Gathered: is included in one. Outdated: was no longer true when it could have been sent.
     /// </summary>
     public const string Gathering = "gathering",
         Gathered = "gathered",
@@ -30,10 +30,10 @@ internal sealed class OutboxRow
     public required string Name { get; init; }
     public string? Address { get; init; }
 
-    /// <summary>The entry of the case that caused the mail and holds its content.</summary>
+    /// <summary>The entry of the case that caused the email and holds its content.</summary>
     public int? Entry { get; init; }
 
-    /// <summary>The content of the mail, if no entry holds it.</summary>
+    /// <summary>The content of the email, if no entry holds it.</summary>
     public string? Model { get; init; }
 
     /// <summary>Case time, for the text.</summary>

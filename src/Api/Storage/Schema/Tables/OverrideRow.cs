@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 namespace Procedures.Api.Storage.Schema.Tables;
 
 /// <summary>
-/// The office's replacement for shipped content (a rule value, competence, a post, a template), valid from a day. Rows are only added.
+/// The office's replacement for shipped content (a rule value, competence, a post, a template), valid from a date. Rows are only added.
 /// </summary>
 internal sealed class OverrideRow
 {

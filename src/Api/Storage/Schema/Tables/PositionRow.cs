@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A person holding a post from a day to a day.</summary>
+/// <summary>A person holding a post from a date to a date.</summary>
 internal sealed class PositionRow
 {
     public int Id { get; init; }

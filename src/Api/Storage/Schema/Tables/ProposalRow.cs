@@ -6,10 +6,6 @@ namespace Procedures.Api.Storage.Schema.Tables;
 /// <summary>A correction of the register, proposed by somebody who may not make it directly.</summary>
 internal sealed class ProposalRow
 {
-    public const string Open = "open",
-        Accepted = "accepted",
-        Declined = "declined";
-
     public long Id { get; init; }
     public Instant At { get; init; }
     public PersonId ProposedBy { get; init; }

@@ -14,7 +14,6 @@ internal sealed class RecordRow
 
     /// <summary>Thẻ đảng viên: {number}.</summary>
     public const string Card = "card";
-    public const string Annulled = "annulled";
 
     public long Id { get; init; }
     public required string Kind { get; init; }

@@ -52,7 +52,7 @@ internal sealed class SigningRequestRow
     }
 }
 
-/// <summary>The latest request of a work item.</summary>
+/// <summary>The latest request of a task.</summary>
 internal sealed class SigningItemRow
 {
     public CaseId CaseId { get; init; }

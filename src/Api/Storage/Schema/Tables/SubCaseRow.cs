@@ -38,7 +38,7 @@ public sealed record SubCaseRow
     /// <summary>Came into the scope after the launch.</summary>
     public bool Added { get; init; }
 
-    /// <summary>Why the subject has no case or was removed: an id from the drawing, or a sentence.</summary>
+    /// <summary>Why the subject has no case or was removed: an id from the workflow, or a sentence.</summary>
     public string? Reason { get; init; }
     public string? Result { get; init; }
     public DateOnly? DoneOn { get; init; }
@@ -58,7 +58,7 @@ public sealed record SubCaseRow
     /// <summary>The first day on which something will be late.</summary>
     public DateOnly? NextDue { get; init; }
 
-    /// <summary>Columns due_1 … and reached_1 …, in the order of the drawing.</summary>
+    /// <summary>Columns due_1 … and reached_1 …, in the order of the workflow.</summary>
     public ImmutableArray<MilestoneDay> Milestones { get; init; } = [];
 
     internal sealed class Table : IEntityTypeConfiguration<SubCaseRow>

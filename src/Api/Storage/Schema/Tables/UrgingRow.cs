@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A leader has urged a holder of late work. The key allows it once for a holder and a day.</summary>
+/// <summary>A leader has followed up with an assignee of overdue work. The key allows it once per person and day.</summary>
 internal sealed class UrgingRow
 {
     public PersonId Person { get; init; }
@@ -31,7 +31,7 @@ internal sealed class UrgingRow
     }
 }
 
-/// <summary>A late deadline that an urging was about.</summary>
+/// <summary>A late deadline that a follow-up was about.</summary>
 internal sealed class UrgedWorkRow
 {
     public PersonId Person { get; init; }

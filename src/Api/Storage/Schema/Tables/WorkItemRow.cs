@@ -5,7 +5,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage.Schema.Tables;
 
-/// <summary>A work item, open or past.</summary>
+/// <summary>A task, open or past.</summary>
 internal sealed record WorkItemRow
 {
     public const string Open = "open",
@@ -47,7 +47,7 @@ internal sealed record WorkItemRow
 }
 
 /// <summary>
-/// A person who may do a work item, and the box of the inbox that shows it. Past rows stay, because they form the circle of a confidential
+/// A person who may do a task, and the box of the inbox that shows it. Past rows stay, because they form the circle of a confidential
 /// step.
 /// </summary>
 internal sealed record WorkItemAssigneeRow
